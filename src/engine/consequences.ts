@@ -230,7 +230,7 @@ export function consequences(
     instanceMoved(instance, source, downtime) {
       const cluster = state.clusterOf(instance);
       instances.refresh(instance);
-      demand.instanceMoved(instance, source);
+      demand.instanceMoved(instance);
       nesting.instanceStunned(instance, downtime);
       maintenance.instanceMoved(instance, source);
       proactive.capacityFreed(cluster);
@@ -285,6 +285,6 @@ export function consequences(
       maintenance.capacityOrHealthChanged(cluster);
     },
 
-    demandChanged: (cluster) => rebalancing.changed(cluster),
+    demandChanged: (cluster, _demanded, _unmet, since) => rebalancing.changed(cluster, since),
   };
 }

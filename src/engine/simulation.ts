@@ -61,7 +61,6 @@ export class Simulation {
   readonly #incidents: Int32Array;
   readonly #beginning: Omit<SimulationSnapshot, "observed">;
   readonly #hooks: LoopHooks | undefined;
-  readonly #copies: Snapshot[] = [];
 
   constructor(model: Model, options: SimulationOptions = {}) {
     const engine = this.#engine;
@@ -133,15 +132,15 @@ export class Simulation {
 
   /**
    * Does something in a copy of the state as it is now and comes back: only what has been counted stays, with the outages and
-   * incidents recorded. `depth` is how many copies are under way; each has memory of its own, used again and again.
+   * incidents recorded.
    */
-  aside(depth: number, follow: () => void): void {
+  aside(follow: () => void): void {
     const { arrays } = this.#engine;
-    this.#copies[depth] = arrays.snapshot(this.#copies[depth]);
+    arrays.mark();
     this.#observers.beginBranch();
     follow();
     this.#observers.endBranch();
-    arrays.restore(this.#copies[depth]);
+    arrays.goBack();
   }
 
   /** Cuts off what goes on, if the horizon is reached. */

@@ -1,82 +1,96 @@
 /**
- * The typed arrays that hold everything which changes during a replication.
+ * The typed arrays that hold everything which changes during a replication, all allocated once, here.
  *
- * All of it is allocated once, here, one array after the other in a few long pieces of memory. A snapshot is a copy of these,
- * and starting a new replication is restoring the snapshot taken when everything was set up. Cost: 30 us per megabyte or so.
+ * A snapshot is a copy of all of them: starting a new replication is restoring the one taken when everything was set up. A mark is
+ * for a short way back, as from a branch, and costs much less: of the longest arrays only what changes, or is in use, is kept.
  */
-
-type StateArray = Float64Array<ArrayBuffer> | Int32Array<ArrayBuffer> | Uint8Array<ArrayBuffer>;
+import { Journal } from "./journal.ts";
+import { type Copy, Memory } from "./memory.ts";
 
 /** A copy of all state arrays at one moment; can be restored any number of times. */
-export interface Snapshot {
-  readonly arrays: number;
-  readonly copies: readonly Uint8Array<ArrayBuffer>[];
+export type Snapshot = readonly [short: Copy, long: Copy];
+
+/** What finds its own way back to a mark. */
+interface Marked {
+  mark(depth: number): void;
+  goBack(depth: number): void;
 }
 
-/** Bytes of a piece of memory, unless an array needs more. */
-const PIECE = 65_536;
-/** Arrays begin where a double may. */
-const ALIGNMENT = 8;
-
 export class StateArrays {
-  readonly #pieces: Uint8Array<ArrayBuffer>[] = [];
-  /** The part of each piece that is in use. */
-  readonly #used: Uint8Array<ArrayBuffer>[] = [];
-  #arrays = 0;
+  /** Copied at each mark, into memory that is used again and again. */
+  readonly #short = new Memory();
+  readonly #copies: Copy[] = [];
+  readonly #long = new Memory();
+  readonly #marked: Marked[] = [];
+  #depth = 0;
 
   /** Allocates n doubles, all 0, as part of the state. RangeError when n is not a length. */
   float64(n: number): Float64Array<ArrayBuffer> {
-    return this.#own(Float64Array, n);
+    return this.#short.float64(n);
   }
 
   /** Allocates n 32-bit signed integers, all 0, as part of the state. RangeError when n is not a length. */
   int32(n: number): Int32Array<ArrayBuffer> {
-    return this.#own(Int32Array, n);
+    return this.#short.int32(n);
   }
 
   /** Allocates n bytes, all 0, as part of the state. RangeError when n is not a length. */
   uint8(n: number): Uint8Array<ArrayBuffer> {
-    return this.#own(Uint8Array, n);
+    return this.#short.uint8(n);
   }
 
-  /** Copies the state as it is now: into an earlier snapshot of the same arrays, whose memory is used again, or a new one. */
-  snapshot(into?: Snapshot): Snapshot {
-    if (into === undefined) return { arrays: this.#arrays, copies: this.#used.map((used) => used.slice()) };
-    this.#check(into);
-    for (let i = 0; i < this.#used.length; i++) into.copies[i].set(this.#used[i]);
-    return into;
+  /** For arrays of so many rows of `width` values, whose owner tells which row is about to change. */
+  journal(rows: number, width = 1): Journal {
+    const journal = new Journal(this.#long, rows, width);
+    this.#marked.push(journal);
+    return journal;
+  }
+
+  /** Allocates n doubles, all `blank`, of which the first `used()` matter. Where they are blank beyond, they are so after `goBack`. */
+  partlyUsed(n: number, blank: number, used: () => number): Float64Array {
+    const array = this.#long.float64(n).fill(blank);
+    const copies: Float64Array[] = [];
+    const lengths: number[] = [];
+    const mark = (depth: number) => {
+      const length = used();
+      lengths[depth] = length;
+      if (length === 0) return;
+      if (!(copies[depth]?.length >= length)) copies[depth] = new Float64Array(2 * length);
+      copies[depth].set(array.subarray(0, length));
+    };
+    const goBack = (depth: number) => {
+      for (let i = used() - 1; i >= lengths[depth]; i--) array[i] = blank;
+      if (lengths[depth] > 0) array.set(copies[depth].subarray(0, lengths[depth]));
+    };
+    this.#marked.push({ mark, goBack });
+    return array;
+  }
+
+  /** Copies the state as it is now. */
+  snapshot(): Snapshot {
+    return [this.#short.snapshot(), this.#long.snapshot()];
   }
 
   /**
    * Puts the state back to a snapshot of these same arrays; allocates nothing. Throws an Error when arrays were added
    * after the snapshot: what they held at that time is not known.
    */
-  restore(snapshot: Snapshot): void {
-    this.#check(snapshot);
-    for (let i = 0; i < this.#used.length; i++) this.#used[i].set(snapshot.copies[i]);
+  restore([short, long]: Snapshot): void {
+    this.#short.restore(short);
+    this.#long.restore(long);
   }
 
-  #check({ arrays }: Snapshot): void {
-    if (arrays === this.#arrays) return;
-    throw new Error(`the snapshot has ${arrays} arrays, the state has ${this.#arrays}`);
+  /** Remembers the state as it is now for `goBack`; marks can be set within marks. */
+  mark(): void {
+    const depth = this.#depth++;
+    this.#copies[depth] = this.#short.snapshot(this.#copies[depth]);
+    for (const one of this.#marked) one.mark(depth);
   }
 
-  #own<A extends StateArray>(
-    type: { readonly BYTES_PER_ELEMENT: number; new (buffer: ArrayBuffer, at: number, n: number): A },
-    n: number,
-  ): A {
-    if (!Number.isInteger(n) || n < 0) throw new RangeError(`array length must be an integer >= 0, got ${n}`);
-    const bytes = Math.ceil((n * type.BYTES_PER_ELEMENT) / ALIGNMENT) * ALIGNMENT;
-    const left = (this.#pieces.at(-1)?.length ?? -1) - (this.#used.at(-1)?.length ?? 0);
-    if (bytes > left) {
-      this.#pieces.push(new Uint8Array(Math.max(PIECE, bytes)));
-      this.#used.push(new Uint8Array(0));
-    }
-    const last = this.#pieces.length - 1;
-    const { buffer } = this.#pieces[last];
-    const at = this.#used[last].length;
-    this.#used[last] = new Uint8Array(buffer, 0, at + bytes);
-    this.#arrays++;
-    return new type(buffer, at, n);
+  /** Puts the state back to the last mark, which is gone then. */
+  goBack(): void {
+    const depth = --this.#depth;
+    for (const one of this.#marked) one.goBack(depth);
+    this.#short.restore(this.#copies[depth]);
   }
 }

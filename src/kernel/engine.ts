@@ -13,8 +13,9 @@ export class Engine {
   readonly counts = new StateArrays();
   readonly timers = new Timers();
   readonly #streamNames: string[] = [];
-  #queue: EventQueue | undefined;
-  #streams: Streams | undefined;
+  /** There from `seal` on. Declared, not defined: see event-queue.ts. */
+  declare queue: EventQueue;
+  declare streams: Streams;
 
   /** Registers a random stream under a name of its own; returns its index. */
   stream(name: string): number {
@@ -23,17 +24,7 @@ export class Engine {
 
   /** Creates queue and streams; nothing can be registered afterwards. */
   seal(): void {
-    this.#queue = new EventQueue(this.arrays, this.timers.count);
-    this.#streams = new Streams(this.arrays, this.#streamNames);
-  }
-
-  get queue(): EventQueue {
-    if (this.#queue === undefined) throw new Error("the engine is not sealed yet");
-    return this.#queue;
-  }
-
-  get streams(): Streams {
-    if (this.#streams === undefined) throw new Error("the engine is not sealed yet");
-    return this.#streams;
+    this.queue = new EventQueue(this.arrays, this.timers.count);
+    this.streams = new Streams(this.arrays, this.#streamNames);
   }
 }

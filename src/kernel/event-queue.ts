@@ -35,6 +35,7 @@
 
 import type { StateArrays } from "./arrays.ts";
 import { FarEvents, quantile } from "./far-events.ts";
+import type { Journal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
 /** Dead entries tolerated beyond the number of live ones. */
@@ -96,6 +97,7 @@ export class EventQueue {
   /** Per timer: tag of its live entry, 0 when idle. */
   declare private readonly live: Float64Array;
   declare private readonly incidents: Int32Array;
+  declare private readonly journal: Journal;
   declare private readonly far: FarEvents;
   declare private readonly timers: number;
   /** 2^k - 1: the bits of a tag that are the timer. */
@@ -114,13 +116,14 @@ export class EventQueue {
     this.mask = span - 1;
     this.clock = arrays.float64(4);
     this.counts = arrays.int32(5);
-    this.times = arrays.float64(capacity).fill(Infinity);
-    this.tags = arrays.float64(capacity);
-    this.live = arrays.float64(timers);
-    this.incidents = arrays.int32(timers);
+    this.times = arrays.partlyUsed(capacity, Infinity, () => this.counts[LENGTH]);
+    // The root's is looked at also when there is no entry.
+    this.tags = arrays.partlyUsed(capacity, NO_TAG, () => Math.max(1, this.counts[LENGTH]));
+    this.journal = arrays.journal(timers);
+    this.live = this.journal.float64();
+    this.incidents = this.journal.int32();
     this.far = new FarEvents(arrays, capacity > NEAR_MAX ? capacity : 0);
     this.counts[SPLIT_AT] = NEAR_MAX;
-    this.tags[0] = NO_TAG;
     this.clock[NEXT_TAG] = span;
     this.clock[ORDERED] = Number.NaN;
     this.clock[BOUNDARY] = Infinity;
@@ -167,6 +170,7 @@ export class EventQueue {
     }
     clock[NEXT_TAG] += this.mask + 1;
     if (this.live[timer] !== 0) this.cancel(timer);
+    this.journal.changing(timer);
     this.live[timer] = tag;
     this.incidents[timer] = counts[INCIDENT];
     if (counts[HOLE] === PLAIN_HOLE && time <= clock[BOUNDARY]) {
@@ -182,6 +186,7 @@ export class EventQueue {
   /** Makes the timer idle; nothing happens when it is, or when there is no such timer. */
   cancel(timer: number): void {
     if (!(this.live[timer] > 0)) return;
+    this.journal.changing(timer);
     this.live[timer] = 0;
     const { counts, far } = this;
     if (2 * ++counts[DEAD] > counts[LENGTH] + far.count + DEAD_SLACK) this.compact();
@@ -211,6 +216,7 @@ export class EventQueue {
     const timer = tags[0] & this.mask;
     this.counts[INCIDENT] = this.incidents[timer];
     this.counts[HOLE] = isTied ? TIED_HOLE : PLAIN_HOLE;
+    this.journal.changing(timer);
     this.live[timer] = 0;
     return timer;
   }

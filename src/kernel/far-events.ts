@@ -29,8 +29,8 @@ export class FarEvents {
 
   /** Room for `capacity` entries. */
   constructor(arrays: StateArrays, capacity: number) {
-    this.times = arrays.float64(capacity);
-    this.tags = arrays.float64(capacity);
+    this.times = arrays.partlyUsed(capacity, 0, () => this.count);
+    this.tags = arrays.partlyUsed(capacity, 0, () => this.count);
     this.counts = arrays.int32(1);
   }
 

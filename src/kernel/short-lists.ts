@@ -32,6 +32,13 @@ export class ShortLists {
     return this.#next[member];
   }
 
+  /** The members of an owner as they are now, for whoever changes the list on the way. */
+  all(owner: number): number[] {
+    const members: number[] = [];
+    for (let one = this.#first[owner]; one !== NONE; one = this.#next[one]) members.push(one);
+    return members;
+  }
+
   /** Must not be in a list yet. */
   add(owner: number, member: number): void {
     const before = this.#before(owner, member);

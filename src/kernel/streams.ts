@@ -13,9 +13,13 @@
  */
 import seedrandom from "seedrandom";
 import type { StateArrays } from "./arrays.ts";
+import type { Journal } from "./journal.ts";
 
 /** Words of a state: a, b, c, d. */
 const WORDS = 4;
+/** After them stands the number of the `reseed` that they follow from. */
+const SEEDED = 4;
+const WIDTH = 5;
 const SEEDING_ROUNDS = 20;
 
 /**
@@ -34,13 +38,42 @@ function seededState(text: string): Int32Array {
   return Int32Array.of(a, b, c, d);
 }
 
+export interface Generator {
+  a: number;
+  b: number;
+  c: number;
+  d: number;
+}
+
+/**
+ * One round: a 32-bit signed integer, each as likely as any other; seedrandom's unsigned one less half of its range. Enough where
+ * a value is used as it is, not for the tail of a distribution.
+ */
+export function nextInteger(generator: Generator): number {
+  let { a, b, c, d } = generator;
+  b = (b << 25) ^ (b >>> 7) ^ c;
+  c = (c - d) | 0;
+  d = (d << 24) ^ (d >>> 8) ^ a;
+  a = (a - b) | 0;
+  b = (b << 20) ^ (b >>> 12) ^ c;
+  c = (c - d) | 0;
+  d = (d << 16) ^ (c >>> 16) ^ a;
+  a = (a - b) | 0;
+  generator.a = a;
+  generator.b = b;
+  generator.c = c;
+  generator.d = d;
+  return a ^ (1 << 31);
+}
+
 export class Streams {
   // Declared, not defined, and not #private: both cost time in a hot class, see event-queue.ts.
   declare private readonly count: number;
   declare private readonly keys: Int32Array;
-  /** State of each stream; all four words 0 means not seeded yet (a round never leads there from another state). */
+  /** State of each stream, and the key of the replication: words, then SEEDED. */
   declare private readonly words: Int32Array;
   declare private readonly replication: Int32Array;
+  declare private readonly journal: Journal;
 
   /** Streams with the given names, which must differ (Error otherwise). Call reseed before the first draw. */
   constructor(arrays: StateArrays, names: readonly string[]) {
@@ -48,8 +81,9 @@ export class Streams {
     this.count = names.length;
     this.keys = new Int32Array(WORDS * names.length);
     for (let i = 0; i < names.length; i++) this.keys.set(streamKey(names[i]), WORDS * i);
-    this.words = arrays.int32(WORDS * names.length);
-    this.replication = arrays.int32(WORDS);
+    this.journal = arrays.journal(names.length, WIDTH);
+    this.words = this.journal.int32();
+    this.replication = arrays.int32(WIDTH).fill(1, SEEDED);
   }
 
   /**
@@ -61,24 +95,17 @@ export class Streams {
       throw new RangeError(`replication must be an integer >= 0, got ${replication}`);
     }
     this.replication.set(seededState(`quorate/1|${seed}|rep=${replication}`));
-    this.words.fill(0);
+    this.replication[SEEDED]++;
   }
 
   /** Next number of a stream: 0 < u < 1, a multiple of 2^-53. RangeError for a stream that does not exist. */
   uniform(stream: number): number {
     const words = this.words;
-    const at = WORDS * stream;
+    const at = this.open(stream);
     let a = words[at];
     let b = words[at + 1];
     let c = words[at + 2];
     let d = words[at + 3];
-    if ((a | b | c | d) === 0) {
-      this.seed(stream);
-      a = words[at];
-      b = words[at + 1];
-      c = words[at + 2];
-      d = words[at + 3];
-    }
     // seedrandom's double(): 21 bits of one round and 32 of the next, again if all are 0.
     let result = 0;
     do {
@@ -108,42 +135,38 @@ export class Streams {
     return result;
   }
 
-  /**
-   * As uniform, but of 32 bits only (0 < u < 1, an odd multiple of 2^-33) and for about half the time: enough where a
-   * value is used as it is, not for the tail of a distribution.
-   */
-  uniform32(stream: number): number {
+  /** The state of a stream, for drawing many numbers in a row by `nextInteger`; then it is to be put back. */
+  take(stream: number): Generator {
     const words = this.words;
-    const at = WORDS * stream;
-    if ((words[at] | words[at + 1] | words[at + 2] | words[at + 3]) === 0) this.seed(stream);
-    let a = words[at];
-    let b = words[at + 1];
-    let c = words[at + 2];
-    let d = words[at + 3];
-    b = (b << 25) ^ (b >>> 7) ^ c;
-    c = (c - d) | 0;
-    d = (d << 24) ^ (d >>> 8) ^ a;
-    a = (a - b) | 0;
-    b = (b << 20) ^ (b >>> 12) ^ c;
-    c = (c - d) | 0;
-    d = (d << 16) ^ (c >>> 16) ^ a;
-    a = (a - b) | 0;
+    const at = this.open(stream);
+    return { a: words[at], b: words[at + 1], c: words[at + 2], d: words[at + 3] };
+  }
+
+  putBack(stream: number, { a, b, c, d }: Generator): void {
+    const words = this.words;
+    const at = WIDTH * stream;
     words[at] = a;
     words[at + 1] = b;
     words[at + 2] = c;
     words[at + 3] = d;
-    return ((a >>> 0) + 0.5) / 0x100000000;
+  }
+
+  /** Where the state of a stream is that is about to be drawn from. */
+  private open(stream: number): number {
+    this.journal.changing(stream);
+    if (this.words[WIDTH * stream + SEEDED] !== this.replication[SEEDED]) this.seed(stream);
+    return WIDTH * stream;
   }
 
   private seed(stream: number): void {
     if (!(stream >= 0 && stream < this.count)) {
       throw new RangeError(`stream ${stream} is not one of 0..${this.count - 1}`);
     }
-    const at = WORDS * stream;
-    let a = this.keys[at] ^ this.replication[0];
-    let b = this.keys[at + 1] ^ this.replication[1];
-    let c = this.keys[at + 2] ^ this.replication[2];
-    let d = this.keys[at + 3] ^ this.replication[3];
+    const key = WORDS * stream;
+    let a = this.keys[key] ^ this.replication[0];
+    let b = this.keys[key + 1] ^ this.replication[1];
+    let c = this.keys[key + 2] ^ this.replication[2];
+    let d = this.keys[key + 3] ^ this.replication[3];
     for (let round = 0; round < SEEDING_ROUNDS; round++) {
       b = (b << 25) ^ (b >>> 7) ^ c;
       c = (c - d) | 0;
@@ -154,6 +177,8 @@ export class Streams {
       d = (d << 16) ^ (c >>> 16) ^ a;
       a = (a - b) | 0;
     }
+    const at = WIDTH * stream;
+    this.words[at + SEEDED] = this.replication[SEEDED];
     this.words[at] = a;
     this.words[at + 1] = b;
     this.words[at + 2] = c;

@@ -30,3 +30,8 @@ export interface Cluster {
   readonly maintenance: MaintenancePolicy;
   readonly proactive: ProactivePolicy;
 }
+
+/** Whether a controller moves the instances of a cluster. */
+export function isRebalanced({ rebalancing, migration }: Cluster): boolean {
+  return rebalancing.enabled && migration.enabled;
+}

@@ -12,12 +12,6 @@ export interface Rule {
   readonly places: number;
   /** pin: 1 for each host allowed; empty otherwise. */
   readonly allowed: Uint8Array;
-  readonly spread?: SpreadRule;
-}
-
-export interface SpreadRule {
-  /** So many more instances than at the place with the fewest may be at a place. */
-  readonly maxSkew: number;
-  /** For each place when its first host joins, s; 0: there from the beginning. */
-  readonly joins: Float64Array;
+  /** spread: so many more instances than at the place with the fewest may be at a place. */
+  readonly maxSkew?: number;
 }

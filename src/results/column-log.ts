@@ -68,6 +68,11 @@ export class ColumnLog<T extends Table> {
     return this.#arrays[index].subarray(0, this.#length);
   }
 
+  /** The arrays in the table's order, valid until the next row is added. */
+  get arrays(): readonly ColumnArray[] {
+    return this.#arrays;
+  }
+
   /** Removes all rows and keeps the arrays. */
   clear(): void {
     this.truncate(0);
@@ -75,6 +80,7 @@ export class ColumnLog<T extends Table> {
 
   /** Removes the rows from `length` on. What they held is blanked, so that a new row never shows old values. */
   truncate(length: number): void {
+    if (length === this.#length) return;
     if (!(length >= 0 && length <= this.#length)) {
       throw new RangeError(`cannot truncate ${this.#length} rows to ${length}`);
     }

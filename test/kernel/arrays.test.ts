@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { StateArrays } from "../../src/kernel/arrays.ts";
 
@@ -32,4 +33,34 @@ test("a snapshot from before an array was added is refused", () => {
   const snapshot = arrays.snapshot();
   arrays.int32(1);
   expect(() => arrays.restore(snapshot)).toThrow("the snapshot has 1 arrays, the state has 2");
+});
+
+test("the way back to a mark leaves all as a snapshot has it, also from marks within marks", () => {
+  const step = fc.tuple(fc.constantFrom("mark", "back", "write", "write", "push", "pop"), fc.nat(9));
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 60, maxLength: 99 }), fc.constantFrom(1, 40), (steps, width) => {
+      const arrays = new StateArrays();
+      const used = arrays.int32(1);
+      const stack = arrays.partlyUsed(99, Infinity, () => used[0]);
+      const journal = arrays.journal(10, width);
+      const rows = [journal.float64(), journal.int32()];
+      const all = () => [used, stack, ...rows].join();
+      const marks: string[] = [];
+      steps.forEach(([what, row], value) => {
+        if (what === "mark") {
+          marks.push(all());
+          arrays.mark();
+        } else if (what === "back" && marks.length > 0) {
+          arrays.goBack();
+          expect(all()).toBe(marks.pop());
+        } else if (what === "push") stack[used[0]++] = value;
+        else if (what === "pop" && used[0] > 0) stack[--used[0]] = Infinity;
+        else {
+          journal.changing(row);
+          for (const array of rows) array.fill(value, row * width, (row + 1) * width);
+        }
+      });
+    }),
+    { seed: 1, numRuns: 40 },
+  );
 });

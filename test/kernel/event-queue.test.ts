@@ -234,7 +234,7 @@ describe("EventQueue", () => {
     const queue = new EventQueue(arrays, 2);
     const state = arrays.snapshot();
     // The next sequence number is the first double that starts at 2, the number of timers rounded up.
-    const doubles = new Float64Array(state.copies[0].buffer);
+    const doubles = new Float64Array(state[0].copies[0].buffer);
     doubles[doubles.indexOf(2)] = Number.MAX_SAFE_INTEGER - 4;
     arrays.restore(state);
     queue.schedule(0, 1);

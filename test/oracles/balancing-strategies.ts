@@ -62,7 +62,7 @@ export function workloadBalance(spread: Spread, threshold: number): [number, num
         const target = targets.toSorted((a, b) => loads[a] - loads[b])[0];
         return { instance, target, rest: demands[source] - mean - spread.demands[instance] };
       })
-      .filter(({ target, rest }) => target !== undefined && rest >= 0)
+      .filter(({ target, rest }) => target !== undefined && rest >= -1e-9)
       .toSorted((a, b) => a.rest - b.rest);
     if (offers.length > 0) return [offers[0].instance, offers[0].target];
   }

@@ -134,10 +134,10 @@ domains: {zone: {count: 3}}
 clusters: {prod: {platform: plain, hosts: {esx: {count: 2, per: zone}}, instances: {vm: {${group}, spread: zone}}}}
 `;
   const [rule] = compile(parseScenario(text, "s.yaml")).rules;
-  expect([rule.kind, rule.must, rule.spread?.maxSkew]).toEqual([kind, false, maxSkew]);
+  expect([rule.kind, rule.must, rule.maxSkew]).toEqual([kind, false, maxSkew]);
 });
 
-test("a place counts for a spread from when a host joins there that may run the instances", () => {
+test("a place counts for a spread by the hosts there that may run the instances", () => {
   const { rules } = compile(
     parseScenario(
       `
@@ -151,6 +151,6 @@ clusters:
       "s.yaml",
     ),
   );
-  const spread = rules.find(({ kind }) => kind === "spread")?.spread;
-  expect(Array.from(spread?.joins ?? [])).toEqual([0, 3 * 24 * 3600, Number.POSITIVE_INFINITY]);
+  const spread = rules.find(({ kind }) => kind === "spread");
+  expect(Array.from(spread?.placeOfHost ?? [])).toEqual([-1, -1, -1, 0, 1]);
 });

@@ -35,6 +35,8 @@ export class BranchingSimulation {
   #way: Way | undefined;
   /** By depth, then figure: squares of what branches off the path there have found, summed. */
   readonly #squares: Float64Array[] = [];
+  /** The same: what had been counted when the path there began. */
+  readonly #before: Float64Array[] = [];
 
   constructor(model: Model, options: SimulationOptions = {}) {
     this.#model = model;
@@ -130,7 +132,7 @@ export class BranchingSimulation {
   #branchOff(depth: number, beginning: Beginning): void {
     const weight = beginning.weight * this.#sources.readiness(beginning.source);
     if (weight === 0) return;
-    this.#simulation.aside(depth, () => this.#branch(depth + 1, { ...beginning, weight }));
+    this.#simulation.aside(() => this.#branch(depth + 1, { ...beginning, weight }));
     this.#clock.leave();
   }
 
@@ -138,8 +140,11 @@ export class BranchingSimulation {
     const { one, count, source, repair, weight } = beginning;
     const { context } = this.#simulation;
     const { queue } = context.engine;
-    const before = this.#simulation.counted();
-    this.#squares[depth] = new Float64Array(before.length);
+    const counted = this.#simulation.counted();
+    this.#before[depth] ??= new Float64Array(counted.length);
+    this.#squares[depth] ??= new Float64Array(counted.length);
+    this.#before[depth].set(counted);
+    this.#squares[depth].fill(0);
     const what = this.#sources.classes[one].name;
     const departure = { time: queue.now, branch: this.#branches++, what, count, source, repair };
     this.#departures.push(departure);
@@ -153,7 +158,7 @@ export class BranchingSimulation {
     this.#simulation.cutOff();
     if (departure.branch === this.#wanted) this.#way = this.#wayHere();
     this.#departures.pop();
-    this.#learn(depth, before, beginning, events);
+    this.#learn(depth, beginning, events);
   }
 
   #wayHere(): Way {
@@ -165,12 +170,12 @@ export class BranchingSimulation {
    * What a branch found: the squares of its figures, less those of the branches off it. That is on average the square of what it
    * would find with ever more of these.
    */
-  #learn(depth: number, before: Float64Array, { situation, one, weight }: Beginning, events: number): void {
+  #learn(depth: number, { situation, one, weight }: Beginning, events: number): void {
     const cell = situation * this.#sources.classes.length + one;
     this.#findings.branches[cell]++;
     this.#findings.branchEvents[cell] += events;
     this.#simulation.counted().forEach((value, figure) => {
-      const square = (value - before[figure]) ** 2;
+      const square = (value - this.#before[depth][figure]) ** 2;
       this.#findings.squares[figure][cell] += (square - this.#squares[depth][figure]) / (weight * weight);
       this.#squares[depth - 1][figure] += square;
     });

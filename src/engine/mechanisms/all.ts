@@ -2,7 +2,7 @@
 
 import { BadPatches } from "./bad-patches.ts";
 import type { Context } from "./context.ts";
-import { Demand } from "./demand.ts";
+import { Demand } from "./demand/demand.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { Dependencies } from "./failures/dependencies.ts";
 import { Failures } from "./failures/failures.ts";

@@ -160,8 +160,8 @@ export class Events {
   managementReturned = (_cluster: number): void => {};
   /** Room has appeared in a cluster, or management came back: whoever waits may try again. */
   capacityFreed = (_cluster: number): void => {};
-  /** CPU asked for and CPU denied in a cluster from now on, in cores, until the next call. */
-  demandChanged = (_cluster: number, _demanded: number, _unmet: number): void => {};
+  /** CPU asked for and CPU denied in a cluster in cores, from a time on, s, which may be past, until the next call. */
+  demandChanged = (_cluster: number, _demanded: number, _unmet: number, _since: number): void => {};
 }
 
 export type EventName = keyof Events;

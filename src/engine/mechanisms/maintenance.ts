@@ -206,7 +206,7 @@ export class Maintenance {
   /** Whether the rest of the cluster has room enough without a host, and its volumes the copies they need. */
   #canSpare(host: number): boolean {
     const { admission, volumes } = this.#uses;
-    return admission.admitsWithout(host) && volumes.canSpare(host) && volumes.areWholeFor(host);
+    return volumes.areWholeFor(host) && admission.admitsWithout(host) && volumes.canSpare(host);
   }
 
   /** A host is down or out of touch, or an instance is lost or just starting. */

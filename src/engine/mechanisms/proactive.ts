@@ -14,6 +14,7 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
+import { ShortLists } from "../../kernel/short-lists.ts";
 import { engineCause } from "../../model/parts.ts";
 import { RUNNING } from "../state/state.ts";
 import type { Context } from "./context.ts";
@@ -41,7 +42,7 @@ export class Proactive {
   readonly #isSevere: Uint8Array;
   readonly #incident: Int32Array;
   /** By cluster: hosts that something is to be done with. */
-  readonly #busy: Int32Array;
+  readonly #busy: ShortLists;
 
   // The instance looked for a place for.
   #instance = NONE;
@@ -64,7 +65,7 @@ export class Proactive {
     this.#stage = arrays.uint8(count);
     this.#isSevere = arrays.uint8(count);
     this.#incident = arrays.int32(count);
-    this.#busy = arrays.int32(model.clusters.length);
+    this.#busy = new ShortLists(arrays, model.clusters.length, count);
   }
 
   /** A failure of the host is announced. */
@@ -86,7 +87,7 @@ export class Proactive {
     engine.queue.cancel(this.#delayTimer + host);
     engine.queue.cancel(this.#retryTimer + host);
     this.#isSevere[host] = 0;
-    if (this.#wanted[host] !== NOTHING) this.#busy[model.hosts[host].cluster]--;
+    if (this.#wanted[host] !== NOTHING) this.#busy.remove(model.hosts[host].cluster, host);
     this.#wanted[host] = NOTHING;
     this.#enter(host, NOTHING);
   }
@@ -102,11 +103,10 @@ export class Proactive {
 
   /** Room, a host, management or a migration's end: what could not be done yet may be possible now. */
   capacityFreed(cluster: number): void {
-    if (this.#busy[cluster] === 0) return;
     const { queue } = this.#context.engine;
-    for (const host of this.#context.model.clusters[cluster].hosts) {
+    for (let host = this.#busy.first(cluster); host !== NONE; host = this.#busy.next(host)) {
       const timer = this.#lookTimer + host;
-      if (this.#wanted[host] !== NOTHING && !queue.isPending(timer)) queue.schedule(timer, queue.now);
+      if (!queue.isPending(timer)) queue.schedule(timer, queue.now);
     }
   }
 
@@ -116,7 +116,7 @@ export class Proactive {
     const { cluster } = model.hosts[host];
     const { mode } = model.clusters[cluster].proactive;
     const isEmptied = mode === "maintenance" || (mode === "mixed" && this.#isSevere[host] === 1);
-    if (this.#wanted[host] === NOTHING) this.#busy[cluster]++;
+    if (this.#wanted[host] === NOTHING) this.#busy.add(cluster, host);
     this.#wanted[host] = isEmptied ? EMPTYING : QUARANTINED;
     this.#look(host);
   }

@@ -99,15 +99,16 @@ export class Activity implements Partial<Events> {
     this.#strandedSince[instance] = NOT_STRANDED;
   }
 
-  demandChanged(cluster: number, demanded: number, unmet: number): void {
-    this.#settleDemand(cluster);
+  demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
+    this.#settleDemand(cluster, since);
     this.#demandNow[cluster] = demanded;
     this.#unmetNow[cluster] = unmet;
   }
 
   end(events: number, incidents: number): void {
     for (let instance = 0; instance < this.#strandedSince.length; instance++) this.instanceStarting(instance);
-    for (let cluster = 0; cluster < this.#since.length; cluster++) this.#settleDemand(cluster);
+    for (let cluster = 0; cluster < this.#since.length; cluster++)
+      this.#settleDemand(cluster, this.#engine.queue.now);
     const row = this.rows.add();
     const { columns } = this.rows;
     columns.events[row] = events;
@@ -124,12 +125,11 @@ export class Activity implements Partial<Events> {
     this.#counts[counter]++;
   }
 
-  #settleDemand(cluster: number): void {
-    const { now } = this.#engine.queue;
-    const elapsed = now - this.#since[cluster];
+  #settleDemand(cluster: number, until: number): void {
+    const elapsed = until - this.#since[cluster];
     this.#demanded[cluster] += elapsed * this.#demandNow[cluster];
     this.#unmet[cluster] += elapsed * this.#unmetNow[cluster];
-    this.#since[cluster] = now;
+    this.#since[cluster] = until;
   }
 }
 

@@ -18,6 +18,8 @@ import { PHASES } from "./phases.ts";
 /** `downSince` of a service that is up. */
 const UP = -1;
 
+const PHASE_COLUMNS = PHASES.map((phase) => `${phase}_s` as const);
+
 export class Availability implements Partial<Events> {
   readonly outages = new ColumnLog(OUTAGES);
   readonly totals = new ColumnLog(REPLICATIONS);
@@ -30,6 +32,7 @@ export class Availability implements Partial<Events> {
   readonly #incident: Int32Array;
   readonly #path: Path;
   /** Expected in a replication, by what has ended so far. */
+  readonly #counted: Float64Array;
   readonly #downtime: Float64Array;
   readonly #count: Float64Array;
   readonly #longest: Float64Array;
@@ -46,8 +49,9 @@ export class Availability implements Partial<Events> {
     this.#downSince = engine.arrays.float64(services).fill(UP);
     this.#incident = engine.arrays.int32(services);
     this.#path = path;
-    this.#downtime = engine.counts.float64(services);
-    this.#count = engine.counts.float64(services);
+    this.#counted = engine.counts.float64(2 * services);
+    this.#downtime = this.#counted.subarray(0, services);
+    this.#count = this.#counted.subarray(services);
     this.#longest = engine.counts.float64(services);
     this.#number = engine.counts.int32(1);
   }
@@ -64,9 +68,9 @@ export class Availability implements Partial<Events> {
     for (let service = 0; service < this.#downSince.length; service++) this.#close(service, true);
   }
 
-  /** Of what has ended so far: the downtime of each service, s, and then the number of its outages. */
+  /** Of what has ended so far: the downtime of each service, s, and then the number of its outages. No copy. */
   counted(): Float64Array {
-    return Float64Array.of(...this.#downtime, ...this.#count);
+    return this.#counted;
   }
 
   /** Writes the totals. */
@@ -118,8 +122,9 @@ export class Availability implements Partial<Events> {
     columns.part[row] = this.#incidents.partOf(incident);
     columns.censored[row] = censored ? 1 : 0;
     columns.contributing[row] = this.#blame.contributors(service);
-    PHASES.forEach((phase, index) => {
-      columns[`${phase}_s`][row] = this.#blame.secondsIn(service, index);
-    });
+    for (let phase = 0; phase < PHASE_COLUMNS.length; phase++) {
+      const seconds = this.#blame.secondsIn(service, phase);
+      if (seconds > 0) columns[PHASE_COLUMNS[phase]][row] = seconds;
+    }
   }
 }

@@ -12,9 +12,10 @@ import { ColumnLog } from "../../results/column-log.ts";
 import { CHAINS, PARTS } from "../../results/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Path } from "../state/path.ts";
-import { BookedTimes } from "./booked-times.ts";
+import { BookedTimes, CONTRIBUTING, CRITICAL, DIRECT } from "./booked-times.ts";
 import { CausalChains } from "./causal-chains.ts";
 import { Counterfactual } from "./counterfactual.ts";
+import { Culprits } from "./culprits.ts";
 import { FaultTree, type Finder } from "./fault-tree.ts";
 import type { Incidents } from "./incidents.ts";
 import type { PartTimes } from "./part-times.ts";
@@ -37,7 +38,6 @@ export class Blame {
   readonly #waiting: Waiting;
   readonly #causal: CausalChains;
   readonly #path: Path;
-  readonly #partCount: number;
 
   /** By service: 1 while it is down, and the seconds of its current outage by phase. How many are down. */
   readonly #isDown: Uint8Array;
@@ -56,15 +56,20 @@ export class Blame {
   readonly #marked: Uint8Array;
   /** By part found: its incident. */
   readonly #incidentFound: Int32Array;
-  /** Keeps the chains to incidents of marked parts. */
+  /** The chains that were found, one after the other: incident, length, parts. */
+  #chains: number[] = [];
   readonly #keepChain: Finder = (incident, chain, depth) => {
-    if (this.#marked[this.#incidents.partOf(incident)] === 1) this.#causal.keep(incident, chain, depth);
-  };
-  readonly #keepPart: Finder = (incident) => {
     const part = this.#incidents.partOf(incident);
+    if (this.#marked[part] === 0) this.#incidentFound[part] = incident;
+    else if (this.#incidentFound[part] === incident) return;
+    this.#keepCulprit(part);
+    this.#chains.push(incident, depth);
+    for (let i = 0; i < depth; i++) this.#chains.push(chain[i]);
+  };
+  readonly #keepPart: Finder = (incident) => this.#keepCulprit(this.#incidents.partOf(incident));
+  readonly #keepCulprit = (part: number) => {
     if (this.#marked[part] === 1) return;
     this.#marked[part] = 1;
-    this.#incidentFound[part] = incident;
     this.#found[this.#foundCount++] = part;
   };
 
@@ -77,11 +82,15 @@ export class Blame {
     this.#incidents = incidents;
     this.#partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
-    this.#terms = new Terms(model, parts, reasons, partOf);
+    const culprits = new Culprits(context, reasons, incidents);
+    this.#terms = new Terms(model, parts, reasons, {
+      culpritOf: (part) => culprits.of(part),
+      phaseOf: (part) => this.#waiting.phaseOfPart(part),
+    });
     this.#tree = new FaultTree(model, parts, state, reasons, this.#terms);
     this.#counterfactual = new Counterfactual(model, parts, state, reasons, this.#terms, partOf);
     this.#waiting = new Waiting(model, parts, state, reasons, this.#terms);
-    this.#partCount = partNames(model).length;
+    const partCount = partNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;
     this.#causal = new CausalChains(arrays, services);
@@ -91,19 +100,22 @@ export class Blame {
     this.#phases = arrays.float64(services * PHASES.length);
     this.#downCount = arrays.int32(1);
     this.#bookedTo = arrays.float64(1);
-    this.#times = new BookedTimes(engine, services, this.#partCount);
-    this.#found = new Int32Array(this.#partCount);
-    this.#marked = new Uint8Array(this.#partCount);
-    this.#incidentFound = new Int32Array(this.#partCount);
+    this.#times = new BookedTimes(context);
+    this.#found = new Int32Array(partCount);
+    this.#marked = new Uint8Array(partCount);
+    this.#incidentFound = new Int32Array(partCount);
   }
 
   /** Books the time since the last change; to be called before anything that matters here changes. */
   settle(): void {
+    if (this.#downCount[0] > 0 && this.#engine.queue.now > this.#bookedTo[0]) this.#bookAll();
+  }
+
+  #bookAll(): void {
     const { now } = this.#engine.queue;
     const from = this.#bookedTo[0];
     this.#bookedTo[0] = now;
-    if (this.#downCount[0] === 0 || now === from) return;
-    this.#terms.newMoment();
+    this.#terms.update();
     for (let service = 0; service < this.#isDown.length; service++) {
       if (this.#isDown[service] === 1 && this.#isNew[service] === 1) this.#findChains(service);
     }
@@ -117,6 +129,7 @@ export class Blame {
   serviceDown(service: number): void {
     this.#isDown[service] = 1;
     this.#downCount[0]++;
+    this.#bookedTo[0] = this.#engine.queue.now;
     this.#phases.fill(0, service * PHASES.length, (service + 1) * PHASES.length);
     this.#isNew[service] = 1;
     this.#trigger[service] = this.#engine.queue.incident;
@@ -161,20 +174,20 @@ export class Blame {
   end(): void {
     const services = this.#model.services.length;
     if (services === 0) return;
-    for (let part = 0; part < this.#partCount; part++) {
+    for (const part of this.#times.parts) {
       const failed = this.#partTimes.failedTime(part);
       if (failed > 0) this.#writePart(part, NONE, failed, 0, 0, 0);
       for (let service = 0; service < services; service++) {
-        const contributing = this.#times.total("contributing", service, part);
+        const contributing = this.#times.total(CONTRIBUTING, service, part);
         if (contributing === 0) continue;
-        const critical = this.#times.total("critical", service, part);
+        const critical = this.#times.total(CRITICAL, service, part);
         this.#writePart(
           part,
           service,
           failed,
           contributing,
           critical,
-          this.#times.total("direct", service, part),
+          this.#times.total(DIRECT, service, part),
         );
       }
     }
@@ -187,28 +200,34 @@ export class Blame {
   #findChains(service: number): void {
     this.#isNew[service] = 0;
     const trigger = this.#trigger[service];
-    this.#findParts(service);
+    const chains: number[] = [];
+    this.#chains = chains;
+    this.#findParts(service, this.#keepChain);
     const found = this.#found.subarray(0, this.#foundCount);
     found.sort((a, b) => this.#incidentFound[a] - this.#incidentFound[b]);
     const last = trigger === NONE ? NONE : this.#incidents.partOf(trigger);
     const needed = this.#counterfactual.keepNeeded(found, last, service);
     for (let i = 0; i < needed; i++) this.#marked[this.#found[i]] = 1;
     this.#causal.begin(service);
-    this.#tree.visit(service, this.#keepChain);
+    for (let at = 0; at < chains.length; at += 2 + chains[at + 1]) {
+      const incident = chains[at];
+      if (this.#marked[this.#incidents.partOf(incident)] === 1)
+        this.#causal.keep(incident, chains, at + 2, chains[at + 1]);
+    }
     this.#causal.end(trigger, this.#parts.firstService + service);
     for (let i = 0; i < needed; i++) this.#marked[this.#found[i]] = 0;
   }
 
   /** Puts the parts to blame for a service that is down into `found`. */
-  #findParts(service: number): void {
+  #findParts(service: number, find: Finder, blame?: (culprit: number) => void): void {
     this.#foundCount = 0;
-    this.#tree.visit(service, this.#keepPart);
+    this.#tree.visit(service, find, blame);
     for (let i = 0; i < this.#foundCount; i++) this.#marked[this.#found[i]] = 0;
   }
 
   #book(service: number, elapsed: number): void {
     this.#phases[service * PHASES.length + this.#waiting.phaseOf(service)] += elapsed;
-    this.#findParts(service);
+    this.#findParts(service, this.#keepPart, this.#keepCulprit);
     for (let i = 0; i < this.#foundCount; i++) {
       const part = this.#found[i];
       const isCritical = this.#counterfactual.isUpWithout(part, service);

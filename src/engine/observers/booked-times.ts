@@ -2,67 +2,83 @@
  * Downtime of services with, and because of, the failures of parts, s. It is booked to the outage under way; when that ends, it
  * is added to what is counted of the replication.
  */
-import type { Engine } from "../../kernel/engine.ts";
+import type { Journal } from "../../kernel/journal.ts";
+import { NONE } from "../../kernel/none.ts";
+import { partNames } from "../../model/parts.ts";
+import type { Context } from "../mechanisms/context.ts";
 
-/** By service and part. */
-interface Times {
-  /** Downtime with the part's failure among what kept the service down. */
-  readonly contributing: Float64Array;
-  /** Downtime there would not be without it, and of that what fell into the time in which the part was failed. */
-  readonly critical: Float64Array;
-  readonly direct: Float64Array;
-}
+/** Downtime with the part's failure among what kept the service down. */
+export const CONTRIBUTING = 0;
+/** Downtime there would not be without it, and of that what fell into the time in which the part was failed. */
+export const CRITICAL = 1;
+export const DIRECT = 2;
+const TIMES = 3;
+/** After its times an account of the outage under way has the one that was opened before it, or -1. */
+const WIDTH = TIMES + 1;
 
 export class BookedTimes {
-  readonly #parts: number;
-  readonly #outage: Times;
-  /** Parts with time booked in the outage of each service, and how many there are. */
-  readonly #booked: Int32Array;
-  readonly #bookedCount: Int32Array;
-  readonly #all: Times;
+  /** Those with which an incident can begin: of instances only what a script names. Each has an account with each service. */
+  readonly parts: readonly number[];
+  readonly #positionOf: Int32Array;
+  readonly #journal: Journal;
+  readonly #outage: Float64Array;
+  /** By service: the account opened last in its outage. */
+  readonly #last: Int32Array;
+  readonly #all: Float64Array;
 
-  constructor({ arrays, counts }: Engine, services: number, parts: number) {
-    this.#parts = parts;
-    const times = (from: Engine["arrays"]): Times => ({
-      contributing: from.float64(services * parts),
-      critical: from.float64(services * parts),
-      direct: from.float64(services * parts),
+  constructor({ model, engine, parts }: Context) {
+    const inScript = new Set(
+      model.script.flatMap(({ part }) => (part.kind === "instance" ? [parts.of(part)] : [])),
+    );
+    const all = [...partNames(model).keys()];
+    this.parts = all.filter(
+      (part) => part < parts.firstInstance || part >= parts.firstDomain || inScript.has(part),
+    );
+    this.#positionOf = new Int32Array(all.length);
+    this.parts.forEach((part, position) => {
+      this.#positionOf[part] = position;
     });
-    this.#outage = times(arrays);
-    this.#booked = arrays.int32(services * parts);
-    this.#bookedCount = arrays.int32(services);
-    this.#all = times(counts);
+    const accounts = model.services.length * this.parts.length;
+    this.#journal = engine.arrays.journal(accounts, WIDTH);
+    this.#outage = this.#journal.float64();
+    this.#last = engine.arrays.int32(model.services.length).fill(NONE);
+    this.#all = engine.counts.float64(TIMES * accounts);
   }
 
   /** Books time of an outage of a service to a part. */
   book(service: number, part: number, elapsed: number, isCritical: boolean, isDirect: boolean): void {
-    const at = service * this.#parts + part;
-    const { contributing, critical, direct } = this.#outage;
-    if (contributing[at] === 0) this.#booked[service * this.#parts + this.#bookedCount[service]++] = part;
-    contributing[at] += elapsed;
-    if (isCritical) critical[at] += elapsed;
-    if (isDirect) direct[at] += elapsed;
+    const account = this.#accountOf(service, part);
+    const outage = this.#outage;
+    const at = WIDTH * account;
+    this.#journal.changing(account);
+    if (outage[at + CONTRIBUTING] === 0) {
+      outage[at + TIMES] = this.#last[service];
+      this.#last[service] = account;
+    }
+    outage[at + CONTRIBUTING] += elapsed;
+    if (isCritical) outage[at + CRITICAL] += elapsed;
+    if (isDirect) outage[at + DIRECT] += elapsed;
   }
 
   /** The outage of a service is over and counts so often. */
   close(service: number, weight: number): void {
-    const first = service * this.#parts;
-    for (let i = first; i < first + this.#bookedCount[service]; i++) {
-      const at = first + this.#booked[i];
-      this.#move("contributing", at, weight);
-      this.#move("critical", at, weight);
-      this.#move("direct", at, weight);
+    const outage = this.#outage;
+    for (let account = this.#last[service]; account !== NONE; account = outage[WIDTH * account + TIMES] | 0) {
+      this.#journal.changing(account);
+      for (let time = 0; time < TIMES; time++) {
+        this.#all[TIMES * account + time] += weight * outage[WIDTH * account + time];
+        outage[WIDTH * account + time] = 0;
+      }
     }
-    this.#bookedCount[service] = 0;
+    this.#last[service] = NONE;
   }
 
-  /** Of all outages that are over. */
-  total(time: keyof Times, service: number, part: number): number {
-    return this.#all[time][service * this.#parts + part];
+  /** One of the times, of all outages that are over. */
+  total(time: number, service: number, part: number): number {
+    return this.#all[TIMES * this.#accountOf(service, part) + time];
   }
 
-  #move(time: keyof Times, at: number, weight: number): void {
-    this.#all[time][at] += weight * this.#outage[time][at];
-    this.#outage[time][at] = 0;
+  #accountOf(service: number, part: number): number {
+    return service * this.parts.length + this.#positionOf[part];
   }
 }

@@ -1,8 +1,9 @@
 /** The chains from root causes to the services that are down, as they were when each outage began. */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
+import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import { DEPTH_MAX, type Finder } from "./fault-tree.ts";
+import { DEPTH_MAX } from "./fault-tree.ts";
 
 /** Chains kept of one outage, one per incident; an outage with more root causes is told by those found first. */
 export const CHAINS_MAX = 32;
@@ -13,13 +14,15 @@ export class CausalChains {
   readonly #incident: Int32Array;
   readonly #length: Int32Array;
   readonly #parts: Int32Array;
+  readonly #journal: Journal;
   #service = 0;
 
   constructor(arrays: StateArrays, services: number) {
     this.#count = arrays.int32(services);
     this.#incident = arrays.int32(services * CHAINS_MAX);
     this.#length = arrays.int32(services * CHAINS_MAX);
-    this.#parts = arrays.int32(services * CHAINS_MAX * DEPTH_MAX);
+    this.#journal = arrays.journal(services * CHAINS_MAX, DEPTH_MAX);
+    this.#parts = this.#journal.int32();
   }
 
   /** Forgets the chains of a service; `keep` adds to it from now on. */
@@ -28,24 +31,25 @@ export class CausalChains {
     this.#count[service] = 0;
   }
 
-  /** Keeps the first chain found to each incident. */
-  readonly keep: Finder = (incident, chain, depth) => {
+  /** Keeps the first chain found to each incident: `depth` of the `parts` from `first` on. */
+  keep(incident: number, parts: readonly number[], first: number, depth: number): void {
     const service = this.#service;
     const count = this.#count[service];
     if (count === CHAINS_MAX || this.#has(service, incident)) return;
     const at = service * CHAINS_MAX + count;
+    this.#journal.changing(at);
     this.#incident[at] = incident;
     this.#length[at] = depth;
-    for (let i = 0; i < depth; i++) this.#parts[at * DEPTH_MAX + i] = chain[i];
+    for (let i = 0; i < depth; i++) this.#parts[at * DEPTH_MAX + i] = parts[first + i];
     this.#count[service]++;
-  };
+  }
 
   /** Makes sure that the incident which set the outage off is among them: at the last place if there is no other. */
   end(trigger: number, servicePart: number): void {
     const service = this.#service;
     if (trigger === NONE || this.#has(service, trigger)) return;
     if (this.#count[service] === CHAINS_MAX) this.#count[service]--;
-    this.keep(trigger, Int32Array.of(servicePart), 1);
+    this.keep(trigger, [servicePart], 0, 1);
   }
 
   count(service: number): number {

@@ -26,6 +26,10 @@ export class Counterfactual {
   #stamp = 0;
   /** By part: 1 for those taken as if they had never failed. */
   readonly #excused: Uint8Array;
+  readonly #excusedParts: number[] = [];
+  /** By cluster: whether there would be more room, for the question with this stamp. */
+  readonly #roomAsked: Float64Array;
+  readonly #roomAnswer: Uint8Array;
 
   /** `partOf` is the part whose failure began an incident. */
   constructor(
@@ -45,13 +49,15 @@ export class Counterfactual {
     this.#asked = new Float64Array(parts.count);
     this.#answer = new Uint8Array(parts.count);
     this.#excused = new Uint8Array(partNames(model).length);
+    this.#roomAsked = new Float64Array(model.clusters.length);
+    this.#roomAnswer = new Uint8Array(model.clusters.length);
   }
 
   /** Whether a service would be up without the failures of one part. */
   isUpWithout(part: number, service: number): boolean {
-    this.#excused[part] = 1;
-    const isUp = this.#isServiceUp(service);
-    this.#excused[part] = 0;
+    this.#excuse(part);
+    const isUp = this.#isUp(this.#parts.firstService + service);
+    this.#accuseLast();
     return isUp;
   }
 
@@ -62,18 +68,24 @@ export class Counterfactual {
   keepNeeded(parts: Int32Array, last: number, service: number): number {
     let kept = 0;
     for (const part of parts) {
-      this.#excused[part] = 1;
-      if (part !== last && !this.#isServiceUp(service)) continue;
-      this.#excused[part] = 0;
+      this.#excuse(part);
+      if (part !== last && !this.#isUp(this.#parts.firstService + service)) continue;
+      this.#accuseLast();
       parts[kept++] = part;
     }
-    this.#excused.fill(0);
+    while (this.#excusedParts.length > 0) this.#accuseLast();
     return kept;
   }
 
-  #isServiceUp(service: number): boolean {
+  /** Begins another question. */
+  #excuse(part: number): void {
+    this.#excused[part] = 1;
+    this.#excusedParts.push(part);
     this.#stamp++;
-    return this.#isUp(this.#parts.firstService + service);
+  }
+
+  #accuseLast(): void {
+    this.#excused[this.#excusedParts.pop() as number] = 0;
   }
 
   #isUp(part: number): boolean {
@@ -92,14 +104,19 @@ export class Counterfactual {
     if (part < firstDomain) return this.#isInstanceUp(part - firstInstance);
     if (part < firstQuorum) return this.#isDomainUp(part - firstDomain);
     if (part < firstService) return this.#isQuorumUp(part - firstQuorum);
-    return this.#terms.of(part - firstService).every(({ need, parts, down, keptBy }) => {
-      let lacking = need - (parts.length - down.length);
-      for (let i = 0; i < down.length && lacking > 0; i++) {
-        const isKeptDown = keptBy[i] !== NONE && this.#excused[keptBy[i]] === 0;
-        if (!isKeptDown && this.#isUp(down[i])) lacking--;
-      }
-      return lacking <= 0;
-    });
+    return this.#isServiceUp(part - firstService);
+  }
+
+  #isServiceUp(service: number): boolean {
+    for (const term of this.#terms.of(service)) {
+      let { lacking } = term;
+      if (lacking <= 0) continue;
+      for (const part of this.#excusedParts) lacking -= term.keptBy.get(part) ?? 0;
+      const { tangled } = term;
+      for (let i = 0; i < tangled.length && lacking > 0; i++) if (this.#isUp(tangled[i])) lacking--;
+      if (lacking > 0) return false;
+    }
+    return true;
   }
 
   #isQuorumUp(quorum: number): boolean {
@@ -154,12 +171,16 @@ export class Counterfactual {
 
   /** One more host of the cluster would be up, with its storage: taken as enough for one instance. */
   #isThereMoreRoom(instance: number): boolean {
-    const { hosts } = this.#model.clusters[this.#state.clusterOf(instance)];
-    return hosts.some((host) => {
+    const cluster = this.#state.clusterOf(instance);
+    if (this.#roomAsked[cluster] === this.#stamp) return this.#roomAnswer[cluster] === 1;
+    const isMore = this.#model.clusters[cluster].hosts.some((host) => {
       const isStalled = this.#reasons.isStalled(host);
       if (!isStalled && this.#reasons.up[host] === 1) return false;
       return this.#isUp(host) && (!isStalled || this.#areReasonsGone(host, this.#reasons.stalledBy, STALLED));
     });
+    this.#roomAsked[cluster] = this.#stamp;
+    this.#roomAnswer[cluster] = isMore ? 1 : 0;
+    return isMore;
   }
 
   #isHostUp(host: number): boolean {

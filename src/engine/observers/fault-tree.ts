@@ -11,7 +11,7 @@ import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
 import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
-import { isUnmet, type Terms } from "./terms.ts";
+import type { Terms } from "./terms.ts";
 
 /** Parts in the chain from a service to a root cause; four more for each level of nesting. */
 export const DEPTH_MAX = 32;
@@ -28,9 +28,11 @@ export class FaultTree {
   readonly #chain = new Int32Array(DEPTH_MAX);
   /** Each part is entered once in a visit; `stamp` is that of the visit. */
   readonly #entered: Float64Array;
+  readonly #stallEntered: Float64Array;
   readonly #clusterEntered: Float64Array;
   #stamp = 0;
   #find: Finder = () => {};
+  #blame: ((culprit: number) => void) | undefined;
 
   constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: Terms) {
     this.#model = model;
@@ -39,13 +41,15 @@ export class FaultTree {
     this.#reasons = reasons;
     this.#terms = terms;
     this.#entered = new Float64Array(parts.count);
+    this.#stallEntered = new Float64Array(model.hosts.length);
     this.#clusterEntered = new Float64Array(model.clusters.length);
   }
 
-  /** Tells `find` of all incidents that keep a service down. */
-  visit(service: number, find: Finder): void {
+  /** Tells `find` of all incidents that keep a service down; with `blame`, tells that instead of the culprits which terms know. */
+  visit(service: number, find: Finder, blame?: (culprit: number) => void): void {
     this.#stamp++;
     this.#find = find;
+    this.#blame = blame;
     this.#enter(this.#parts.firstService + service, 0);
   }
 
@@ -63,8 +67,10 @@ export class FaultTree {
 
   #enterService(service: number, depth: number): void {
     for (const term of this.#terms.of(service)) {
-      if (!isUnmet(term)) continue;
-      for (const part of term.down) this.#enter(part, depth);
+      if (term.lacking <= 0) continue;
+      const blame = this.#blame;
+      if (blame !== undefined) for (const culprit of term.keptBy.keys()) blame(culprit);
+      for (const part of blame === undefined ? term.down : term.tangled) this.#enter(part, depth);
     }
   }
 
@@ -172,7 +178,8 @@ export class FaultTree {
 
   /** A host that is up but has lost its storage. */
   #enterStalledHost(host: number, depth: number): void {
-    if (depth === DEPTH_MAX) return;
+    if (this.#stallEntered[host] === this.#stamp || depth === DEPTH_MAX) return;
+    this.#stallEntered[host] = this.#stamp;
     this.#chain[depth] = host;
     for (const requirement of this.#reasons.felt(host)) {
       if (STALLED.has(requirement.effect)) this.#enterRequirement(requirement, depth + 1);

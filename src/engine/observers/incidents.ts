@@ -24,7 +24,7 @@ export class Incidents implements Partial<Events> {
   readonly #opened: Int32Array;
   /** The host or domain (a part) of each failure process. */
   readonly #ownerOf: Int32Array;
-  readonly #kept = new KeptRows(() => [...Object.values(this.rows.columns), this.#open]);
+  readonly #kept = new KeptRows(() => [...this.rows.arrays, this.#open]);
   /** Row of incident 0 of the replication under way; incidents are numbered from 0 in each replication. */
   #firstRow = 0;
   /** What an incident has taken down and is not back yet, by row. */

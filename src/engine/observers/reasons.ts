@@ -14,6 +14,7 @@ import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
+import { Changes } from "./changes.ts";
 import {
   BOOT,
   CAPACITY,
@@ -43,6 +44,8 @@ export const BY_PAUSE = 3;
 
 /** Knows where volumes are kept. */
 export interface Holders {
+  /** Instances with the same number have the same holders. */
+  dataSetOf(instance: number): number;
   /** Shows `visit` each part that holds a piece of an instance's volume: hosts, or a domain that votes. */
   visitHolders(instance: number, visit: (part: number) => void): void;
 }
@@ -79,6 +82,17 @@ export class Reasons implements Partial<Events> {
   readonly unreachableBy: Lists;
   readonly stalledBy: Lists;
   readonly processesOfDomain: Lists;
+  /** Parts whose own reasons have changed; all, where that concerns a domain or a whole cluster. */
+  readonly changes: Changes;
+  /** Number of the moment that is being explained: what was worked out in another is not to be trusted. */
+  moment = 0;
+  /** What `holdersDown` said last. */
+  #lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
+  /** By process: its host, or -1. By service: 1 if it manages a cluster. */
+  readonly #hostOf: Int32Array;
+  readonly #isManagement: Uint8Array;
+  /** By cluster: hosts that are up and have their storage. */
+  readonly #serving: Int32Array;
 
   readonly #holders: Holders;
   readonly #model: Model;
@@ -128,57 +142,76 @@ export class Reasons implements Partial<Events> {
     this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE);
     this.stalledBy = processesOf(model, "host", model.hosts.length, STALLED);
     this.processesOfDomain = processesOf(model, "domain", model.domains.length);
+    this.changes = new Changes(parts.count);
+    this.#hostOf = Int32Array.from(model.processes, ({ owner, subject }) =>
+      owner === "host" ? subject : NONE,
+    );
+    this.#isManagement = new Uint8Array(model.services.length);
+    for (const { management } of model.clusters) if (management >= 0) this.#isManagement[management] = 1;
+    this.#serving = arrays.int32(model.clusters.length);
   }
 
   processFailed(process: number): void {
     this.processIncident[process] = this.#engine.queue.incident;
+    this.#changed(this.#hostOf[process]);
   }
 
   processRepaired(process: number): void {
     this.processIncident[process] = NONE;
+    this.#changed(this.#hostOf[process]);
   }
 
   partChanged(part: number, up: boolean): void {
+    const { firstInstance, firstService } = this.#parts;
+    if (part < firstInstance) this.#setHost(part, up ? 1 : 0, this.#isStalled[part]);
+    else if (part >= firstService && this.#isManagement[part - firstService] === 1) this.changes.addAll();
+    else this.#changed(part);
     this.up[part] = up ? 1 : 0;
     if (up) return;
     this.downIncident[part] = this.#engine.queue.incident;
-    const instance = part - this.#parts.firstInstance;
+    const instance = part - firstInstance;
     if (instance >= 0 && part < this.#parts.firstDomain) this.#instanceUnavailable(instance);
   }
 
   hostLost(host: number): void {
     this.hostPhase[host] = REPAIR;
+    this.changes.add(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostBooting(host: number): void {
     this.hostPhase[host] = BOOT;
+    this.changes.add(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostStaysDown(host: number): void {
     this.hostPhase[host] = REPAIR;
+    this.changes.add(host);
   }
 
   requirementFelt(part: number, position: number, isFelt: boolean): void {
     this.#isFelt[this.#firstRequirement[part] + position] = isFelt ? 1 : 0;
+    this.#changed(part);
   }
 
   hostTakenOut(host: number): void {
     this.hostPhase[host] = MAINTENANCE;
+    this.changes.add(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostReturned(host: number): void {
     this.hostPhase[host] = NOTHING;
+    this.changes.add(host);
   }
 
   effectBegan(host: number, effect: Effect): void {
-    if (effect === "stall") this.#isStalled[host] = 1;
+    if (effect === "stall") this.#setHost(host, this.up[host], 1);
   }
 
   effectEnded(host: number, effect: Effect): void {
-    if (effect === "stall") this.#isStalled[host] = 0;
+    if (effect === "stall") this.#setHost(host, this.up[host], 0);
   }
 
   instanceLost(instance: number): void {
@@ -204,12 +237,14 @@ export class Reasons implements Partial<Events> {
   #waits(instance: number, phase: Phase): void {
     const isWithoutVolume = phase === CAPACITY && this.#state.volumeDown[instance] === 1;
     this.instancePhase[instance] = isWithoutVolume ? STORAGE : phase;
+    this.changes.add(this.#parts.firstInstance + instance);
   }
 
   instanceRunning(instance: number): void {
     this.instancePhase[instance] = NOTHING;
     this.#isPaused[instance] = 0;
     this.instanceHost[instance] = this.#state.hostOf[instance];
+    this.changes.add(this.#parts.firstInstance + instance);
   }
 
   voterDiskLost(quorum: number, member: number): void {
@@ -258,11 +293,15 @@ export class Reasons implements Partial<Events> {
   }
 
   /** Parts that hold a piece of an instance's volume and are down. */
-  holdersDown(instance: number): number[] {
+  holdersDown(instance: number): readonly number[] {
+    const set = this.#holders.dataSetOf(instance);
+    const last = this.#lastHolders;
+    if (last.set === set && last.moment === this.moment) return last.down;
     const down: number[] = [];
     this.#holders.visitHolders(instance, (part) => {
       if (this.up[part] === 0) down.push(part);
     });
+    this.#lastHolders = { set, moment: this.moment, down };
     return down;
   }
 
@@ -340,9 +379,7 @@ export class Reasons implements Partial<Events> {
 
   /** Whether instances of a cluster can start anywhere: a host is up and has its storage. */
   isAnyHostServing(cluster: number): boolean {
-    return this.#model.clusters[cluster].hosts.some(
-      (host) => this.up[host] === 1 && this.#isStalled[host] === 0,
-    );
+    return this.#serving[cluster] > 0;
   }
 
   /** Whether the host of a lost instance is on its way back, and would start it then. */
@@ -351,11 +388,29 @@ export class Reasons implements Partial<Events> {
     return this.#state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
   }
 
+  /** -1 is some domain. */
+  #changed(part: number): void {
+    if (part === NONE || (part >= this.#parts.firstDomain && part < this.#parts.firstQuorum))
+      this.changes.addAll();
+    else this.changes.add(part);
+  }
+
+  #setHost(host: number, up: number, isStalled: number): void {
+    const change = (up & ~isStalled) - (this.up[host] & ~this.#isStalled[host]);
+    this.#isStalled[host] = isStalled;
+    this.changes.add(host);
+    if (change === 0 || this.#state.isBare[host] === 1) return;
+    const { cluster } = this.#model.hosts[host];
+    this.#serving[cluster] += change;
+    if (this.#serving[cluster] === Math.max(0, change)) this.changes.addAll();
+  }
+
   /** Reads, at the moment of the change, what became of an instance that is not available any more. */
   #instanceUnavailable(instance: number): void {
     const state = this.#state;
     const host = state.hostOf[instance];
     this.instanceHost[instance] = host;
+    this.changes.add(this.#parts.firstInstance + instance);
     const phase = state.phase[instance];
     if (phase === OFF || phase === LOST) {
       this.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;

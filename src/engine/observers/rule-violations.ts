@@ -5,13 +5,12 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
-import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import { ColumnLog } from "../../results/column-log.ts";
 import { VIOLATIONS } from "../../results/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
-import { KeptRules } from "../state/kept-rules.ts";
+import type { Rules } from "../state/rules.ts";
 import type { Incidents } from "./incidents.ts";
 
 const NEVER = -1;
@@ -21,8 +20,7 @@ export class RuleViolations implements Partial<Events> {
   readonly #model: Model;
   readonly #engine: Engine;
   readonly #incidents: Incidents;
-  readonly #kept: KeptRules;
-  readonly #rulesOf: Lists;
+  readonly #rules: Rules;
   /** By rule: since when it is broken and until when it was, NEVER for what is not so; the incident it began in. */
   readonly #since: Float64Array;
   readonly #until: Float64Array;
@@ -32,12 +30,7 @@ export class RuleViolations implements Partial<Events> {
     this.#model = model;
     this.#engine = engine;
     this.#incidents = incidents;
-    this.#kept = new KeptRules(model, state, () => engine.queue.now);
-    const rulesOf: number[][] = model.instances.map(() => []);
-    model.rules.forEach(({ instances }, rule) => {
-      for (const instance of instances) rulesOf[instance].push(rule);
-    });
-    this.#rulesOf = flatten(rulesOf);
+    this.#rules = state.rules;
     const rules = model.rules.length;
     this.#since = engine.arrays.float64(rules).fill(NEVER);
     this.#until = engine.arrays.float64(rules).fill(NEVER);
@@ -63,8 +56,8 @@ export class RuleViolations implements Partial<Events> {
 
   /** There may be a new place. */
   hostJoined(host: number): void {
-    this.#model.rules.forEach(({ spread, placeOfHost }, rule) => {
-      if (spread !== undefined && placeOfHost[host] >= 0) this.#look(rule);
+    this.#model.rules.forEach(({ kind, placeOfHost }, rule) => {
+      if (kind === "spread" && placeOfHost[host] >= 0) this.#look(rule);
     });
   }
 
@@ -79,13 +72,13 @@ export class RuleViolations implements Partial<Events> {
   }
 
   #lookAtRulesOf(instance: number): void {
-    const { start, items } = this.#rulesOf;
+    const { start, items } = this.#rules.of;
     for (let i = start[instance]; i < start[instance + 1]; i++) this.#look(items[i]);
   }
 
   #look(rule: number): void {
     const { now, incident } = this.#engine.queue;
-    const isBroken = !this.#kept.isKept(this.#model.rules[rule]);
+    const isBroken = !this.#rules.isKept(rule);
     const wasBroken = this.#since[rule] !== NEVER && this.#until[rule] === NEVER;
     if (isBroken === wasBroken) return;
     if (!isBroken) {

@@ -1,79 +1,102 @@
-/** The terms of services with their parts by number, and which of these are down at one moment. */
-
+/**
+ * The terms of services as they are now. A term can have thousands of parts, so only those are explained anew whose reasons have
+ * changed, and only when somebody asks. No state of the simulation: when that goes back to an earlier one, all is forgotten.
+ */
 import { NONE } from "../../kernel/none.ts";
+import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
+import { NOTHING, type Phase } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
+import { Term, UP } from "./term.ts";
 
-export interface TermState {
-  readonly need: number;
-  readonly parts: Int32Array;
-  /** Parts that are down, in their order: valid at the moment they were asked for. */
-  readonly down: number[];
-  /** For each of these the part without whose failure alone it would still be down: a host's own, or -1 where that is not known. */
-  readonly keptBy: number[];
+/** Of a part that is down. */
+export interface Explainer {
+  /** Or TANGLED. */
+  culpritOf(part: number): number;
+  phaseOf(part: number): Phase;
 }
 
 export class Terms {
+  readonly #parts: Parts;
   readonly #reasons: Reasons;
-  readonly #partOf: (incident: number) => number;
-  readonly #firstInstance: number;
-  readonly #ofService: readonly (readonly TermState[])[];
-  /** By service: the moment for which `down` is right. */
-  readonly #lookedAt: Float64Array;
-  #moment = 0;
+  readonly #explainer: Explainer;
+  readonly #ofService: readonly (readonly Term[])[];
+  /** By service: 1 while its terms are kept up to date. */
+  readonly #isKnown: Uint8Array;
+  /** By part: service, term and position, for each time it occurs. */
+  readonly #occurrences: Lists;
+  /** By host: the instances (parts) that were explained by it. */
+  readonly #explainedBy: number[][];
+  /** By part: the host in whose list it was put last, or -1 when that has been emptied. */
+  readonly #listedAt: Int32Array;
 
-  /** `partOf` is the part whose failure began an incident. */
-  constructor(model: Model, parts: Parts, reasons: Reasons, partOf: (incident: number) => number) {
+  constructor(model: Model, parts: Parts, reasons: Reasons, explainer: Explainer) {
+    this.#parts = parts;
     this.#reasons = reasons;
-    this.#partOf = partOf;
-    this.#firstInstance = parts.firstInstance;
-    this.#ofService = model.services.map(({ terms }) =>
-      terms.map(({ need, parts: own }) => ({
-        need,
-        parts: Int32Array.from(own, (part) => parts.of(part)),
-        down: [],
-        keptBy: [],
-      })),
+    this.#explainer = explainer;
+    const occurrences = Array.from({ length: parts.count }, (): number[] => []);
+    this.#ofService = model.services.map(({ terms }, service) =>
+      terms.map((term, index) => {
+        const own = Int32Array.from(term.parts, (part) => parts.of(part));
+        own.forEach((part, position) => {
+          occurrences[part].push(service, index, position);
+        });
+        return new Term(term.need, own);
+      }),
     );
-    this.#lookedAt = new Float64Array(model.services.length);
+    this.#occurrences = flatten(occurrences);
+    this.#isKnown = new Uint8Array(model.services.length);
+    this.#explainedBy = model.hosts.map(() => []);
+    this.#listedAt = new Int32Array(parts.count).fill(NONE);
   }
 
-  /** Something may have changed since the terms were last looked at. */
-  newMoment(): void {
-    this.#moment++;
-  }
-
-  /** The terms of a service as they are now; looked at once in a moment, as a term can have thousands of parts. */
-  of(service: number): readonly TermState[] {
-    const terms = this.#ofService[service];
-    if (this.#lookedAt[service] === this.#moment) return terms;
-    this.#lookedAt[service] = this.#moment;
-    const { up } = this.#reasons;
-    for (const { parts, down, keptBy } of terms) {
-      down.length = 0;
-      keptBy.length = 0;
-      for (let i = 0; i < parts.length; i++) {
-        if (up[parts[i]] === 1) continue;
-        down.push(parts[i]);
-        keptBy.push(parts[i] < this.#firstInstance ? this.#keeperOf(parts[i]) : NONE);
+  /** Takes note of what has changed since the last call. */
+  update(): void {
+    this.#reasons.moment++;
+    const { changes } = this.#reasons;
+    if (changes.takeAll()) this.#isKnown.fill(0);
+    for (let part = changes.take(); part !== NONE; part = changes.take()) {
+      if (part < this.#parts.firstInstance) this.#hostChanged(part);
+      const { start, items } = this.#occurrences;
+      for (let i = start[part]; i < start[part + 1]; i += 3) {
+        if (this.#isKnown[items[i]] === 1)
+          this.#explain(this.#ofService[items[i]][items[i + 1]], items[i + 2]);
       }
+    }
+  }
+
+  /** The terms of a service as of the last `update`. */
+  of(service: number): readonly Term[] {
+    const terms = this.#ofService[service];
+    if (this.#isKnown[service] === 1) return terms;
+    this.#isKnown[service] = 1;
+    for (const term of terms) {
+      for (let position = 0; position < term.parts.length; position++) this.#explain(term, position);
     }
     return terms;
   }
 
-  /** The part whose failure began the first of a host's own that make it unreachable, or -1. */
-  #keeperOf(host: number): number {
-    const { unreachableBy, processIncident } = this.#reasons;
-    for (let i = unreachableBy.start[host]; i < unreachableBy.start[host + 1]; i++) {
-      const incident = processIncident[unreachableBy.items[i]];
-      if (incident !== NONE) return this.#partOf(incident);
-    }
-    return NONE;
+  #explain(term: Term, position: number): void {
+    const part = term.parts[position];
+    const culprit = this.#reasons.up[part] === 1 ? UP : this.#explainer.culpritOf(part);
+    if (culprit !== UP && part >= this.#parts.firstInstance && part < this.#parts.firstDomain)
+      this.#hangOnHost(part);
+    term.set(position, culprit, culprit < 0 ? NOTHING : this.#explainer.phaseOf(part));
   }
-}
 
-/** Whether a term has too few parts. */
-export function isUnmet({ need, parts, down }: TermState): boolean {
-  return parts.length - down.length < need;
+  #hangOnHost(part: number): void {
+    const host = this.#reasons.instanceHost[part - this.#parts.firstInstance];
+    if (host === NONE || this.#listedAt[part] === host) return;
+    this.#listedAt[part] = host;
+    this.#explainedBy[host].push(part);
+  }
+
+  #hostChanged(host: number): void {
+    const instances = this.#explainedBy[host];
+    for (let part = instances.pop(); part !== undefined; part = instances.pop()) {
+      if (this.#listedAt[part] === host) this.#listedAt[part] = NONE;
+      this.#reasons.changes.add(part);
+    }
+  }
 }

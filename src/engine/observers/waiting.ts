@@ -19,7 +19,8 @@ import {
   RESTORE,
 } from "./phases.ts";
 import { BY_HOST, phaseOfUnavailability, type Reasons } from "./reasons.ts";
-import { isUnmet, type Terms } from "./terms.ts";
+import type { Term } from "./term.ts";
+import type { Terms } from "./terms.ts";
 
 export class Waiting {
   readonly #model: Model;
@@ -27,6 +28,9 @@ export class Waiting {
   readonly #state: ClusterState;
   readonly #reasons: Reasons;
   readonly #terms: Terms;
+  /** The cluster whose nearest host was asked for last in the question under way, and the answer. */
+  #cluster = NONE;
+  #nearest = REPAIR;
 
   constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: Terms) {
     this.#model = model;
@@ -38,21 +42,24 @@ export class Waiting {
 
   /** Of a service that is down. */
   phaseOf(service: number): Phase {
+    this.#cluster = NONE;
     let farthest = ELECTION;
     for (const term of this.#terms.of(service)) {
-      const { need, parts, down } = term;
-      if (isUnmet(term))
-        farthest = Math.max(farthest, this.#nearest(down, need - parts.length + down.length));
+      if (term.lacking > 0) farthest = Math.max(farthest, this.#phaseOfTerm(term));
     }
     return farthest;
   }
 
-  /** Phase of the d-th nearest of some parts that are down. */
-  #nearest(down: readonly number[], d: number): Phase {
-    return down.map((part) => this.#phaseOfPart(part)).sort((a, b) => a - b)[d - 1];
+  #phaseOfTerm({ lacking, inPhase, tangled }: Term): Phase {
+    const counts = tangled.length === 0 ? inPhase : inPhase.slice();
+    for (const part of tangled) counts[this.phaseOfPart(part)]++;
+    let phase = ELECTION;
+    for (let back = counts[phase]; back < lacking && phase < REPAIR; back += counts[phase]) phase++;
+    return phase;
   }
 
-  #phaseOfPart(part: number): Phase {
+  /** Of any part that is down. */
+  phaseOfPart(part: number): Phase {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.#parts;
     if (part < firstInstance) return this.#phaseOfHost(part);
     if (part < firstDomain) return this.#phaseOfInstance(part - firstInstance);
@@ -73,7 +80,7 @@ export class Waiting {
       if (this.#reasons.canVote(member)) voters++;
       else if (this.#reasons.isIn[member] === 0) continue;
       else if (diskIncident[member] !== NONE) phases.push(RESTORE);
-      else phases.push(this.#phaseOfPart(memberPart[member]));
+      else phases.push(this.phaseOfPart(memberPart[member]));
     }
     if (voters >= majority) return ELECTION;
     return phases.sort((a, b) => a - b)[majority - voters - 1];
@@ -108,10 +115,13 @@ export class Waiting {
 
   /** Phase of the host of a cluster that is nearest to taking instances. */
   #nearestHost(cluster: number): Phase {
-    return this.#model.clusters[cluster].hosts.reduce((nearest, host) => {
+    if (cluster === this.#cluster) return this.#nearest;
+    this.#nearest = this.#model.clusters[cluster].hosts.reduce((nearest, host) => {
       const phase = this.#reasons.isStalled(host) ? REPAIR : this.#phaseOfHost(host);
       return Math.min(nearest, phase);
     }, REPAIR);
+    this.#cluster = cluster;
+    return this.#nearest;
   }
 
   #phaseOfHost(host: number): Phase {

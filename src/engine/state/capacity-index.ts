@@ -48,15 +48,10 @@ export class CapacityIndex {
 
   /** Sets what host number `position` of the cluster has free; -Infinity takes it out. */
   update(position: number, cpu: number, memory: number, score: number): void {
-    let node = this.#leaves + position;
-    this.#cpu[node] = cpu;
-    this.#memory[node] = memory;
-    this.#score[node] = score;
-    for (node >>= 1; node >= 1; node >>= 1) {
-      this.#cpu[node] = Math.max(this.#cpu[2 * node], this.#cpu[2 * node + 1]);
-      this.#memory[node] = Math.max(this.#memory[2 * node], this.#memory[2 * node + 1]);
-      this.#score[node] = Math.max(this.#score[2 * node], this.#score[2 * node + 1]);
-    }
+    const leaf = this.#leaves + position;
+    setLeaf(this.#cpu, leaf, cpu);
+    setLeaf(this.#memory, leaf, memory);
+    setLeaf(this.#score, leaf, score);
   }
 
   /**
@@ -108,5 +103,14 @@ export class CapacityIndex {
     let first = node;
     while (first < this.#leaves) first *= 2;
     return first - this.#leaves < this.#best;
+  }
+}
+
+/** Sets a leaf and the nodes above it, as far up as that changes them. */
+function setLeaf(tree: Float64Array, leaf: number, value: number): void {
+  let most = value;
+  for (let node = leaf; node >= 1 && tree[node] !== most; node >>= 1) {
+    tree[node] = most;
+    if (tree[node ^ 1] > most) most = tree[node ^ 1];
   }
 }

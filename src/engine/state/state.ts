@@ -6,11 +6,14 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
+import { Piles } from "../../kernel/piles.ts";
+import { ShortLists } from "../../kernel/short-lists.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { GroupRecovery } from "../../model/instances.ts";
+import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { CapacityIndex } from "./capacity-index.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
+import { Rules } from "./rules.ts";
 import { Totals } from "./totals.ts";
 
 /** What a host is doing. */
@@ -91,14 +94,21 @@ export class ClusterState {
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
   readonly #previousOn: Int32Array;
-  /** Number of the present arrangement, and the last that was given. */
-  readonly #arrangement: Float64Array;
-  #arrangements = 0;
+  /** By host: the instances that are being migrated to it, and how many are from it. */
+  readonly arriving: ShortLists;
+  readonly departing: Int32Array;
+  /** By cluster: hosts whose state or instances have changed since the rebalancer took them off. */
+  readonly changedHosts: Piles;
+  /** To be told of each such change. */
+  clusterChanged = (_cluster: number): void => {};
 
   /** By cluster: 1 while the service that manages it is down. */
   readonly unmanaged: Uint8Array;
   readonly capacity: readonly CapacityIndex[];
   readonly totals: Totals;
+  readonly rules: Rules;
+  /** As the model has it, in fewer steps. */
+  readonly #groupOf: readonly InstanceGroup[];
   readonly #positionOfHost: Int32Array;
 
   constructor(model: Model, engine: Engine) {
@@ -142,7 +152,11 @@ export class ClusterState {
     this.firstOn = arrays.int32(hosts).fill(NONE);
     this.nextOn = arrays.int32(instances).fill(NONE);
     this.#previousOn = arrays.int32(instances).fill(NONE);
-    this.#arrangement = arrays.float64(1);
+    this.arriving = new ShortLists(arrays, hosts, instances);
+    this.departing = arrays.int32(hosts);
+    this.changedHosts = new Piles(arrays, model.clusters.length, hosts);
+    this.rules = new Rules(model, arrays);
+    this.#groupOf = model.instances.map(({ group }) => model.groups[group]);
     this.unmanaged = arrays.uint8(model.clusters.length);
     this.capacity = model.clusters.map((cluster) => new CapacityIndex(arrays, cluster.hosts.length));
     this.#positionOfHost = new Int32Array(hosts);
@@ -154,29 +168,19 @@ export class ClusterState {
     this.totals = new Totals(model, arrays);
     for (let host = 0; host < hosts; host++) {
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
+      else this.rules.hostJoined(host);
       this.#hostChanged(host);
     }
   }
 
-  /**
-   * Number of the way in which instances are on hosts now: as long as it is the same, so are the phase, host and target of each. No
-   * two ways have the same, also when an earlier state is restored, and its number with it.
-   */
-  get arrangement(): number {
-    return this.#arrangement[0];
-  }
-
-  #rearranged(): void {
-    this.#arrangement[0] = ++this.#arrangements;
-  }
-
   setPhase(instance: number, phase: number): void {
-    this.#rearranged();
     this.totals.phaseChanged(instance, this.phase[instance], phase);
     this.phase[instance] = phase;
+    this.#instanceChanged(instance);
   }
 
   setHostPhase(host: number, phase: number): void {
+    if (!this.hasJoined(host)) this.rules.hostJoined(host);
     this.hostPhase[host] = phase;
     this.#hostChanged(host);
   }
@@ -196,8 +200,15 @@ export class ClusterState {
     return this.groupOf(instance).cluster;
   }
 
-  groupOf(instance: number) {
-    return this.model.groups[this.model.instances[instance].group];
+  groupOf(instance: number): InstanceGroup {
+    return this.#groupOf[instance];
+  }
+
+  /** The instances on a host as they are now, for whoever changes them on the way. */
+  instancesOn(host: number): number[] {
+    const instances: number[] = [];
+    for (let one = this.firstOn[host]; one !== NONE; one = this.nextOn[one]) instances.push(one);
+    return instances;
   }
 
   /** Who starts an instance that was lost, and whether its host does so when it is back. */
@@ -288,50 +299,45 @@ export class ClusterState {
     this.#link(instance, host);
     this.#commit(instance, host, 1);
     this.numa?.attached(instance, host);
+    this.#instanceChanged(instance);
   }
 
   /** Takes an instance off its host, if it is on one. */
   detach(instance: number): void {
     const host = this.hostOf[instance];
     if (host === NONE) return;
-    this.#rearranged();
-    const previous = this.#previousOn[instance];
-    const next = this.nextOn[instance];
-    if (previous === NONE) this.firstOn[host] = next;
-    else this.nextOn[previous] = next;
-    if (next !== NONE) this.#previousOn[next] = previous;
-    this.hostOf[instance] = NONE;
-    this.nextOn[instance] = NONE;
-    this.#previousOn[instance] = NONE;
-    this.#commit(instance, host, -1);
-    this.numa?.detached(instance, host);
+    this.#leave(instance, host);
+    this.#instanceChanged(instance);
   }
 
   /** Reserves room at the host an instance is about to be migrated to. */
   reserveTarget(instance: number, host: number): void {
     this.targetOf[instance] = host;
-    this.#rearranged();
+    this.arriving.add(host, instance);
+    this.departing[this.hostOf[instance]]++;
     this.#commit(instance, host, 1);
     this.numa?.targetReserved(instance, host);
+    this.#instanceChanged(instance);
   }
 
   /** Gives the room at the target back. */
   releaseTarget(instance: number): void {
     const host = this.targetOf[instance];
     if (host === NONE) return;
-    this.targetOf[instance] = NONE;
-    this.#rearranged();
+    this.#dropTarget(instance);
     this.#commit(instance, host, -1);
     this.numa?.targetReleased(instance, host);
+    this.#instanceChanged(instance);
   }
 
   /** The instance moves to its target for good: what was reserved for it there is now its own. */
   switchToTarget(instance: number): void {
     const host = this.targetOf[instance];
-    this.detach(instance);
-    this.targetOf[instance] = NONE;
+    this.#dropTarget(instance);
+    this.#leave(instance, this.hostOf[instance]);
     this.#link(instance, host);
     this.numa?.switchedToTarget(instance);
+    this.#instanceChanged(instance);
   }
 
   /** Position of a host in its cluster's capacity index; the inverse of `model.clusters[c].hosts`. */
@@ -345,6 +351,13 @@ export class ClusterState {
     return 1 - Math.max(this.allocatedCpu[host] / cores, this.allocatedMemory[host] / memory);
   }
 
+  /** An instance is in another phase, on another host, or has another target. */
+  #instanceChanged(instance: number): void {
+    const host = this.hostOf[instance];
+    if (host !== NONE) this.#tell(this.clusterOf(instance), host);
+    this.rules.instanceIsAt(instance, this.phase[instance] < STARTING ? NONE : host, this.targetOf[instance]);
+  }
+
   /** A host is in another phase, under another effect, or wanted for something else. */
   #hostChanged(host: number): void {
     if (this.isBare[host] === 1) return;
@@ -355,9 +368,15 @@ export class ClusterState {
     this.#updateCapacity(host);
   }
 
+  #tell(cluster: number, host: number): void {
+    this.changedHosts.put(cluster, host);
+    this.clusterChanged(cluster);
+  }
+
   /** Tells the capacity index what a host has free now. */
   #updateCapacity(host: number): void {
     const { cluster, cores, memory } = this.model.hosts[host];
+    this.#tell(cluster, host);
     const index = this.capacity[cluster];
     const position = this.#positionOfHost[host];
     if (this.isOpen(host)) {
@@ -374,13 +393,32 @@ export class ClusterState {
 
   /** Puts an instance on the list of a host. */
   #link(instance: number, host: number): void {
-    this.#rearranged();
     this.hostOf[instance] = host;
     const first = this.firstOn[host];
     this.nextOn[instance] = first;
     this.#previousOn[instance] = NONE;
     if (first !== NONE) this.#previousOn[first] = instance;
     this.firstOn[host] = instance;
+  }
+
+  /** Takes an instance off the list and the books of its host. */
+  #leave(instance: number, host: number): void {
+    const previous = this.#previousOn[instance];
+    const next = this.nextOn[instance];
+    if (previous === NONE) this.firstOn[host] = next;
+    else this.nextOn[previous] = next;
+    if (next !== NONE) this.#previousOn[next] = previous;
+    this.hostOf[instance] = NONE;
+    this.nextOn[instance] = NONE;
+    this.#previousOn[instance] = NONE;
+    this.#commit(instance, host, -1);
+    this.numa?.detached(instance, host);
+  }
+
+  #dropTarget(instance: number): void {
+    this.arriving.remove(this.targetOf[instance], instance);
+    this.departing[this.hostOf[instance]]--;
+    this.targetOf[instance] = NONE;
   }
 
   #commit(instance: number, host: number, sign: 1 | -1): void {

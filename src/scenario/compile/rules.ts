@@ -52,10 +52,7 @@ export function compileRules(
     // Of more instances than places some share one: then as evenly as it goes.
     const skew = spread.skew ?? (instances.length > open.size ? 1 : undefined);
     if (skew === undefined) add("spread", { kind: "separate", must, ...places });
-    else {
-      const rule = { maxSkew: skew, joins: joinsOfPlaces(compilation, { ...places, placeOfHost }) };
-      add("spread", { kind: "spread", must, ...places, placeOfHost, spread: rule });
-    }
+    else add("spread", { kind: "spread", must, ...places, placeOfHost, maxSkew: skew });
   }
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOf(compilation, scope.hosts, "host", path) }, allowed);
@@ -66,15 +63,6 @@ export function compileRules(
 interface HostPlaces {
   readonly placeOfHost: Int32Array;
   readonly places: number;
-}
-
-/** When the first host of each place joins. */
-function joinsOfPlaces({ hosts }: Compilation, { placeOfHost, places }: HostPlaces): Float64Array {
-  const joins = new Float64Array(places).fill(Number.POSITIVE_INFINITY);
-  placeOfHost.forEach((place, host) => {
-    if (place !== NOWHERE) joins[place] = Math.min(joins[place], hosts[host].joins ?? 0);
-  });
-  return joins;
 }
 
 /** Numbers the places 0, 1, ...: the hosts, or the domains of a name or kind that hosts are in. */

@@ -84,11 +84,10 @@ describe("activity", () => {
 
   it("integrates demand, and what of it is not served, over time", () => {
     const { activity, at, end } = observed();
-    activity.demandChanged(0, 4, 0);
-    at(30);
-    activity.demandChanged(0, 10, 3);
+    activity.demandChanged(0, 4, 0, 0);
     at(50);
-    activity.demandChanged(0, 1, 0);
+    activity.demandChanged(0, 10, 3, 30);
+    activity.demandChanged(0, 1, 0, 50);
     expect(end()).toMatchObject({ demanded_cpu_core_s: 4 * 30 + 10 * 20 + 50, unmet_cpu_core_s: 60 });
   });
 });

@@ -13,6 +13,6 @@ export function incidentsOf(context: Context) {
 
 export function blameOf(context: Context) {
   const { partTimes, incidents } = incidentsOf(context);
-  const reasons = new Reasons(context, { visitHolders: () => undefined });
+  const reasons = new Reasons(context, { dataSetOf: () => -1, visitHolders: () => undefined });
   return { incidents, blame: new Blame(context, reasons, incidents, partTimes) };
 }

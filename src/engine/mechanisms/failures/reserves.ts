@@ -5,10 +5,12 @@
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
+import type { Journal } from "../../../kernel/journal.ts";
 import type { Requirement } from "../../../model/domains.ts";
 
 export class Reserves {
   readonly #engine: Engine;
+  readonly #journal: Journal;
   /** How many times as long it takes to fill as to empty. */
   readonly #recharge: Float64Array;
   /** Share used up when it last began or ceased to carry, and when that was, s. */
@@ -21,15 +23,17 @@ export class Reserves {
   constructor(engine: Engine, requirements: readonly Requirement[]) {
     this.#engine = engine;
     this.#recharge = Float64Array.from(requirements, ({ recharge = 0 }) => recharge);
-    this.#used = engine.arrays.float64(requirements.length);
-    this.#since = engine.arrays.float64(requirements.length);
-    this.#lasts = engine.arrays.float64(requirements.length);
-    this.#fills = engine.arrays.float64(requirements.length);
+    this.#journal = engine.arrays.journal(requirements.length);
+    this.#used = this.#journal.float64();
+    this.#since = this.#journal.float64();
+    this.#lasts = this.#journal.float64();
+    this.#fills = this.#journal.float64();
   }
 
   /** Begins to carry; a full one would do so for `lasts`, s. Returns how long this one does. */
   begin(requirement: number, lasts: number): number {
     const { now } = this.#engine.queue;
+    this.#journal.changing(requirement);
     const fills = this.#fills[requirement];
     const regained = fills > 0 ? (now - this.#since[requirement]) / fills : 1;
     const used = Math.max(0, this.#used[requirement] - regained);
@@ -42,6 +46,7 @@ export class Reserves {
   /** Need not carry any more, or `isEmpty` and has not for a while. */
   end(requirement: number, isEmpty: boolean): void {
     const { now } = this.#engine.queue;
+    this.#journal.changing(requirement);
     const lasts = this.#lasts[requirement];
     if (isEmpty) this.#used[requirement] = 1;
     else this.#used[requirement] += (now - this.#since[requirement]) / lasts;

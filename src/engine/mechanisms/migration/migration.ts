@@ -46,14 +46,13 @@ export class Migrations implements CopyListener {
   readonly #incident: Int32Array;
   readonly #started: Float64Array;
 
-  /** Migrations under way that touch a host, and that leave it; those under way or queued that lead to it. */
+  /** Migrations under way that touch a host, and that leave it. */
   readonly #activeOn: Int32Array;
   readonly #leaving: Int32Array;
-  readonly #headingFor: Int32Array;
   /** Instances that fetch memory from a host. */
-  readonly #fetchingFrom: Int32Array;
-  /** By cluster, instances that are being migrated or are queued for it. */
-  readonly pending: ShortLists;
+  readonly #fetching: ShortLists;
+  /** By cluster, how many instances are being migrated or are queued for it. */
+  readonly #pending: Int32Array;
   /** By cluster: migrations under way; the queue as a doubly linked list. */
   readonly #active: Int32Array;
   readonly #first: Int32Array;
@@ -85,10 +84,9 @@ export class Migrations implements CopyListener {
     this.#started = arrays.float64(instances);
     this.#activeOn = arrays.int32(model.hosts.length);
     this.#leaving = arrays.int32(model.hosts.length);
-    this.#headingFor = arrays.int32(model.hosts.length);
-    this.#fetchingFrom = arrays.int32(model.hosts.length);
+    this.#fetching = new ShortLists(arrays, model.hosts.length, instances);
     this.#active = arrays.int32(clusters);
-    this.pending = new ShortLists(arrays, clusters, instances);
+    this.#pending = arrays.int32(clusters);
     this.#first = arrays.int32(clusters).fill(NONE);
     this.#last = arrays.int32(clusters).fill(NONE);
     this.#next = arrays.int32(instances).fill(NONE);
@@ -123,8 +121,7 @@ export class Migrations implements CopyListener {
     this.#target[instance] = target;
     this.#reason[instance] = reason;
     this.#incident[instance] = engine.queue.incident;
-    this.#headingFor[target]++;
-    this.pending.add(state.clusterOf(instance), instance);
+    this.#pending[state.clusterOf(instance)]++;
     // Nobody queued could begin before this request, so that it overtakes nobody who could.
     if (this.#mayBegin(instance)) this.#begin(instance);
     else this.#enqueue(instance);
@@ -148,12 +145,17 @@ export class Migrations implements CopyListener {
 
   /** Migrations to a host, under way or queued. */
   headingFor(host: number): number {
-    return this.#headingFor[host];
+    return this.#context.state.arriving.count(host);
+  }
+
+  /** Migrations in a cluster, under way or queued. */
+  pendingIn(cluster: number): number {
+    return this.#pending[cluster];
   }
 
   /** Instances that have left a host but still fetch memory from it. */
   fetchingFrom(host: number): number {
-    return this.#fetchingFrom[host];
+    return this.#fetching.count(host);
   }
 
   /** How long a migration would take if nothing else were migrated, s. */
@@ -161,6 +163,11 @@ export class Migrations implements CopyListener {
     const { state } = this.#context;
     const copying = this.#preCopy.expectedSeconds(instance, state.hostOf[instance], target);
     return this.#meanOverhead[state.clusterOf(instance)] + copying;
+  }
+
+  /** No migration in a cluster is expected to take less, s. */
+  leastSeconds(cluster: number): number {
+    return this.#meanOverhead[cluster] + this.#preCopy.leastSeconds(cluster);
   }
 
   /** The instance stopped running: its migration, if any, is over. */
@@ -172,18 +179,18 @@ export class Migrations implements CopyListener {
 
   /** A host is down: what was on its way there stays where it is, what fetches memory from it is lost. */
   hostLost(host: number): void {
-    if (this.#headingFor[host] > 0) this.#failAllTo(host, false);
-    if (this.#fetchingFrom[host] > 0) this.#loseAllFetching(host);
+    this.#failAllTo(host, false);
+    if (this.fetchingFrom(host) > 0) this.#loseAllFetching(host);
   }
 
   /** A host cannot reach the others: what was on its way from or to it stays where it is, or is lost if it fetches. */
   hostCutOff(host: number): void {
     const { model, state } = this.#context;
     const { cluster } = model.hosts[host];
-    if (this.pending.count(cluster) === 0) return;
+    if (this.#pending[cluster] === 0) return;
     this.#failAllTo(host, false);
     this.#loseAllFetching(host);
-    for (const instance of model.clusters[cluster].instances) {
+    for (const instance of ascending(state.instancesOn(host))) {
       if (this.#stage[instance] !== IDLE && state.hostOf[instance] === host)
         this.#fail(instance, TARGET_LOST);
     }
@@ -191,7 +198,7 @@ export class Migrations implements CopyListener {
 
   /** Queued migrations to a host are given up, because it is to be emptied. */
   cancelQueuedTo(host: number): void {
-    if (this.#headingFor[host] > 0) this.#failAllTo(host, true);
+    this.#failAllTo(host, true);
   }
 
   /** Gives up an instance's migration if it has not begun; nobody is told. */
@@ -261,8 +268,7 @@ export class Migrations implements CopyListener {
     const { state, events } = this.#context;
     const source = this.#source[instance];
     this.#stage[instance] = FETCHING;
-    this.#headingFor[this.#target[instance]]--;
-    this.#fetchingFrom[source]++;
+    this.#fetching.add(source, instance);
     state.switchToTarget(instance);
     events.instanceMoved(instance, source, pause);
   }
@@ -288,8 +294,8 @@ export class Migrations implements CopyListener {
 
   /** Instances that fetch memory from or at a host are lost. */
   #loseAllFetching(host: number): void {
-    const { model, state, events } = this.#context;
-    for (const instance of model.clusters[model.hosts[host].cluster].instances) {
+    const { state, events } = this.#context;
+    for (const instance of ascending([...this.#fetching.all(host), ...state.instancesOn(host)])) {
       if (this.#stage[instance] !== FETCHING) continue;
       if (this.#source[instance] !== host && state.hostOf[instance] !== host) continue;
       this.#stopFetching(instance);
@@ -353,15 +359,14 @@ export class Migrations implements CopyListener {
       this.#leaving[source]--;
       this.#active[cluster]--;
     }
-    if (stage === FETCHING) this.#fetchingFrom[source]--;
-    else this.#headingFor[target]--;
+    if (stage === FETCHING) this.#fetching.remove(source, instance);
     this.#stage[instance] = IDLE;
-    this.pending.remove(cluster, instance);
+    this.#pending[cluster]--;
   }
 
   #failAllTo(host: number, queuedOnly: boolean): void {
-    const { model, state } = this.#context;
-    for (const instance of model.clusters[model.hosts[host].cluster].instances) {
+    const { state } = this.#context;
+    for (const instance of state.arriving.all(host)) {
       const stage = this.#stage[instance];
       if (stage === IDLE || state.targetOf[instance] !== host) continue;
       if (stage === QUEUED || !queuedOnly) this.#fail(instance, TARGET_LOST);
@@ -420,4 +425,8 @@ export class Migrations implements CopyListener {
       state.stalled[host] === 0
     );
   }
+}
+
+function ascending(instances: number[]): number[] {
+  return instances.sort((a, b) => a - b);
 }

@@ -6,6 +6,7 @@
  * What happens elsewhere only wakes a timer for the same instant, so that whoever was lost is restarted first.
  */
 import { NONE } from "../../../kernel/none.ts";
+import { ShortLists } from "../../../kernel/short-lists.ts";
 import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
@@ -18,9 +19,9 @@ export class ReturnHome {
   readonly #placement: Placement;
   readonly #lookTimer: number;
   readonly #home: Int32Array;
-  /** 1 for an instance that was last seen running away from home; how many such each cluster has. */
+  /** 1 for an instance that was last seen running away from home; those of each cluster. */
   readonly #isAway: Uint8Array;
-  readonly #away: Int32Array;
+  readonly #away: ShortLists;
   /** The incident an instance left its home in: its return belongs to it. */
   readonly #incident: Int32Array;
 
@@ -32,7 +33,7 @@ export class ReturnHome {
     this.#lookTimer = engine.timers.block(model.clusters.length, (cluster) => this.#look(cluster));
     this.#home = engine.arrays.int32(model.instances.length).fill(NONE);
     this.#isAway = engine.arrays.uint8(model.instances.length);
-    this.#away = engine.arrays.int32(model.clusters.length);
+    this.#away = new ShortLists(engine.arrays, model.clusters.length, model.instances.length);
     this.#incident = engine.arrays.int32(model.instances.length);
   }
 
@@ -73,22 +74,24 @@ export class ReturnHome {
   #nowOn(instance: number): void {
     const { state, engine } = this.#context;
     const isAway = state.hostOf[instance] === this.#home[instance] ? 0 : 1;
-    this.#away[state.clusterOf(instance)] += isAway - this.#isAway[instance];
-    if (isAway > this.#isAway[instance]) this.#incident[instance] = engine.queue.incident;
+    if (isAway > this.#isAway[instance]) {
+      this.#away.add(state.clusterOf(instance), instance);
+      this.#incident[instance] = engine.queue.incident;
+    } else if (isAway < this.#isAway[instance]) this.#away.remove(state.clusterOf(instance), instance);
     this.#isAway[instance] = isAway;
   }
 
   #wake(cluster: number): void {
     const { queue } = this.#context.engine;
-    if (this.#away[cluster] === 0 || queue.isPending(this.#lookTimer + cluster)) return;
+    if (this.#away.count(cluster) === 0 || queue.isPending(this.#lookTimer + cluster)) return;
     queue.schedule(this.#lookTimer + cluster, queue.now);
   }
 
   /** Asks for the return of all whose home can take them. */
   #look(cluster: number): void {
-    const { model, state, engine } = this.#context;
-    for (const instance of model.clusters[cluster].instances) {
-      if (this.#isAway[instance] === 0 || state.phase[instance] !== RUNNING) continue;
+    const { state, engine } = this.#context;
+    for (let instance = this.#away.first(cluster); instance !== NONE; instance = this.#away.next(instance)) {
+      if (state.phase[instance] !== RUNNING) continue;
       const home = this.#home[instance];
       if (!this.#migrations.isPossible(instance, home) || !this.#placement.fits(instance, home)) continue;
       if (!this.#placement.obeysRules(instance, home, "must")) continue;

@@ -8,7 +8,7 @@ import type { Context } from "../context.ts";
 import { type Links, unlimitedIfZero } from "../links.ts";
 
 export class Transfers {
-  /** Of each instance's transfer under way, or its last: bytes sent, and pieces that were sent again in full or in part. */
+  /** By number of a transfer, also when it has just ended: bytes sent, and pieces that were sent again in full or in part. */
   readonly sent: Float64Array;
   readonly repeated: Int32Array;
   /** Bytes of the piece under way; what is left of it as of the last `settle`; when it began, s. */
@@ -20,7 +20,7 @@ export class Transfers {
 
   readonly #context: Context;
   readonly #links: Links;
-  readonly #due: (instance: number, isSent: boolean) => void;
+  readonly #due: (transfer: number, isSent: boolean) => void;
   readonly #timer: number;
   readonly #source: Int32Array;
   readonly #target: Int32Array;
@@ -32,77 +32,81 @@ export class Transfers {
   readonly #ends: Float64Array;
   readonly #limit: Float64Array;
 
-  /** The transfers at each host as linked lists of their ends: 2 * instance at the source, 2 * instance + 1 at the target. */
+  /** The transfers at each host as linked lists of their ends: 2 * transfer at the source, 2 * transfer + 1 at the target. */
   readonly #first: Int32Array;
   readonly #next: Int32Array;
 
-  /** `due` is told when a piece has been sent, or when its time is up and it has not. */
-  constructor(context: Context, links: Links, due: (instance: number, isSent: boolean) => void) {
+  /** For `count` at once, numbered from 0. `due` is told when a piece has been sent, or when its time is up and it has not. */
+  constructor(
+    context: Context,
+    links: Links,
+    count: number,
+    due: (transfer: number, isSent: boolean) => void,
+  ) {
     this.#context = context;
     this.#links = links;
     this.#due = due;
     const { model, engine } = context;
     const { arrays } = engine;
-    const instances = model.instances.length;
-    this.#timer = engine.timers.block(instances, (instance) => this.#fired(instance));
-    this.sent = arrays.float64(instances);
-    this.repeated = arrays.int32(instances);
-    this.piece = arrays.float64(instances);
-    this.remaining = arrays.float64(instances);
-    this.began = arrays.float64(instances);
-    this.rate = arrays.float64(instances);
-    this.#source = arrays.int32(instances);
-    this.#target = arrays.int32(instances);
-    this.#incident = arrays.int32(instances);
-    this.#most = arrays.float64(instances);
-    this.#repeats = arrays.uint8(instances);
-    this.#settledAt = arrays.float64(instances);
-    this.#ends = arrays.float64(instances);
-    this.#limit = arrays.float64(instances);
+    this.#timer = engine.timers.block(count, (transfer) => this.#fired(transfer));
+    this.sent = arrays.float64(count);
+    this.repeated = arrays.int32(count);
+    this.piece = arrays.float64(count);
+    this.remaining = arrays.float64(count);
+    this.began = arrays.float64(count);
+    this.rate = arrays.float64(count);
+    this.#source = arrays.int32(count);
+    this.#target = arrays.int32(count);
+    this.#incident = arrays.int32(count);
+    this.#most = arrays.float64(count);
+    this.#repeats = arrays.uint8(count);
+    this.#settledAt = arrays.float64(count);
+    this.#ends = arrays.float64(count);
+    this.#limit = arrays.float64(count);
     this.#first = arrays.int32(model.hosts.length).fill(NONE);
-    this.#next = arrays.int32(2 * instances).fill(NONE);
+    this.#next = arrays.int32(2 * count).fill(NONE);
     links.subscribe((host) => this.#share(host));
   }
 
   /** Sends a first piece until `limit`, s, at `most` bytes/s (0: no limit); all it causes belongs to the current incident. */
-  begin(instance: number, source: number, target: number, most: number, bytes: number, limit: number): void {
-    this.#source[instance] = source;
-    this.#target[instance] = target;
-    this.#incident[instance] = this.#context.engine.queue.incident;
-    this.#most[instance] = unlimitedIfZero(most);
-    this.sent[instance] = 0;
-    this.repeated[instance] = 0;
-    this.#set(instance, bytes, limit);
-    this.#link(source, 2 * instance);
-    this.#link(target, 2 * instance + 1);
+  begin(transfer: number, source: number, target: number, most: number, bytes: number, limit: number): void {
+    this.#source[transfer] = source;
+    this.#target[transfer] = target;
+    this.#incident[transfer] = this.#context.engine.queue.incident;
+    this.#most[transfer] = unlimitedIfZero(most);
+    this.sent[transfer] = 0;
+    this.repeated[transfer] = 0;
+    this.#set(transfer, bytes, limit);
+    this.#link(source, 2 * transfer);
+    this.#link(target, 2 * transfer + 1);
     // Its share is new to this transfer as to those it takes it from: it is told its rate with them.
-    this.rate[instance] = 0;
+    this.rate[transfer] = 0;
     this.#links.connect(source, target);
   }
 
   /** Sends the next piece. */
-  send(instance: number, bytes: number, limit: number): void {
-    this.#set(instance, bytes, limit);
-    this.#schedule(instance);
+  send(transfer: number, bytes: number, limit: number): void {
+    this.#set(transfer, bytes, limit);
+    this.#schedule(transfer);
   }
 
   /** Sends a piece again and again until the limit; when the rate changes, the one under way is the last. */
-  repeat(instance: number, bytes: number, limit: number): void {
-    this.#set(instance, bytes, limit);
-    this.#repeats[instance] = 1;
-    this.#schedule(instance);
+  repeat(transfer: number, bytes: number, limit: number): void {
+    this.#set(transfer, bytes, limit);
+    this.#repeats[transfer] = 1;
+    this.#schedule(transfer);
   }
 
   /** Sends nothing until a time, s, but keeps its part of the links. */
-  hold(instance: number, until: number): void {
-    this.limitTo(instance, 0);
-    this.send(instance, Number.POSITIVE_INFINITY, until);
+  hold(transfer: number, until: number): void {
+    this.limitTo(transfer, 0);
+    this.send(transfer, Number.POSITIVE_INFINITY, until);
   }
 
   /** Whatever is sent next may use so many bytes/s, Infinity: what the links give. */
-  limitTo(instance: number, most: number): void {
-    this.#most[instance] = most;
-    this.rate[instance] = this.#fairRate(instance);
+  limitTo(transfer: number, most: number): void {
+    this.#most[transfer] = most;
+    this.rate[transfer] = this.#fairRate(transfer);
   }
 
   /** Bytes/s at most `most` (0: no limit) between two hosts whose links nobody else uses. */
@@ -111,90 +115,90 @@ export class Transfers {
   }
 
   /** Books what has been sent so far. */
-  settle(instance: number): void {
+  settle(transfer: number): void {
     const { now } = this.#context.engine.queue;
-    const seconds = now - this.#settledAt[instance];
-    this.#settledAt[instance] = now;
+    const seconds = now - this.#settledAt[transfer];
+    this.#settledAt[transfer] = now;
     if (seconds === 0) return;
-    const most = this.rate[instance] * seconds;
-    const sent = this.#repeats[instance] === 1 ? most : Math.min(this.remaining[instance], most);
-    this.remaining[instance] -= sent;
-    this.sent[instance] += sent;
-    if (this.remaining[instance] < 0) this.#wrap(instance);
+    const most = this.rate[transfer] * seconds;
+    const sent = this.#repeats[transfer] === 1 ? most : Math.min(this.remaining[transfer], most);
+    this.remaining[transfer] -= sent;
+    this.sent[transfer] += sent;
+    if (this.remaining[transfer] < 0) this.#wrap(transfer);
   }
 
   /** Ends a transfer, done or not. */
-  end(instance: number): void {
-    this.settle(instance);
-    this.#context.engine.queue.cancel(this.#timer + instance);
-    this.#unlink(this.#source[instance], 2 * instance);
-    this.#unlink(this.#target[instance], 2 * instance + 1);
-    this.#links.disconnect(this.#source[instance], this.#target[instance]);
+  end(transfer: number): void {
+    this.settle(transfer);
+    this.#context.engine.queue.cancel(this.#timer + transfer);
+    this.#unlink(this.#source[transfer], 2 * transfer);
+    this.#unlink(this.#target[transfer], 2 * transfer + 1);
+    this.#links.disconnect(this.#source[transfer], this.#target[transfer]);
   }
 
-  #fired(instance: number): void {
-    const isSent = this.#ends[instance] <= this.#limit[instance];
+  #fired(transfer: number): void {
+    const isSent = this.#ends[transfer] <= this.#limit[transfer];
     if (isSent) {
-      this.sent[instance] += this.remaining[instance];
-      this.remaining[instance] = 0;
-      this.#settledAt[instance] = this.#context.engine.queue.now;
-    } else this.settle(instance);
-    this.#due(instance, isSent);
+      this.sent[transfer] += this.remaining[transfer];
+      this.remaining[transfer] = 0;
+      this.#settledAt[transfer] = this.#context.engine.queue.now;
+    } else this.settle(transfer);
+    this.#due(transfer, isSent);
   }
 
-  #set(instance: number, bytes: number, limit: number): void {
+  #set(transfer: number, bytes: number, limit: number): void {
     const { now } = this.#context.engine.queue;
-    this.piece[instance] = bytes;
-    this.remaining[instance] = bytes;
-    this.began[instance] = now;
-    this.#settledAt[instance] = now;
-    this.#repeats[instance] = 0;
-    this.#limit[instance] = limit;
+    this.piece[transfer] = bytes;
+    this.remaining[transfer] = bytes;
+    this.began[transfer] = now;
+    this.#settledAt[transfer] = now;
+    this.#repeats[transfer] = 0;
+    this.#limit[transfer] = limit;
   }
 
   /** More than the piece was sent: finds out which repetition is under way, and how much is left of it. */
-  #wrap(instance: number): void {
-    const bytes = this.piece[instance];
-    const again = Math.ceil(-this.remaining[instance] / bytes);
-    this.repeated[instance] += again;
-    this.remaining[instance] = Math.max(0, this.remaining[instance] + again * bytes);
+  #wrap(transfer: number): void {
+    const bytes = this.piece[transfer];
+    const again = Math.ceil(-this.remaining[transfer] / bytes);
+    this.repeated[transfer] += again;
+    this.remaining[transfer] = Math.max(0, this.remaining[transfer] + again * bytes);
     const { now } = this.#context.engine.queue;
-    this.began[instance] = now - (bytes - this.remaining[instance]) / this.rate[instance];
+    this.began[transfer] = now - (bytes - this.remaining[transfer]) / this.rate[transfer];
   }
 
   /** Gives every transfer at a host its new rate, after booking what it has sent at the old one. */
   #share(host: number): void {
     for (let end = this.#first[host]; end !== NONE; end = this.#next[end]) {
-      const instance = end >> 1;
-      const rate = this.#fairRate(instance);
-      if (rate === this.rate[instance]) continue;
-      this.settle(instance);
-      this.rate[instance] = rate;
-      this.#repeats[instance] = 0;
-      this.#schedule(instance);
+      const transfer = end >> 1;
+      const rate = this.#fairRate(transfer);
+      if (rate === this.rate[transfer]) continue;
+      this.settle(transfer);
+      this.rate[transfer] = rate;
+      this.#repeats[transfer] = 0;
+      this.#schedule(transfer);
     }
   }
 
-  #fairRate(instance: number): number {
+  #fairRate(transfer: number): number {
     return Math.min(
-      this.#most[instance],
-      this.#links.share(this.#source[instance]),
-      this.#links.share(this.#target[instance]),
+      this.#most[transfer],
+      this.#links.share(this.#source[transfer]),
+      this.#links.share(this.#target[transfer]),
     );
   }
 
-  #schedule(instance: number): void {
+  #schedule(transfer: number): void {
     const { queue } = this.#context.engine;
-    const isEndless = this.#repeats[instance] === 1;
-    this.#ends[instance] = isEndless ? Infinity : queue.now + this.remaining[instance] / this.rate[instance];
-    const at = Math.min(this.#ends[instance], this.#limit[instance]);
+    const isEndless = this.#repeats[transfer] === 1;
+    this.#ends[transfer] = isEndless ? Infinity : queue.now + this.remaining[transfer] / this.rate[transfer];
+    const at = Math.min(this.#ends[transfer], this.#limit[transfer]);
     if (at === Infinity) {
-      queue.cancel(this.#timer + instance);
+      queue.cancel(this.#timer + transfer);
       return;
     }
     const current = queue.incident;
-    queue.incident = this.#incident[instance];
-    queue.schedule(this.#timer + instance, at);
+    queue.incident = this.#incident[transfer];
+    queue.schedule(this.#timer + transfer, at);
     queue.incident = current;
   }
 

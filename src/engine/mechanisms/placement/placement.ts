@@ -8,10 +8,7 @@
 
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import type { Rule } from "../../../model/rules.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import { Spread } from "../../state/spread.ts";
-import { LOST, OFF } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import { failoverHosts } from "./failover-hosts.ts";
 import { Weighers } from "./weighers.ts";
@@ -28,10 +25,10 @@ export const ORDINARY: PlacementWish = { bendRules: false, useFailoverHosts: fal
 
 export class Placement {
   readonly #context: Context;
-  readonly #rulesOf: readonly (readonly Rule[])[];
+  /** By instance: 1 if it is under a should rule. */
+  readonly #hasShould: Uint8Array;
   readonly #isFailoverHost: Uint8Array;
   readonly #weighers: Weighers;
-  readonly #spread: Spread;
   readonly #accepts = (position: number) => this.#qualifies(this.#hosts[position]);
 
   // The search under way; set by `choose`.
@@ -44,14 +41,12 @@ export class Placement {
   constructor(context: Context) {
     this.#context = context;
     const { model } = context;
-    const rulesOf: Rule[][] = model.instances.map(() => []);
-    for (const rule of model.rules) {
-      for (const instance of rule.instances) rulesOf[instance].push(rule);
+    this.#hasShould = new Uint8Array(model.instances.length);
+    for (const { must, instances } of model.rules) {
+      if (!must) for (const instance of instances) this.#hasShould[instance] = 1;
     }
-    this.#rulesOf = rulesOf;
     this.#isFailoverHost = failoverHosts(model);
     this.#weighers = new Weighers(context);
-    this.#spread = new Spread(model, context.state, () => context.engine.queue.now, "at both");
   }
 
   /** The best host for an instance among those `admits` lets through, or -1. */
@@ -71,9 +66,17 @@ export class Placement {
 
   /** Whether an instance may be on a host as far as rules of the given strength go, wherever it is now. */
   obeysRules(instance: number, host: number, strength: "must" | "should"): boolean {
-    return this.#rulesOf[instance].every(
-      (rule) => rule.must !== (strength === "must") || this.#obeys(rule, instance, host),
-    );
+    const { model, state } = this.#context;
+    const { start, items } = state.rules.of;
+    for (let i = start[instance]; i < start[instance + 1]; i++) {
+      if (model.rules[items[i]].must === (strength === "must") && !state.rules.allows(i, host)) return false;
+    }
+    return true;
+  }
+
+  /** Whether a host is for failover only. */
+  isKeptFree(host: number): boolean {
+    return this.#isFailoverHost[host] === 1;
   }
 
   /** Whether a host has the reservation free and is open to an instance, rules aside. */
@@ -92,20 +95,20 @@ export class Placement {
   /** The open host with the largest free share that qualifies, under the should rules if there is one. */
   #mostFree(group: InstanceGroup): number {
     const index = this.#context.state.capacity[group.cluster];
-    for (const keepShould of [true, false]) {
-      this.#keepShould = keepShould;
-      const position = index.best(group.reservedCpu, group.reservedMemory, this.#accepts);
-      if (position >= 0) return this.#hosts[position];
-      if (this.#rulesOf[this.#instance].length === 0) break;
+    this.#keepShould = true;
+    let position = index.best(group.reservedCpu, group.reservedMemory, this.#accepts);
+    if (position === NONE && this.#hasShould[this.#instance] === 1) {
+      this.#keepShould = false;
+      position = index.best(group.reservedCpu, group.reservedMemory, this.#accepts);
     }
-    return NONE;
+    return position === NONE ? NONE : this.#hosts[position];
   }
 
   /** The open host with the largest sum of weights among all that qualify; should rules keep none out. */
   #heaviest(group: InstanceGroup): number {
     const { state } = this.#context;
     this.#keepShould = false;
-    if (this.#rulesOf[this.#instance].every(({ must }) => must)) {
+    if (this.#hasShould[this.#instance] === 0) {
       const position = this.#weighers.bestIn(state.capacity[group.cluster], group, this.#accepts);
       return position === NONE ? NONE : this.#hosts[position];
     }
@@ -113,7 +116,7 @@ export class Placement {
     for (const host of this.#hosts) {
       if (state.isOpen(host) && this.#hasRoom(group, host) && this.#qualifies(host)) this.#weighers.add(host);
     }
-    return this.#weighers.best(this.#instance, this.#rulesOf[this.#instance]);
+    return this.#weighers.best(this.#instance);
   }
 
   /** The host in quarantine with the largest free share that qualifies. */
@@ -148,22 +151,11 @@ export class Placement {
     if (this.#isFailoverHost[host] === 1 && !this.#wish.useFailoverHosts) return false;
     if (state.numa !== undefined && !state.numa.fits(group, host)) return false;
     if (!this.#admits(host)) return false;
-    for (const rule of this.#rulesOf[instance]) {
-      if (this.#wish.bendRules && rule.kind !== "pin") continue;
-      if ((rule.must || this.#keepShould) && !this.#obeys(rule, instance, host)) return false;
-    }
-    return true;
-  }
-
-  #obeys(rule: Rule, instance: number, host: number): boolean {
-    if (rule.kind === "pin") return rule.allowed[host] === 1;
-    if (rule.kind === "spread") return this.#spread.allows(rule, instance, host);
-    const { state } = this.#context;
-    const place = rule.placeOfHost[host];
-    for (const other of rule.instances) {
-      if (other === instance || state.phase[other] === OFF || state.phase[other] === LOST) continue;
-      if (rule.placeOfHost[state.hostOf[other]] === place) return false;
-      if (state.targetOf[other] >= 0 && rule.placeOfHost[state.targetOf[other]] === place) return false;
+    const { start, items } = state.rules.of;
+    for (let i = start[instance]; i < start[instance + 1]; i++) {
+      const { kind, must } = model.rules[items[i]];
+      if (this.#wish.bendRules && kind !== "pin") continue;
+      if ((must || this.#keepShould) && !state.rules.allows(i, host)) return false;
     }
     return true;
   }

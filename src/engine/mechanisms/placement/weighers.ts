@@ -9,14 +9,11 @@
  *   negative when the rule separates; 1 where a pin wants the instance. Nova allows one such rule per instance; several
  *   are added up.
  *
- * One choice costs three searches in the index of what hosts have free, or, under should rules, a pass over the candidates and one
- * over the members of each rule.
+ * One choice costs three searches in the index of what hosts have free, or, under should rules, a pass over the candidates.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import type { Rule } from "../../../model/rules.ts";
 import type { CapacityIndex, Weigh } from "../../state/capacity-index.ts";
-import { STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
 /** Parts of a core that free CPU is counted in, so that rounding in sums decides no tie. */
@@ -30,18 +27,15 @@ export class Weighers {
   readonly #memory: Float64Array;
   readonly #cpu: Float64Array;
   readonly #rules: Float64Array;
-  /** By place of a rule: how many of its other members are there. */
-  readonly #membersAt: Int32Array;
 
   constructor(context: Context) {
     this.#context = context;
-    const { clusters, rules } = context.model;
+    const { clusters } = context.model;
     const most = clusters.reduce((largest, { hosts }) => Math.max(largest, hosts.length), 0);
     this.#hosts = new Int32Array(most);
     this.#memory = new Float64Array(most);
     this.#cpu = new Float64Array(most);
     this.#rules = new Float64Array(most);
-    this.#membersAt = new Int32Array(rules.reduce((largest, { places }) => Math.max(largest, places), 0));
   }
 
   /** Begins a choice among no hosts. */
@@ -77,9 +71,9 @@ export class Weighers {
   }
 
   /** The candidate an instance goes to under its rules, or -1 if there is none. */
-  best(instance: number, rulesOfInstance: readonly Rule[]): number {
+  best(instance: number): number {
     if (this.#count <= 1) return this.#count === 0 ? NONE : this.#hosts[0];
-    for (const rule of rulesOfInstance) if (!rule.must) this.#weighRule(rule, instance);
+    this.#weighRules(instance);
     const mostMemory = this.#largest(this.#memory);
     const mostCpu = this.#largest(this.#cpu);
     const mostKept = this.#largest(this.#rules);
@@ -98,29 +92,16 @@ export class Weighers {
     return best;
   }
 
-  #weighRule(rule: Rule, instance: number): void {
-    if (rule.kind !== "pin") this.#countMembers(rule, instance);
-    for (let i = 0; i < this.#count; i++) {
-      const host = this.#hosts[i];
-      if (rule.kind === "pin") this.#rules[i] += rule.allowed[host];
-      else {
-        const place = rule.placeOfHost[host];
-        this.#rules[i] -= place === NONE ? 0 : this.#membersAt[place];
+  #weighRules(instance: number): void {
+    const { model, state } = this.#context;
+    const { start, items } = state.rules.of;
+    for (let position = start[instance]; position < start[instance + 1]; position++) {
+      const { kind, must, allowed } = model.rules[items[position]];
+      if (must) continue;
+      for (let i = 0; i < this.#count; i++) {
+        const host = this.#hosts[i];
+        this.#rules[i] += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
       }
-    }
-  }
-
-  #countMembers(rule: Rule, instance: number): void {
-    const { state } = this.#context;
-    this.#membersAt.fill(0);
-    for (const other of rule.instances) {
-      if (other === instance || state.phase[other] < STARTING) continue;
-      const at = rule.placeOfHost[state.hostOf[other]];
-      if (at !== NONE) this.#membersAt[at]++;
-      const target = state.targetOf[other];
-      if (target === NONE) continue;
-      const to = rule.placeOfHost[target];
-      if (to !== NONE && to !== at) this.#membersAt[to]++;
     }
   }
 

@@ -4,73 +4,59 @@
  * until none lowers it. What a move costs is not weighed. (Watcher tries one random host per instance by default, and
  * all by `host_choice` fullsearch, which is what is modelled.)
  *
- * A move costs some arithmetic for each instance and host.
+ * A move costs some arithmetic for each instance of the hosts that are loaded enough to have the best one.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { Demand } from "../demand.ts";
-import type { Balance, Moves } from "./moves.ts";
+import type { Balance, Moves } from "./balance.ts";
+import { ROUNDING } from "./loads.ts";
 
-/** Change of the sum of squared loads that is rounding, not gain. */
-const ROUNDING = 1e-12;
 /** A deviation is larger than the policy's by more than this, or not larger. */
 const EDGE = 1e-9;
 
 export class DeviationMoves implements Moves {
-  readonly #context: Context;
   readonly #balance: Balance;
-  readonly #demand: Demand;
-  #from = NONE;
-  #to = NONE;
   #best = 0;
   instance = NONE;
   host = NONE;
 
-  constructor(context: Context, balance: Balance, demand: Demand) {
-    this.#context = context;
+  constructor(balance: Balance) {
     this.#balance = balance;
-    this.#demand = demand;
   }
 
-  begin(cluster: number): void {
-    this.#balance.measure(cluster);
-    this.#balance.loads.sort();
-  }
-
-  find(cluster: number): boolean {
-    const { loads } = this.#balance;
-    const { deviation } = this.#context.model.clusters[cluster].rebalancing;
-    if (!(loads.standardDeviation > deviation + EDGE)) return false;
-    this.#best = -ROUNDING;
-    this.#from = NONE;
-    for (let rank = loads.count - 1; rank >= 0; rank--) this.#tryFrom(loads.order[rank]);
-    if (this.#from === NONE) return false;
-    this.host = loads.host[this.#to];
-    loads.move(this.#from, this.#to, this.#demand.demandOf[this.instance]);
-    return true;
-  }
-
-  /** Takes note of a move from a host that lowers the deviation more than what was found so far. */
-  #tryFrom(from: number): void {
-    const { state } = this.#context;
-    const { loads } = this.#balance;
-    for (let instance = state.firstOn[loads.host[from]]; instance >= 0; instance = state.nextOn[instance]) {
-      if (this.#balance.isMovable(instance)) this.#tryMove(instance, from);
+  find(): boolean {
+    const { loads, policy, state, hosts } = this.#balance;
+    if (!(loads.standardDeviation > policy.deviation + EDGE)) return false;
+    const order = loads.order();
+    this.#best = 0;
+    for (let rank = loads.count - 1; rank >= 0 && this.#mayBeBetter(order[rank], order[0]); rank--) {
+      const from = order[rank];
+      for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
+        if (this.#balance.isMovable(instance)) this.#tryMove(instance, from, order);
+      }
     }
+    return this.#best < 0;
   }
 
-  #tryMove(instance: number, from: number): void {
-    const { loads } = this.#balance;
-    const demand = this.#demand.demandOf[instance];
+  /** No move does more than bring both hosts to the mean. */
+  #mayBeBetter(from: number, lowest: number): boolean {
+    const { load, mean, count } = this.#balance.loads;
+    const above = Math.max(0, load[from] - mean);
+    const below = mean - load[lowest];
+    return ((above * above + below * below) * count) / (count - 1) > -this.#best;
+  }
+
+  /** Takes note of a move that lowers the deviation more than what was found so far. */
+  #tryMove(instance: number, from: number, order: Int32Array): void {
+    const { loads, hosts } = this.#balance;
+    const demand = this.#balance.demandOf(instance);
     for (let rank = 0; rank < loads.count; rank++) {
-      const to = loads.order[rank];
-      if (to === from) continue;
+      const to = order[rank];
+      if (loads.leastChangeOfSpread(from, to, demand) >= this.#best - ROUNDING) return;
       const change = loads.changeOfSpread(from, to, demand);
-      if (change >= this.#best || !this.#balance.mayTake(instance, loads.host[to])) continue;
+      if (to === from || change >= this.#best - ROUNDING || !this.#balance.mayTake(instance, to)) continue;
       this.#best = change;
-      this.#from = from;
-      this.#to = to;
       this.instance = instance;
+      this.host = hosts[to];
     }
   }
 }

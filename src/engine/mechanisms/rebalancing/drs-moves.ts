@@ -2,115 +2,101 @@
  * Strategy `drs`: while hosts are loaded too unevenly for the threshold, instances go from the most loaded host that
  * has a move worth what it costs to the least loaded host that may take them.
  *
- * When moves are due the hosts are sorted by load once; a move then costs about one pass over them, however many have
- * nothing worth moving.
+ * By `gainOf` a move of d cores that costs c cores pays only if the loads differ by more than d/2 (1/Cs + 1/Ct) + c/d. With the
+ * largest host and the quickest migration in it, that gap tells without a search that most hosts have nothing worth moving.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { Demand } from "../demand.ts";
-import type { Migrations } from "../migration/migration.ts";
-import { gainOf, priorityOf } from "./imbalance.ts";
-import type { Balance, Moves } from "./moves.ts";
-
-/** Threshold at which only rules are looked after. */
-const RULES_ONLY = 1;
-/** Change of the sum of squared loads that is rounding, not gain. */
-const ROUNDING = 1e-12;
+import type { Balance, Moves } from "./balance.ts";
+import { gainOf, toleratedDeviation } from "./imbalance.ts";
+import { ROUNDING } from "./loads.ts";
 
 export class DrsMoves implements Moves {
-  readonly #context: Context;
   readonly #balance: Balance;
-  readonly #migrations: Migrations;
-  readonly #demand: Demand;
-  /** Hosts from this rank on, by load, have nothing worth moving in this look. */
-  #exhaustedFrom = 0;
-  #isDue = false;
-  #to = NONE;
+  /** Of any move in the cluster: cost, in cores for the policy's time, and gap. */
+  readonly #leastCost: number;
+  readonly #leastGap: number;
+  /** So many of the most loaded hosts have nothing worth moving in this look. */
+  #exhausted = 0;
   instance = NONE;
   host = NONE;
 
-  constructor(context: Context, balance: Balance, migrations: Migrations, demand: Demand) {
-    this.#context = context;
+  constructor(balance: Balance) {
     this.#balance = balance;
-    this.#migrations = migrations;
-    this.#demand = demand;
+    const { uses, policy, cluster, loads } = balance;
+    const cost = uses.migrations.leastSeconds(cluster) * policy.migrationCpu;
+    this.#leastCost = cost > 0 ? cost / policy.stability : 0;
+    this.#leastGap = 2 * Math.sqrt(this.#leastCost / loads.mostCores);
   }
 
-  begin(cluster: number): void {
-    const { loads } = this.#balance;
-    this.#isDue = this.#context.model.clusters[cluster].rebalancing.threshold > RULES_ONLY;
-    if (!this.#isDue) return;
-    this.#balance.measure(cluster);
-    this.#isDue = this.#isUneven(cluster);
-    if (!this.#isDue) return;
-    loads.sort();
-    this.#exhaustedFrom = loads.count;
+  begin(): void {
+    this.#exhausted = 0;
   }
 
-  find(cluster: number): boolean {
-    if (!this.#isDue || !this.#isUneven(cluster)) return false;
-    const { loads } = this.#balance;
-    const from = this.#findMove(cluster);
-    if (from < 0) return false;
-    this.host = loads.host[this.#to];
-    loads.move(from, this.#to, this.#demand.demandOf[this.instance]);
-    return true;
+  tolerated(): number {
+    return toleratedDeviation(this.#balance.policy.threshold, this.#balance.loads.count);
   }
 
-  #isUneven(cluster: number): boolean {
-    const { loads } = this.#balance;
-    const { threshold } = this.#context.model.clusters[cluster].rebalancing;
-    return priorityOf(loads.standardDeviation, loads.count) <= threshold;
+  /** Hosts without a move stay so for the rest of the look, and ahead of all others: moves only bring the loads closer together. */
+  find(): boolean {
+    const { loads, leastGap } = this.#balance;
+    const { load, count } = loads;
+    if (count < 2 || loads.standardDeviation <= this.tolerated()) return false;
+    const order = loads.order();
+    const lowest = load[order[0]];
+    const enough = Math.max(loads.mean + ROUNDING, lowest + this.#leastGap);
+    for (let rank = count - 1 - this.#exhausted; rank > 0 && load[order[rank]] > enough; rank--) {
+      const from = order[rank];
+      if (load[from] - lowest <= leastGap[from] || !this.#findFrom(from, order)) continue;
+      this.#exhausted = count - 1 - rank;
+      return true;
+    }
+    return false;
   }
 
-  /**
-   * Sets the best move from the most loaded host that has one worth making; its position, or -1. Hosts without any stay so
-   * for the rest of the look, and ahead of all others: moves only bring the loads closer together.
-   */
-  #findMove(cluster: number): number {
-    const { loads } = this.#balance;
-    const lowest = loads.load(loads.order[0]);
-    for (let rank = this.#exhaustedFrom - 1; rank > 0; rank--) {
-      const from = loads.order[rank];
-      if (loads.load(from) <= loads.mean) return NONE;
-      if (this.#findMoveFrom(cluster, from, lowest)) return from;
-      this.#exhaustedFrom = rank;
+  /** Of the instances on a host, the one whose move to the least loaded host for it evens out the loads most. */
+  #findFrom(from: number, order: Int32Array): boolean {
+    const balance = this.#balance;
+    const { state, loads, hosts, leastGap } = balance;
+    const perCore = (1 / loads.cores[from] + 1 / loads.mostCores) / 2;
+    const widest = loads.load[from] - loads.load[order[0]];
+    let least = Infinity;
+    let best = 0;
+    for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
+      const demand = balance.demandOf(instance);
+      if (demand === 0) continue;
+      const gap = demand * perCore + this.#leastCost / demand;
+      if (gap < least) least = gap;
+      if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - ROUNDING) continue;
+      const to = balance.isMovable(instance)
+        ? this.#targetFor(instance, order, loads.load[from] - gap)
+        : NONE;
+      if (to === NONE) continue;
+      const change = loads.changeOfSpread(from, to, demand);
+      if (change >= best - ROUNDING || !this.#isWorthIt(instance, from, to)) continue;
+      best = change;
+      this.instance = instance;
+      this.host = hosts[to];
+    }
+    leastGap[from] = least;
+    return best < 0;
+  }
+
+  /** Position of the least loaded host below `limit` that may take an instance, or -1. */
+  #targetFor(instance: number, order: Int32Array, limit: number): number {
+    const { load } = this.#balance.loads;
+    for (let rank = 0; load[order[rank]] < limit; rank++) {
+      if (this.#balance.mayTake(instance, order[rank])) return order[rank];
     }
     return NONE;
   }
 
-  /** Of the instances on a host, the one whose move to the least loaded host for it evens out the loads most. */
-  #findMoveFrom(cluster: number, from: number, lowest: number): boolean {
-    const { state } = this.#context;
-    const { demandOf, leastOn } = this.#demand;
-    const { loads } = this.#balance;
-    const load = loads.load(from);
-    // Even on the largest host, were it the least loaded, nothing that asks for as much or more would gain.
-    const most = ((load - lowest) / (1 / loads.cores[from] + 1 / loads.mostCores)) * 2;
-    if (leastOn[loads.host[from]] >= most) return false;
-    let best = -ROUNDING;
-    let isFound = false;
-    for (let instance = state.firstOn[loads.host[from]]; instance >= 0; instance = state.nextOn[instance]) {
-      const demand = demandOf[instance];
-      if (demand === 0 || demand >= most || !this.#balance.isMovable(instance)) continue;
-      const to = this.#balance.leastLoadedFor(instance, load);
-      if (to === NONE) continue;
-      const change = loads.changeOfSpread(from, to, demand);
-      if (change >= best || !this.#isWorthIt(cluster, instance, from, to)) continue;
-      best = change;
-      isFound = true;
-      this.instance = instance;
-      this.#to = to;
-    }
-    return isFound;
-  }
-
   /** Whether the gain, if loads stay as they are for the policy's time, exceeds the CPU spent on migrating. */
-  #isWorthIt(cluster: number, instance: number, from: number, to: number): boolean {
-    const { loads } = this.#balance;
-    const { stability, migrationCpu } = this.#context.model.clusters[cluster].rebalancing;
-    const demand = this.#demand.demandOf[instance];
-    const gain = gainOf(demand, loads.load(from), loads.cores[from], loads.load(to), loads.cores[to]);
-    return gain * stability > this.#migrations.expectedSeconds(instance, loads.host[to]) * migrationCpu;
+  #isWorthIt(instance: number, from: number, to: number): boolean {
+    const { loads, hosts, policy, uses } = this.#balance;
+    const { load, cores } = loads;
+    const gain = gainOf(this.#balance.demandOf(instance), load[from], cores[from], load[to], cores[to]);
+    return (
+      gain * policy.stability > uses.migrations.expectedSeconds(instance, hosts[to]) * policy.migrationCpu
+    );
   }
 }

@@ -6,81 +6,57 @@
  * A move costs a pass over the instances of overloaded hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { Demand } from "../demand.ts";
-import type { Balance, Moves } from "./moves.ts";
+import type { Balance, Moves } from "./balance.ts";
+
+/** Cores or loads that differ by less are equal. */
+const EDGE = 1e-9;
 
 export class OverloadMoves implements Moves {
-  readonly #context: Context;
   readonly #balance: Balance;
-  readonly #demand: Demand;
-  #to = NONE;
   instance = NONE;
   host = NONE;
 
-  constructor(context: Context, balance: Balance, demand: Demand) {
-    this.#context = context;
+  constructor(balance: Balance) {
     this.#balance = balance;
-    this.#demand = demand;
   }
 
-  begin(cluster: number): void {
-    this.#balance.measure(cluster);
-    this.#balance.loads.sort();
-  }
-
-  find(cluster: number): boolean {
-    const { loads } = this.#balance;
-    const { above } = this.#context.model.clusters[cluster].rebalancing;
-    const mean = this.#meanDemand();
-    for (let rank = loads.count - 1; rank >= 0; rank--) {
-      const from = loads.order[rank];
-      if (loads.load(from) < above) return false;
-      if (!this.#findFrom(from, loads.demand[from] - mean, above)) continue;
-      this.host = loads.host[this.#to];
-      loads.move(from, this.#to, this.#demand.demandOf[this.instance]);
-      return true;
+  find(): boolean {
+    const { loads, policy } = this.#balance;
+    const { load, cores, count } = loads;
+    const above = policy.above - EDGE;
+    // No value is further from the mean than so many deviations (Samuelson 1968).
+    if (loads.mean + loads.standardDeviation * Math.sqrt(count) < above) return false;
+    const order = loads.order();
+    for (let rank = count - 1; rank >= 0 && load[order[rank]] >= above; rank--) {
+      const from = order[rank];
+      if (this.#findFrom(from, load[from] * cores[from] - loads.meanDemand, above)) return true;
     }
     return false;
   }
 
-  /** Cores. */
-  #meanDemand(): number {
-    const { loads } = this.#balance;
-    let sum = 0;
-    for (let position = 0; position < loads.count; position++) sum += loads.demand[position];
-    return sum / loads.count;
-  }
-
   /** Sets the move of what fits best into the `excess` of a host over the mean, cores. */
   #findFrom(from: number, excess: number, above: number): boolean {
-    const { state } = this.#context;
-    const { demandOf } = this.#demand;
-    const { loads } = this.#balance;
-    let leastRest = Number.POSITIVE_INFINITY;
-    for (let instance = state.firstOn[loads.host[from]]; instance >= 0; instance = state.nextOn[instance]) {
-      const demand = demandOf[instance];
-      const rest = excess - demand;
-      // What asks for nothing would relieve nobody.
-      if (demand <= 0 || rest < 0 || rest >= leastRest || !this.#balance.isMovable(instance)) continue;
-      const to = this.#targetFor(instance, above);
+    const { state, hosts } = this.#balance;
+    // What asks for nothing would relieve nobody.
+    let largest = 0;
+    for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
+      const demand = this.#balance.demandOf(instance);
+      if (demand <= largest || demand > excess + EDGE || !this.#balance.isMovable(instance)) continue;
+      const to = this.#targetFor(instance, demand, above);
       if (to === NONE) continue;
-      leastRest = rest;
-      this.#to = to;
+      largest = demand;
       this.instance = instance;
+      this.host = hosts[to];
     }
-    return leastRest < Number.POSITIVE_INFINITY;
+    return largest > 0;
   }
 
   /** Position of the least loaded host that may take the instance and stays below `above` with it, or -1. */
-  #targetFor(instance: number, above: number): number {
+  #targetFor(instance: number, demand: number, above: number): number {
     const { loads } = this.#balance;
-    const demand = this.#demand.demandOf[instance];
-    for (let rank = 0; rank < loads.count; rank++) {
-      const to = loads.order[rank];
-      if (loads.load(to) >= above) return NONE;
-      const load = (loads.demand[to] + demand) / loads.cores[to];
-      if (load < above && this.#balance.mayTake(instance, loads.host[to])) return to;
+    for (const to of loads.order()) {
+      if (loads.load[to] + demand / loads.mostCores >= above) break;
+      if (loads.load[to] + demand / loads.cores[to] < above && this.#balance.mayTake(instance, to)) return to;
     }
     return NONE;
   }

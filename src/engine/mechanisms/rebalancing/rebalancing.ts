@@ -3,25 +3,39 @@
  * first moves instances that break placement rules, if the platform does so, and then makes the moves its strategy
  * finds, so many a look.
  */
+import { isRebalanced } from "../../../model/clusters.ts";
 import { engineCause } from "../../../model/parts.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
 import type { Context } from "../context.ts";
-import type { Demand } from "../demand.ts";
+import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { type MigrationReason, REBALANCING, RULE } from "../migration/outcomes.ts";
 import type { Placement } from "../placement/placement.ts";
+import { Balance, type Moves } from "./balance.ts";
 import { DeviationMoves } from "./deviation-moves.ts";
 import { DrsMoves } from "./drs-moves.ts";
 import { LowUtilizationMoves } from "./low-utilization-moves.ts";
-import { Balance, type Moves } from "./moves.ts";
 import { OverloadMoves } from "./overload-moves.ts";
 import { RuleRepair } from "./rule-repair.ts";
+
+const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: Balance) => Moves> = {
+  drs: DrsMoves,
+  deviation: DeviationMoves,
+  overload: OverloadMoves,
+  "low-utilization": LowUtilizationMoves,
+};
+
+interface Controller {
+  readonly balance: Balance;
+  readonly moves: Moves;
+}
 
 export class Rebalancing {
   readonly #context: Context;
   readonly #migrations: Migrations;
   readonly #rules: RuleRepair;
-  readonly #strategies: Readonly<Record<RebalancingPolicy["strategy"], Moves>>;
+  /** By cluster, where there is one. */
+  readonly #controllers: readonly (Controller | undefined)[];
   readonly #cause: number;
   readonly #timer: number;
   /** By cluster: 1 when a look was missed because management was down. */
@@ -35,30 +49,26 @@ export class Rebalancing {
     this.#context = context;
     this.#migrations = migrations;
     const { model, engine } = context;
-    const balance = new Balance(context, migrations, demand, placement);
     this.#rules = new RuleRepair(context, placement);
-    this.#strategies = {
-      drs: new DrsMoves(context, balance, migrations, demand),
-      deviation: new DeviationMoves(context, balance, demand),
-      overload: new OverloadMoves(context, balance, demand),
-      "low-utilization": new LowUtilizationMoves(context, balance, migrations),
-    };
+    this.#controllers = model.clusters.map((cluster, index) => {
+      if (!isRebalanced(cluster)) return undefined;
+      const balance = new Balance(context, { migrations, demand, placement }, index);
+      return { balance, moves: new STRATEGIES[cluster.rebalancing.strategy](balance) };
+    });
     this.#cause = engineCause(model, "rebalancing");
     this.#timer = engine.timers.block(model.clusters.length, (cluster) => this.#run(cluster));
     this.#missed = engine.arrays.uint8(model.clusters.length);
   }
 
   /**
-   * Loads, hosts or places in a cluster have changed: it is looked at when the controller's clock next ticks.
+   * Loads, hosts or places in a cluster have changed, at a time, s: it is looked at when the controller's clock next ticks.
    */
-  changed(cluster: number): void {
+  changed(cluster: number, since = this.#context.engine.queue.now): void {
     const { model, engine } = this.#context;
-    const { enabled, interval } = model.clusters[cluster].rebalancing;
-    if (!enabled || !model.clusters[cluster].migration.enabled) return;
-    if (engine.queue.isPending(this.#timer + cluster)) return;
-    const { now } = engine.queue;
-    const next = interval > 0 ? (Math.floor(now / interval) + 1) * interval : now;
-    engine.queue.schedule(this.#timer + cluster, next);
+    if (this.#controllers[cluster] === undefined || engine.queue.isPending(this.#timer + cluster)) return;
+    const { interval } = model.clusters[cluster].rebalancing;
+    const next = interval > 0 ? (Math.floor(since / interval) + 1) * interval : since;
+    if (next >= engine.queue.now) engine.queue.schedule(this.#timer + cluster, next);
   }
 
   /** A look missed meanwhile is made up for. */
@@ -70,28 +80,38 @@ export class Rebalancing {
     const isManaged = this.#context.state.isManaged(cluster);
     this.#missed[cluster] = isManaged ? 0 : 1;
     if (!isManaged) return;
-    const { movesPerRun, repairsRules, strategy } = this.#context.model.clusters[cluster].rebalancing;
+    const { movesPerRun, repairsRules } = this.#context.model.clusters[cluster].rebalancing;
     this.#movesLeft = movesPerRun;
     this.#isIncidentOpen = false;
-    if (repairsRules) this.#repairRules(cluster);
-    this.#balance(cluster, this.#strategies[strategy]);
+    const { balance, moves } = this.#controllers[cluster] as Controller;
+    const wereKept = !repairsRules || this.#repairRules(cluster);
+    this.#balance(balance, moves);
+    if (wereKept && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
   }
 
-  #repairRules(cluster: number): void {
+  /** True when there was nothing to repair. */
+  #repairRules(cluster: number): boolean {
+    let wereKept = true;
+    const { model, state } = this.#context;
     for (const rule of this.#rules.rulesOf(cluster)) {
-      for (const instance of rule.instances) {
-        if (this.#movesLeft <= 0) return;
+      if (state.rules.willBeKept(rule)) continue;
+      wereKept = false;
+      for (const instance of model.rules[rule].instances) {
+        if (this.#movesLeft <= 0) break;
         if (this.#migrations.isMigrating(instance) || !this.#rules.isBroken(rule, instance)) continue;
         const host = this.#rules.hostObeying(rule, instance);
         if (host >= 0) this.#request(cluster, instance, host, RULE);
       }
     }
+    return wereKept;
   }
 
-  #balance(cluster: number, moves: Moves): void {
-    moves.begin(cluster);
-    while (this.#movesLeft > 0 && moves.find(cluster)) {
-      this.#request(cluster, moves.instance, moves.host, REBALANCING);
+  #balance(balance: Balance, moves: Moves): void {
+    moves.begin?.();
+    for (let left = this.#movesLeft; left > 0; left--) {
+      balance.measure();
+      if (!moves.find()) return;
+      this.#request(balance.cluster, moves.instance, moves.host, REBALANCING);
     }
   }
 

@@ -3,18 +3,15 @@
  * migrated counts as at its target, so that only one of two that must be apart is moved.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Rule } from "../../../model/rules.ts";
-import { Spread } from "../../state/spread.ts";
-import { RUNNING, STARTING } from "../../state/state.ts";
+import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import { ORDINARY, type Placement } from "../placement/placement.ts";
 
 export class RuleRepair {
   readonly #context: Context;
   readonly #placement: Placement;
-  readonly #spread: Spread;
   /** By cluster, must rules before should rules. */
-  readonly #rules: readonly (readonly Rule[])[];
+  readonly #rules: readonly (readonly number[])[];
 
   // The search under way.
   #instance = NONE;
@@ -27,42 +24,29 @@ export class RuleRepair {
     this.#context = context;
     this.#placement = placement;
     const { model, state } = context;
-    this.#spread = new Spread(model, state, () => context.engine.queue.now, "at its target");
-    this.#rules = model.clusters.map((_, cluster) =>
-      model.rules
-        .filter(({ instances }) => instances.length > 0 && state.clusterOf(instances[0]) === cluster)
-        .toSorted((a, b) => Number(b.must) - Number(a.must)),
-    );
+    const { rules } = model;
+    const ofCluster = model.clusters.map((): number[] => []);
+    rules.forEach(({ instances }, rule) => {
+      if (instances.length > 0) ofCluster[state.clusterOf(instances[0])].push(rule);
+    });
+    this.#rules = ofCluster.map((own) => own.sort((a, b) => Number(rules[b].must) - Number(rules[a].must)));
   }
 
   /** The rules among the instances of a cluster, must rules first. */
-  rulesOf(cluster: number): readonly Rule[] {
+  rulesOf(cluster: number): readonly number[] {
     return this.#rules[cluster];
   }
 
-  /** Whether an instance that runs stands where a rule does not want it. */
-  isBroken(rule: Rule, instance: number): boolean {
+  /** Whether an instance that is not being migrated runs where a rule does not want it. */
+  isBroken(rule: number, instance: number): boolean {
     const { state } = this.#context;
-    if (state.phase[instance] !== RUNNING) return false;
-    const host = this.#hostToBe(instance);
-    if (rule.kind === "pin") return rule.allowed[host] !== 1;
-    if (rule.kind === "spread") return this.#spread.isTooMuchAt(rule, host);
-    for (const other of rule.instances) {
-      if (other === instance || state.phase[other] < STARTING) continue;
-      if (rule.placeOfHost[this.#hostToBe(other)] === rule.placeOfHost[host]) return true;
-    }
-    return false;
+    return state.phase[instance] === RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance]);
   }
 
   /** The host an instance has to be moved to for the rule's sake, or -1. */
-  hostObeying(rule: Rule, instance: number): number {
+  hostObeying(rule: number, instance: number): number {
     this.#instance = instance;
-    this.#isShould = !rule.must;
+    this.#isShould = !this.#context.model.rules[rule].must;
     return this.#placement.choose(instance, ORDINARY, this.#isBetter);
-  }
-
-  #hostToBe(instance: number): number {
-    const { state } = this.#context;
-    return state.targetOf[instance] >= 0 ? state.targetOf[instance] : state.hostOf[instance];
   }
 }

@@ -33,6 +33,8 @@ export class Detection {
   readonly #blindUntil: Float64Array;
   /** By host: 1 from its silence to the verdict; what its clocks take in all and after fencing; when they run out. */
   readonly #isUnnoticed: Uint8Array;
+  /** By cluster: how many are. */
+  readonly #unnoticed: Int32Array;
   /** By host: 1 from the loss of what it ran to the verdict, though it may be up and seen again. */
   readonly #hasLost: Uint8Array;
   readonly #clocks: Float64Array;
@@ -55,6 +57,7 @@ export class Detection {
     );
     this.#primary = engine.arrays.int32(clusters);
     this.#blindUntil = engine.arrays.float64(clusters);
+    this.#unnoticed = engine.arrays.int32(model.clusters.length);
     this.#isUnnoticed = engine.arrays.uint8(hosts);
     this.#hasLost = engine.arrays.uint8(hosts);
     this.#clocks = engine.arrays.float64(hosts);
@@ -194,7 +197,7 @@ export class Detection {
   /** The host is seen again before anything was decided. */
   #forget(host: number): void {
     const { queue } = this.#context.engine;
-    this.#isUnnoticed[host] = 0;
+    this.#setUnnoticed(host, 0);
     this.#hasLost[host] = 0;
     queue.cancel(this.#fenceTimer + host);
     queue.cancel(this.#verdictTimer + host);
@@ -234,7 +237,7 @@ export class Detection {
     const { queue } = this.#context.engine;
     const { cluster } = this.#context.model.hosts[host];
     const { recovery } = this.#clusterOf(host);
-    this.#isUnnoticed[host] = 1;
+    this.#setUnnoticed(host, 1);
     this.#clocks[host] = untilOff + preparation;
     this.#afterFencing[host] = preparation;
     const start = recovery.detection === "management" ? this.#clockStart(cluster) : queue.now;
@@ -290,7 +293,7 @@ export class Detection {
     const { state, events } = this.#context;
     const { whenSilent } = this.#clusterOf(host).recovery;
     if (whenSilent === "fence") this.#fence(host);
-    this.#isUnnoticed[host] = 0;
+    this.#setUnnoticed(host, 0);
     this.#hasLost[host] = 0;
     if (whenSilent === "evict" && state.hostPhase[host] === HOST_UP) events.hostGivenUp(host);
     else events.hostDeclaredDead(host);
@@ -299,7 +302,7 @@ export class Detection {
   /** Verdicts that were not given because too few hosts were healthy. */
   #reconsider(cluster: number): void {
     const { model, engine } = this.#context;
-    if (model.clusters[cluster].recovery.minHealthy === 0) return;
+    if (model.clusters[cluster].recovery.minHealthy === 0 || this.#unnoticed[cluster] === 0) return;
     for (const host of model.clusters[cluster].hosts) {
       if (this.#isUnnoticed[host] === 0 || this.#due[host] > engine.queue.now) continue;
       this.#due[host] = engine.queue.now;
@@ -318,6 +321,11 @@ export class Detection {
       if (state.isInTouch(other)) healthy++;
     }
     return healthy >= recovery.minHealthy * joined - ROUNDING;
+  }
+
+  #setUnnoticed(host: number, is: 0 | 1): void {
+    this.#unnoticed[this.#context.model.hosts[host].cluster] += is - this.#isUnnoticed[host];
+    this.#isUnnoticed[host] = is;
   }
 
   #clusterOf(host: number): Cluster {

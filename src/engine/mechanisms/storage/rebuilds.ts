@@ -136,7 +136,11 @@ export class Rebuilds {
   /** There is a new place for what had none. */
   hostReturned(): void {
     if (this.#due[0] === 0) return;
-    for (let set = 0; set < this.#sets.count; set++) this.consider(set);
+    const { setOf, firstPiece } = this.#sets;
+    const isDue = this.#isDue;
+    for (let piece = isDue.indexOf(1); piece >= 0; piece = isDue.indexOf(1, firstPiece[setOf[piece] + 1])) {
+      this.consider(setOf[piece]);
+    }
   }
 
   /** Nothing of a data set is to be rebuilt any more. */

@@ -42,6 +42,9 @@ export class Volumes {
   readonly #resumesAt: Float64Array;
   readonly #isLost: Uint8Array;
   readonly #lost: Int32Array;
+  /** By cluster: the data sets that maintenance waits for; where one was not whole last, as it most likely still is. */
+  readonly #awaitedSets: readonly number[][];
+  readonly #lastAwaited: Int32Array;
 
   constructor(context: Context, links: Links) {
     this.#context = context;
@@ -52,7 +55,11 @@ export class Volumes {
     const pieces = sets.setOf.length;
     this.#sets = sets;
     this.#setOfInstance = new Int32Array(model.instances.length).fill(NONE);
+    this.#awaitedSets = model.clusters.map(() => []);
+    this.#lastAwaited = new Int32Array(model.clusters.length);
     for (let set = 0; set < sets.count; set++) {
+      const { maintenance, cluster } = sets.store[set];
+      if (maintenance === "when-whole") this.#awaitedSets[cluster].push(set);
       const { start, items } = sets.instances;
       for (let i = start[set]; i < start[set + 1]; i++) this.#setOfInstance[items[i]] = set;
     }
@@ -149,10 +156,12 @@ export class Volumes {
   /** Whether all copies are current that have to be before a round of maintenance goes on to this host. */
   areWholeFor(host: number): boolean {
     const { cluster } = this.#context.model.hosts[host];
-    for (let set = 0; set < this.#sets.count; set++) {
-      const { maintenance, cluster: own } = this.#sets.store[set];
-      if (own !== cluster || maintenance !== "when-whole" || !this.pieces.hasSource(set)) continue;
-      if (!this.pieces.isWhole(set, host)) return false;
+    const sets = this.#awaitedSets[cluster];
+    for (let i = 0; i < sets.length; i++) {
+      const at = (this.#lastAwaited[cluster] + i) % sets.length;
+      if (this.pieces.isWhole(sets[at], host) || !this.pieces.hasSource(sets[at])) continue;
+      this.#lastAwaited[cluster] = at;
+      return false;
     }
     return true;
   }
@@ -209,6 +218,11 @@ export class Volumes {
     const set = this.#sets.setOf[piece];
     if (this.pieces.hasSource(set)) this.pieces.state[piece] = CURRENT;
     this.#piecesChanged(set);
+  }
+
+  /** -1 where the volume is not on hosts. */
+  dataSetOf(instance: number): number {
+    return this.#setOfInstance[instance];
   }
 
   /** Shows `visit` each part that holds a piece of an instance's volume; none where it is not on hosts. */

@@ -697,7 +697,7 @@ describe("a guest that runs at the target before its memory is there", () => {
     expect([state.allocatedMemory[0], state.allocatedMemory[1]]).toEqual([1e8, 2e8]);
     expect([migrations.activeOn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([1, 1, 0]);
     expect([migrations.fetchingFrom(0), migrations.fetchingFrom(1)]).toEqual([1, 0]);
-    expect([migrations.isMigrating(0), migrations.pending.count(0)]).toEqual([true, 1]);
+    expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([true, 1]);
     expect(migrations.request(0, 2, MAINTENANCE)).toBe(false);
     simulation.run(1000);
     expect(happened.slice(1)).toEqual(["322 room"]);
@@ -705,7 +705,7 @@ describe("a guest that runs at the target before its memory is there", () => {
       { at: 322, source: 0, target: 1, outcome: "completed", downtime: 2, transferred: 3.2e8, rounds: 11 },
     ]);
     expect([migrations.activeOn(0), migrations.activeOn(1), migrations.fetchingFrom(0)]).toEqual([0, 0, 0]);
-    expect([migrations.isMigrating(0), migrations.pending.count(0)]).toEqual([false, 0]);
+    expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([false, 0]);
   });
 
   it("fetches as fast as the links allow, whatever a stream may send", () => {
@@ -783,7 +783,7 @@ describe("limits", () => {
     look();
     simulation.run(1e6, look);
     expect(ended).toHaveLength(12);
-    expect(migrations.pending.count(0)).toBe(0);
+    expect(migrations.pendingIn(0)).toBe(0);
     return { ...most, order: ended.map(({ instance }) => instance) };
   }
 
@@ -871,9 +871,7 @@ describe("failures", () => {
     }
     expect(ended).toMatchObject([{ instance: 0, outcome: "source lost" }]);
     expect(failed.toSorted()).toEqual([0, 1]);
-    expect([migrations.pending.count(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([
-      0, 0, 0,
-    ]);
+    expect([migrations.pendingIn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([0, 0, 0]);
   });
 
   it("of the network at either end leave the guest at its source", () => {

@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ORDINARY, Placement } from "../../../../src/engine/mechanisms/placement/placement.ts";
-import { Spread } from "../../../../src/engine/state/spread.ts";
 import { HOST_DOWN, LOST } from "../../../../src/engine/state/state.ts";
 import type { Rule } from "../../../../src/model/rules.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";
@@ -11,8 +10,7 @@ import { TinySimulation, tinyModel } from "../tiny-model.ts";
 const ANY = () => true;
 
 /** Places of two hosts each: hosts 0 and 1 are at the first. */
-function spreadRule(instances: number, places: number, more: Partial<Rule & { maxSkew: number }> = {}): Rule {
-  const { maxSkew = 1, ...rest } = more;
+function spreadRule(instances: number, places: number, more: Partial<Rule> = {}): Rule {
   return {
     name: "spread",
     kind: "spread",
@@ -21,8 +19,8 @@ function spreadRule(instances: number, places: number, more: Partial<Rule & { ma
     placeOfHost: Int32Array.from({ length: 2 * places }, (_, host) => Math.floor(host / 2)),
     places,
     allowed: new Uint8Array(0),
-    spread: { maxSkew, joins: new Float64Array(places) },
-    ...rest,
+    maxSkew: 1,
+    ...more,
   };
 }
 
@@ -56,13 +54,13 @@ describe("a spread that must hold", () => {
         const at = raw.map((place) => place % places);
         const rule = spreadRule(at.length + 1, places, { maxSkew });
         const { simulation } = placed(rule, at);
-        const spread = new Spread(simulation.model, simulation.state, () => 0, "at both");
+        const { rules } = simulation.state;
         const have = counts(at, places);
         for (let place = 0; place < places; place++) {
           const expected = have[place] + 1 - Math.min(...have) <= maxSkew;
-          expect(spread.allows(rule, at.length, 2 * place)).toBe(expected);
+          expect(rules.allows(at.length, 2 * place)).toBe(expected);
         }
-        expect(spread.isKept(rule)).toBe(Math.max(...have) - Math.min(...have) <= maxSkew);
+        expect(rules.isKept(0)).toBe(Math.max(...have) - Math.min(...have) <= maxSkew);
       }),
       { seed: 3, numRuns: 200 },
     );
@@ -90,18 +88,18 @@ describe("a spread that must hold", () => {
     const rule = spreadRule(2, 3);
     const moving = placed(rule, [0]).simulation;
     moving.state.reserveTarget(0, 2);
-    const spread = new Spread(moving.model, moving.state, () => 0, "at both");
-    expect([0, 2, 4].map((host) => spread.allows(rule, 1, host))).toEqual([false, false, true]);
+    const { rules } = moving.state;
+    expect([0, 2, 4].map((host) => rules.allows(1, host))).toEqual([false, false, true]);
   });
 
   it("counts no place before its first host joins", () => {
-    const rule = spreadRule(3, 2, { spread: { maxSkew: 1, joins: Float64Array.of(0, 100) } });
-    const { simulation, choose } = placed(rule, [0, 0]);
-    for (const host of [2, 3]) {
-      simulation.state.setHostPhase(host, HOST_DOWN);
-    }
+    const hosts = [{}, {}, { joins: 100 }, { joins: 100 }];
+    const simulation = new TinySimulation(tinyModel({ ...tiny(spreadRule(3, 2), 3), hosts }));
+    const chooser = new Placement(simulation.context);
+    simulation.seal([0, 0]);
+    const choose = () => placeOf(chooser.choose(2, ORDINARY, ANY));
     expect(choose()).toBe(0);
-    simulation.run(100);
+    simulation.state.setHostPhase(2, HOST_DOWN);
     expect(choose()).toBe(-1);
   });
 

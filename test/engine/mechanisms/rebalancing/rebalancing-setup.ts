@@ -1,5 +1,5 @@
 /** What tests of rebalancing have in common. */
-import { Demand } from "../../../../src/engine/mechanisms/demand.ts";
+import { Demand } from "../../../../src/engine/mechanisms/demand/demand.ts";
 import { Links } from "../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../src/engine/mechanisms/migration/migration.ts";
 import { Placement } from "../../../../src/engine/mechanisms/placement/placement.ts";
@@ -13,9 +13,10 @@ export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   const demand = new Demand(context);
   const migrations = new Migrations(context, new Links(context));
   const controller = new Rebalancing(context, migrations, demand, new Placement(context));
-  simulation.follows.demandChanged = (cluster) => controller.changed(cluster);
-  simulation.follows.instanceMoved = (instance, source) => {
-    demand.instanceMoved(instance, source);
+  simulation.follows.demandChanged = (cluster, _demanded, _unmet, since) =>
+    controller.changed(cluster, since);
+  simulation.follows.instanceMoved = (instance) => {
+    demand.instanceMoved(instance);
     controller.changed(0);
   };
   simulation.seal(hosts);

@@ -260,7 +260,7 @@ describe("low utilization", () => {
     );
     for (const time of [60, 120, 180]) {
       simulation.run(time);
-      expect(migrations.pending.count(0)).toBe(3);
+      expect(migrations.pendingIn(0)).toBe(3);
       controller.changed(0);
     }
   });

@@ -125,10 +125,10 @@ describe("balancing", () => {
     };
     const cheap = rebalancing({ ...tiny, rebalancing: { stability: 100, migrationCpu: 6.9 } }, allOnOne(8));
     cheap.simulation.run(61);
-    expect(cheap.migrations.pending.count(0)).toBe(1);
+    expect(cheap.migrations.pendingIn(0)).toBe(1);
     const dear = rebalancing({ ...tiny, rebalancing: { stability: 100, migrationCpu: 7.1 } }, allOnOne(8));
     dear.simulation.run(61);
-    expect(dear.migrations.pending.count(0)).toBe(0);
+    expect(dear.migrations.pendingIn(0)).toBe(0);
   });
 
   it("takes the next host when nothing may leave the most loaded one", () => {

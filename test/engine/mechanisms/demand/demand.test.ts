@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Demand } from "../../../src/engine/mechanisms/demand.ts";
-import { LOST, RUNNING } from "../../../src/engine/state/state.ts";
-import { type TinyCluster, TinySimulation, tinyModel } from "./tiny-model.ts";
+import { Demand } from "../../../../src/engine/mechanisms/demand/demand.ts";
+import { LOST, RUNNING } from "../../../../src/engine/state/state.ts";
+import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 function demanding(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
@@ -13,6 +13,9 @@ function demanding(tiny: TinyCluster, hosts: readonly number[]) {
 const HOUR = 3600;
 const DAY = 24 * HOUR;
 
+/** Of all instances, cores. */
+const demands = ({ forecast }: Demand) => Array.from(forecast.countedOn, (_, i) => forecast.ofInstance(i, 0));
+
 describe("demand", () => {
   it("without curve and noise is told once and never computed again", () => {
     const { simulation, demand, reported } = demanding(
@@ -20,7 +23,7 @@ describe("demand", () => {
       [0, 0, 1, 1],
     );
     demand.start();
-    expect([...demand.demandOf]).toEqual([1, 1, 1, 0]);
+    expect(demands(demand)).toEqual([1, 1, 1, 0]);
     expect([...demand.demandOn]).toEqual([2, 1]);
     expect(simulation.engine.queue.pendingCount).toBe(0);
     expect(reported).toEqual([[0, 3, 0]]);
@@ -34,15 +37,15 @@ describe("demand", () => {
     demand.start();
     const at = (time: number) => {
       simulation.run(time);
-      return demand.demandOf[0];
+      return demands(demand)[0];
     };
-    expect(demand.demandOf[0]).toBeCloseTo(4 * (1 + 0.4 * Math.cos((14 / 12) * Math.PI)), 9);
+    expect(demands(demand)[0]).toBeCloseTo(4 * (1 + 0.4 * Math.cos((14 / 12) * Math.PI)), 9);
     expect(at(2 * HOUR)).toBeCloseTo(4 * 0.6, 9);
     expect(at(8 * HOUR)).toBeCloseTo(4, 9);
     expect(at(14 * HOUR)).toBeCloseTo(4 * 1.4, 9);
     expect(at(20 * HOUR)).toBeCloseTo(4, 9);
     expect(at(3 * DAY + 14 * HOUR)).toBeCloseTo(4 * 1.4, 9);
-    expect(demand.demandOn[0]).toBe(demand.demandOf[0]);
+    expect(demand.demandOn[0]).toBe(demands(demand)[0]);
   });
 
   it("has noise of the stated mean, spread and correlation", () => {
@@ -57,7 +60,7 @@ describe("demand", () => {
     );
     const x: number[] = [];
     demand.start();
-    simulation.run(steps, () => x.push((demand.demandOf[0] / 5 - 1) / 0.1));
+    simulation.run(steps, () => x.push((demands(demand)[0] / 5 - 1) / 0.1));
     const mean = x.reduce((sum, value) => sum + value, 0) / steps;
     const variance = x.reduce((sum, value) => sum + value * value, 0) / steps;
     const product = x.slice(1).reduce((sum, value, i) => sum + value * x[i], 0) / (steps - 1);
@@ -84,7 +87,7 @@ describe("demand", () => {
     const least = new Float64Array(11).fill(Infinity);
     const most = new Float64Array(11);
     simulation.run(100 * HOUR, () => {
-      demand.demandOf.forEach((cores, i) => {
+      demands(demand).forEach((cores, i) => {
         least[i] = Math.min(least[i], cores);
         most[i] = Math.max(most[i], cores);
       });
@@ -109,8 +112,8 @@ describe("demand", () => {
       fewer.demand.instanceLost(instance);
     }
     fewer.simulation.run(10 * HOUR);
-    expect([...fewer.demand.demandOf]).toEqual([...all.demand.demandOf]);
-    expect(fewer.demand.demandOn[0]).toBe(fewer.demand.demandOf[0]);
+    expect(demands(fewer.demand)).toEqual(demands(all.demand));
+    expect(fewer.demand.demandOn[0]).toBe(demands(fewer.demand)[0]);
   });
 
   it("on a host is that of the running instances on it, whatever they do", () => {
@@ -123,7 +126,7 @@ describe("demand", () => {
     const check = () => {
       const expected = [0, 0];
       for (const i of [0, 1, 2])
-        if (state.phase[i] === RUNNING) expected[state.hostOf[i]] += demand.demandOf[i];
+        if (state.phase[i] === RUNNING) expected[state.hostOf[i]] += demands(demand)[i];
       expect(demand.demandOn[0]).toBeCloseTo(expected[0], 12);
       expect(demand.demandOn[1]).toBeCloseTo(expected[1], 12);
       expect(reported.at(-1)?.[1]).toBeCloseTo(expected[0] + expected[1], 12);
@@ -136,7 +139,7 @@ describe("demand", () => {
     simulation.run(2 * HOUR, check);
     state.detach(1);
     state.attach(1, 1);
-    demand.instanceMoved(1, 0);
+    demand.instanceMoved(1);
     check();
     expect(demand.demandOn[0]).toBe(0);
     simulation.run(4 * HOUR, check);
@@ -175,7 +178,7 @@ describe("contention", () => {
     const { state } = simulation;
     state.detach(0);
     state.attach(0, 1);
-    demand.instanceMoved(0, 0);
+    demand.instanceMoved(0);
     expect(reported.at(-1)).toEqual([0, 10, 0]);
     expect([...demand.unmetOf]).toEqual([0, 0, 0]);
     expect(changes).toBe(reported.length);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { grantCpu } from "../../../src/engine/mechanisms/cpu-contention.ts";
+import { grantCpu } from "../../../../src/engine/mechanisms/demand/cpu-contention.ts";
 
 interface Asking {
   readonly demand: number;

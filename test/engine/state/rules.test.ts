@@ -1,6 +1,5 @@
 /** Whether rules of each kind are kept, by where instances are. */
 import { describe, expect, it } from "vitest";
-import { KeptRules } from "../../../src/engine/state/kept-rules.ts";
 import { LOST, STARTING } from "../../../src/engine/state/state.ts";
 import type { Rule } from "../../../src/model/rules.ts";
 import { hostRule, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
@@ -8,15 +7,12 @@ import { hostRule, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts
 /** Three instances on three hosts; instance i is on at[i], and does phases[i] instead of running. */
 function isKept(rule: Rule, at: readonly number[], phases: Readonly<Record<number, number>> = {}): boolean {
   const model = tinyModel({ hosts: [{}, {}, {}], groups: [{ count: 3 }], rules: [rule] });
-  const { state, ...simulation } = new TinySimulation(model);
-  const kept = new KeptRules(model, state, () => 0);
-  const { engine } = simulation;
-  engine.seal();
+  const { state } = new TinySimulation(model);
   at.forEach((host, instance) => {
     state.attach(instance, host);
-    state.phase[instance] = phases[instance] ?? 3;
+    state.setPhase(instance, phases[instance] ?? 3);
   });
-  return kept.isKept(rule);
+  return state.rules.isKept(0);
 }
 
 const all = [0, 1, 2];
@@ -41,7 +37,7 @@ describe("a rule is kept", () => {
     const rule = {
       ...hostRule("separate", false, all, 3),
       kind: "spread" as const,
-      spread: { maxSkew: 1, joins: new Float64Array(3) },
+      maxSkew: 1,
     };
     expect(isKept(rule, [0, 1, 2])).toBe(true);
     expect(isKept(rule, [0, 1, 1])).toBe(false);

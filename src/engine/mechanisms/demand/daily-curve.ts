@@ -8,6 +8,6 @@ const COSINES = Float64Array.from({ length: MINUTES }, (_, minute) =>
 
 /** 1 at the peak, -1 half a day from it; `time` and `peak` in s, rounded to the minute. */
 export function dailyCurve(time: number, peak: number): number {
-  const minute = Math.round((time - peak) / 60) % MINUTES;
-  return COSINES[minute < 0 ? minute + MINUTES : minute];
+  const minute = Math.round((time - peak) / 60);
+  return COSINES[minute - MINUTES * Math.floor(minute / MINUTES)];
 }

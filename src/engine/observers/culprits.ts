@@ -1,0 +1,113 @@
+/**
+ * The culprit of a host or instance that is down: the part whose failures, and no others, keep it so. Where there is one, the fault
+ * tree finds that alone below it, and it would be up without that; so neither has to be asked.
+ */
+import { NONE } from "../../kernel/none.ts";
+import type { Effect } from "../../model/effects.ts";
+import type { Lists } from "../../model/lists.ts";
+import type { Parts } from "../../model/parts.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { ClusterState } from "../state/state.ts";
+import type { Incidents } from "./incidents.ts";
+import { CAPACITY, NOTHING, STORAGE } from "./phases.ts";
+import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
+import { TANGLED } from "./term.ts";
+
+export class Culprits {
+  readonly #parts: Parts;
+  readonly #state: ClusterState;
+  readonly #reasons: Reasons;
+  readonly #incidents: Incidents;
+  readonly #isNested: Uint8Array;
+  /** By host and domain (parts): the answer, and the moment it is of. That of a host which is up is about its storage. */
+  readonly #answer: Int32Array;
+  readonly #moment: Float64Array;
+
+  constructor({ model, parts, state }: Context, reasons: Reasons, incidents: Incidents) {
+    this.#parts = parts;
+    this.#state = state;
+    this.#reasons = reasons;
+    this.#incidents = incidents;
+    this.#isNested = Uint8Array.from(model.hosts, ({ nestedIn }) => (nestedIn === undefined ? 0 : 1));
+    this.#answer = new Int32Array(parts.count);
+    this.#moment = new Float64Array(parts.count);
+  }
+
+  /** TANGLED where there are several, or more than the part itself, its host and domains have a say. */
+  of(part: number): number {
+    const { firstInstance, firstDomain } = this.#parts;
+    if (part < firstInstance) return this.#isNested[part] === 1 ? TANGLED : this.#known(part);
+    return part < firstDomain ? this.#ofInstance(part - firstInstance) : TANGLED;
+  }
+
+  #ofInstance(instance: number): number {
+    const reasons = this.#reasons;
+    const host = reasons.instanceHost[instance];
+    const phase = reasons.instancePhase[instance];
+    const { cluster, store } = this.#state.groupOf(instance);
+    if (host === NONE || this.#isNested[host] === 1) return TANGLED;
+    if (phase === NOTHING) {
+      const by = reasons.unavailableBy(instance);
+      if (by === BY_HOST || by === BY_STALL) return this.#known(host);
+      if (by === BY_VOLUME && store >= 0) return TANGLED;
+      return this.#ofIncident(reasons.downIncident[this.#parts.firstInstance + instance]);
+    }
+    if (phase === CAPACITY || phase === STORAGE) return TANGLED;
+    if (reasons.waitsForManagement(instance) || !reasons.isAnyHostServing(cluster)) return TANGLED;
+    const own = this.#ofIncident(reasons.instanceIncident[instance]);
+    return reasons.up[host] === 0 && reasons.waitsForItsHost(instance) ? both(own, this.#known(host)) : own;
+  }
+
+  /** Of a host or domain, found once in a moment. */
+  #known(part: number): number {
+    if (this.#moment[part] !== this.#reasons.moment) {
+      this.#moment[part] = this.#reasons.moment;
+      this.#answer[part] = part < this.#parts.firstInstance ? this.#ofHost(part) : this.#ofDomain(part);
+    }
+    return this.#answer[part];
+  }
+
+  #ofHost(host: number): number {
+    const { up, stalledBy, unreachableBy, downIncident } = this.#reasons;
+    if (up[host] === 1) {
+      const culprit = this.#behind(host, stalledBy, host, STALLED);
+      return culprit === NONE ? TANGLED : culprit;
+    }
+    const culprit = this.#behind(host, unreachableBy, host, UNREACHABLE);
+    const isExplained = culprit !== NONE && !this.#reasons.isOnItsWayBack(host);
+    return isExplained ? culprit : both(culprit, this.#ofIncident(downIncident[host]));
+  }
+
+  #ofDomain(part: number): number {
+    const { processesOfDomain, downIncident } = this.#reasons;
+    const culprit = this.#behind(part, processesOfDomain, part - this.#parts.firstDomain);
+    return culprit === NONE ? this.#ofIncident(downIncident[part]) : culprit;
+  }
+
+  /** Of the failed processes of an owner and of what it lacks, with one of these effects; -1 where there is nothing. */
+  #behind(part: number, { start, items }: Lists, owner: number, effects?: ReadonlySet<Effect>): number {
+    const { processIncident, up } = this.#reasons;
+    const { firstDomain } = this.#parts;
+    let culprit = NONE;
+    for (let i = start[owner]; i < start[owner + 1]; i++) {
+      if (processIncident[items[i]] !== NONE)
+        culprit = both(culprit, this.#ofIncident(processIncident[items[i]]));
+    }
+    for (const { effect, domains } of this.#reasons.felt(part)) {
+      if (effects?.has(effect) === false) continue;
+      for (const domain of domains) {
+        if (up[firstDomain + domain] === 0) culprit = both(culprit, this.#known(firstDomain + domain));
+      }
+    }
+    return culprit;
+  }
+
+  #ofIncident(incident: number): number {
+    return incident === NONE ? TANGLED : this.#incidents.partOf(incident);
+  }
+}
+
+/** Of what was found so far, or -1, and one more. */
+function both(first: number, second: number): number {
+  return first === NONE || first === second ? second : TANGLED;
+}
