@@ -1,68 +1,78 @@
 /**
- * What must not become slow again, as ratios within one run: large sites against small ones, and what is on by default against the same
- * without it. Takes a minute; exits 1 when one is more than a third over its limit. Run: npm run bench -- --quick
+ * What must not become slow again, as ratios within one run: the engine against a loop written by hand, large sites against small ones,
+ * what is on by default against all. Takes a minute; exits 1 when one is more than a third over its mark. Run: npm run bench -- --quick
  */
-import { Simulation } from "../src/engine/simulation.ts";
-import { compile, parseScenario } from "../src/scenario/index.ts";
-import { cpuOf, median, printTable } from "./measure.ts";
+import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
+import { learn } from "./learn.ts";
+import { byHand, MACHINE_REPAIR } from "./machine-repair.ts";
+import { printTable, sharesOf, timesAsLong } from "./measure.ts";
+import { modelOf, REFERENCE, reference, scenario, simulationOf, site } from "./sites.ts";
 
-const ROUNDS = 5;
 const SLACK = 4 / 3;
+const rows: string[][] = [];
 
-/** A site whose events are counted, over so many days. */
-interface Site {
-  readonly days: number;
-  readonly clusters: string;
-  readonly needs: string;
-  readonly others?: string;
+/** Where a mark has not been reached yet, `held` is what has: the miss is shown, and only a step back from there is a failure. */
+function check(what: string, ratio: number, mark: number, held = mark): void {
+  const isTooSlow = !(ratio <= SLACK * held);
+  if (isTooSlow) process.exitCode = 1;
+  const miss = held > mark ? `missed, held at ${held}` : "missed";
+  rows.push([what, ratio.toFixed(2), String(mark), isTooSlow ? "TOO SLOW" : ratio > mark ? miss : ""]);
 }
 
-const cluster = (platform: string, hosts: number, days: number, rule = ""): Site => ({
-  days,
-  clusters: `{prod: {platform: ${platform}, management: none, hosts: {host: {count: ${hosts}, cpu: 32, memory: 512GiB, in: rack}}, instances: {vm: {count: ${12 * hosts}, cpu: 4, memory: 16GB${rule}}}}}`,
-  needs: "50% of vm",
-  others: "domains: {rack: {count: 4}}\nchanges: {patches: {to: prod, every: 30d}}",
-});
-
-const repair = (needed: number): Site => ({
-  days: 3650,
-  clusters:
-    "{shop: {platform: plain, hosts: {host: {count: 1000, failures: {breakdown: {mtbf: 1000h, mttr: 10h}}}}}}",
-  needs: `${needed} of shop`,
-});
-
-/** What must cost at most so many times what stands beside it, per event. */
-const LIMITS: readonly (readonly [what: string, atMost: number, one: Site, other: Site])[] = [
-  ["vSphere, 1,024 hosts against 16", 6, cluster("vsphere", 1024, 10), cluster("vsphere", 16, 400)],
-  ["KubeVirt, 1,024 hosts against 16", 3, cluster("kubevirt", 1024, 30), cluster("kubevirt", 16, 800)],
-  [
-    "240 VMs spread over racks against left alone",
-    2,
-    cluster("vsphere", 20, 200, ", spread: rack"),
-    cluster("vsphere", 20, 200),
-  ],
-  ["1,000 hosts, outages explained against none", 4, repair(985), repair(900)],
-];
-
-/** CPU time of an event, s. */
-function costOf({ days, clusters, needs, others = "" }: Site): number {
-  const text = `horizon: ${days}d\nclusters: ${clusters}\nservices: {work: {needs: ${needs}}}\n${others}\n`;
-  const simulation = new Simulation(compile(parseScenario(text, "guard.yaml")));
-  simulation.run("warm-up", 0);
-  const costs = Array.from({ length: ROUNDS }, (_, replication) => {
-    let events = 0;
-    const seconds = cpuOf(() => {
-      events = simulation.run("bench", replication);
-    });
+/** Simulates so many replications in a turn, and says how many events they had. */
+function events(text: string, replications = 1): (turn: number) => number {
+  const simulation = simulationOf(text);
+  return (turn) => {
+    let count = 0;
+    for (let i = 0; i < replications; i++) count += simulation.run("bench", turn * replications + i);
     simulation.take();
-    return seconds / events;
-  });
-  return median(costs);
+    return count;
+  };
 }
 
-const rows = LIMITS.map(([what, atMost, one, other]) => {
-  const ratio = costOf(one) / costOf(other);
-  if (ratio > SLACK * atMost) process.exitCode = 1;
-  return [what, ratio.toFixed(2), String(atMost), ratio > SLACK * atMost ? "too slow" : ""];
-});
-printTable("cost of an event", [["what", "times", "at most", ""], ...rows]);
+/** Simulates one replication in a turn, whatever its events. */
+function whole(text: string): (turn: number) => number {
+  const run = events(text);
+  return (turn) => Math.sign(run(turn));
+}
+
+function settingUp(hosts: number): () => number {
+  return () =>
+    simulationOf(site("vsphere", { hosts, vms: 12.5 * hosts, days: 1 })).context.model.hosts.length;
+}
+
+check("machine repair against a loop by hand", timesAsLong(9, events(MACHINE_REPAIR), byHand), 2.2, 5);
+
+const spread = timesAsLong(90, whole(reference(24, 40, ", spread: rack")), whole(reference(24, 40)));
+check("40 workers spread against left alone", spread, 1.1);
+
+for (const [platform, hosts] of [
+  ["vsphere", 1024],
+  ["openstack", 4096],
+  ["kubevirt", 4096],
+] as const) {
+  const of = (hosts: number) => site(platform, { hosts, vms: 6 * hosts, days: 30 });
+  check(
+    `an event on ${platform}, ${hosts} hosts against 16`,
+    timesAsLong(3, events(of(hosts)), events(of(16), 100)),
+    3,
+  );
+}
+
+check("setting up a host, of 4000 against 500", timesAsLong(1, settingUp(4000), settingUp(500)), 1.5);
+
+for (const [name, text] of [
+  ["20 hosts", REFERENCE],
+  ["200 hosts", scenario("two-hundred-servers-openstack")],
+]) {
+  const model = modelOf(text);
+  const simulation = new BranchingSimulation(model);
+  const [explaining, copying] = await sharesOf(
+    () => learn(simulation, model),
+    [/blame\.js/, /(arrays|journal)\.js/],
+  );
+  check(`share of explaining outages, ${name}`, explaining, 0.2);
+  check(`share of copies for branches, ${name}`, copying, 0.1);
+}
+
+printTable("what must not become slow again", [["what", "ratio", "mark", ""], ...rows]);

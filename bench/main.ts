@@ -3,9 +3,9 @@ await import("./guard.ts");
 if (!process.argv.includes("--quick")) {
   await import("./branches.ts");
   await import("./event-queue.ts");
-  await import("./machine-repair.ts");
   await import("./limit.ts");
   await import("./placement.ts");
   await import("./reference.ts");
+  await import("./size.ts");
   await import("./workers.ts");
 }

@@ -3,6 +3,7 @@
  * error, a thirtieth of an interval or less. Plans have a part of the usual branches, which makes it harder and the test shorter.
  */
 import { expect, test } from "vitest";
+import { scaled } from "../../src/engine/branches/plan.ts";
 import { compareVariants } from "../../src/experiment/compare/comparison.ts";
 import { ExperimentRecord, recordedModel } from "../../src/experiment/record/record.ts";
 import { estimate } from "../../src/experiment/result/estimate.ts";
@@ -43,8 +44,7 @@ function intervalsOf(records: readonly ExperimentRecord[]): Named[] {
 function coverage(models: readonly Model[], runs: number, part: number): Map<string, number> {
   const variants = models.map((model) => {
     const { simulation, plan } = learned(model, "intervals");
-    const frequencies = plan.frequencies.map((frequency) => part * frequency);
-    return { model, simulation, plan: { ...plan, frequencies } };
+    return { model, simulation, plan: scaled(plan, part) };
   });
   const all = new Map<string, Estimate[]>();
   for (let run = 0; run < runs; run++) {

@@ -2,11 +2,13 @@
  * Histories with branches against plain ones, of models that nobody has a formula for: with failures so frequent that plain
  * histories know them well.
  */
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Distribution, EXPONENTIAL, WEIBULL } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import { compared } from "../found.ts";
+import { scenario, simulationOf } from "../properties/scenarios.ts";
 import { mean, type Simulated, simulate, standardError, totals } from "../simulate.ts";
 import { simulateBranches } from "../simulate-branches.ts";
 
@@ -75,3 +77,19 @@ describe.each(["openstack", "harvester", "kubevirt-fenced"])(
     });
   },
 );
+
+test.each(fc.sample(scenario, { seed: 20261225, numRuns: 16 }))("random small scenario %#", (site) => {
+  const model = simulationOf(site)?.context.model;
+  if (model === undefined) return;
+  const ours = simulateBranches(model, 40);
+  const theirs = simulate(model, 1000, { seed: "another" });
+  model.services.forEach(({ name }, service) => {
+    // Of less, plain histories do not know their own error.
+    if (totals(theirs, "outages", service).filter((outages) => outages > 0).length < 100) return;
+    for (const column of ["downtime_s", "outages"] as const) {
+      const z = distance(totals(ours, column, service), totals(theirs, column, service)) ?? 0;
+      compared(z);
+      expect(Math.abs(z), `${name} ${column}`).toBeLessThan(4);
+    }
+  });
+});

@@ -1,7 +1,7 @@
 /** A comparison in a folder, as `quorate compare` leaves it, made in this process. */
 import { join } from "node:path";
 import { compareVariants } from "../../src/experiment/compare/comparison.ts";
-import type { FinishedExperiment } from "../../src/experiment/run/run.ts";
+import type { FinishedExperiment } from "../../src/experiment/run/under-way.ts";
 import { writeJson } from "../../src/results/run-folder.ts";
 import { DIFFERENCES } from "../../src/results/tables.ts";
 import { writeRows } from "../../src/results/write-rows.ts";

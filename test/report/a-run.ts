@@ -2,8 +2,9 @@
 import { BranchingSimulation } from "../../src/engine/branches/branching-simulation.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { learnBranches, withBranches } from "../../src/experiment/replicate/branches.ts";
-import { type FinishedExperiment, runPlanned } from "../../src/experiment/run/run.ts";
+import { runPlanned } from "../../src/experiment/run/run.ts";
 import { runScenario } from "../../src/experiment/run/scenario.ts";
+import type { FinishedExperiment } from "../../src/experiment/run/under-way.ts";
 import { createRunFolder } from "../../src/results/run-folder.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { LocalRunner } from "../experiment/simulator.ts";
@@ -34,13 +35,25 @@ export async function runInto(
     async () => {},
   );
   const learned = isForced ? await learnBranches(runner, model, seed) : undefined;
-  return runPlanned(
-    { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
-    { scenario: runScenario(resolved, model), model },
-    { replications, pilotReplications: 0, services: [] },
-    0,
-    { seed, replications, confidence: 0.95, workers: 1, folder, migrations: false, version: "0.0.0" },
-  );
+  const [finished] = await runPlanned([
+    {
+      scenario: runScenario(resolved, model),
+      model,
+      simulated: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
+      plan: { replications, pilotReplications: 0, services: [] },
+      pilot: 0,
+      options: {
+        seed,
+        replications,
+        confidence: 0.95,
+        workers: 1,
+        folder,
+        migrations: false,
+        version: "0.0.0",
+      },
+    },
+  ]);
+  return finished;
 }
 
 /** Two of three hosts, down for some hours in most years. */

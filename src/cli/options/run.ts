@@ -3,8 +3,8 @@ import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import type { Result } from "../../experiment/result/result.ts";
 import type { Method } from "../../experiment/run/method.ts";
+import type { RunOptions } from "../../experiment/run/options.ts";
 import { KNOWN_WELL, type PrecisionGoal } from "../../experiment/run/precision.ts";
-import type { RunOptions } from "../../experiment/run/run.ts";
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {
@@ -65,7 +65,11 @@ export function withRunOptions(command: Command, out: string): Command {
       `most that a precision may run (default: ${KNOWN_WELL.maximum})`,
       parseReplications,
     )
-    .option("--tables <names>", "further tables to write: migrations", parseTables)
+    .option(
+      "--tables <names>",
+      "further tables to write: migrations (with all incidents of rebalancing)",
+      parseTables,
+    )
     .option("--no-report", "leave out report.html, the page to look at");
   return withHistoryOptions(command, out);
 }

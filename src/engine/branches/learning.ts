@@ -4,8 +4,8 @@
  */
 import type { Model } from "../../model/model.ts";
 import { bestPart } from "./effort.ts";
-import { addFindings, type Findings } from "./findings.ts";
-import { type BranchPlan, firstPlan, nextPlan, timeOfEvents, variancesBy } from "./plan.ts";
+import { addFindings, type Findings, noFindings } from "./findings.ts";
+import { type BranchPlan, firstPlan, nextPlan, scaled, timeOfEvents, variancesBy } from "./plan.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
 /** Replications of each round. The last one's plan is as good as final: it tells as well how many replications a run needs. */
@@ -21,47 +21,71 @@ const EVENTS_LEAST = 50_000;
 const AROUND_AT_FIRST = 0.5;
 const AROUND = 0.1;
 
+/**
+ * Where instances can be left in a worse place, perhaps in one history of ten, a dozen may not show it. So before the last round many
+ * are simulated with a small part of the branches, if that takes no longer than so many of the others.
+ */
+const SURVEY = { replications: 48, part: 1 / 32, worth: 6 };
+
+/** What models alike have led to. */
+export interface Known {
+  readonly plan: BranchPlan;
+  readonly part: number;
+}
+
 export class Learning {
+  readonly #model: Model;
   readonly #sources: readonly SourceClass[];
-  readonly #eventsLeast: number;
-  #findings: Findings | undefined;
-  /** Of these events, so much is worth while. */
-  #part = 1;
+  readonly #findings: Findings;
+  #mayBeLess: boolean;
+  /** Of the usual events in branches, so much is worth while. */
+  part: number;
   /** Replications of the rounds still to come. */
   left: readonly number[];
   plan: BranchPlan;
 
-  /** `known` is what models alike have led to: the last round is then enough. */
-  constructor(model: Model, known?: BranchPlan) {
+  /** With what is `known` the last round is enough. */
+  constructor(model: Model, known?: Known) {
+    this.#model = model;
     this.#sources = sourceClasses(model);
-    this.#eventsLeast = EVENTS_LEAST / timeOfEvents(model);
-    this.plan = known ?? firstPlan(this.#sources, model.horizon);
+    this.#findings = noFindings(model.services.length, this.#sources.length);
+    this.#mayBeLess = known === undefined;
+    this.part = known?.part ?? 1;
+    this.plan = known?.plan ?? firstPlan(this.#sources, model.horizon);
     this.left = known === undefined ? ROUNDS : ROUNDS.slice(-1);
   }
 
   /** What the replications of a round have found, one after the other. */
   add(round: readonly Findings[]): void {
-    for (const found of round) {
-      if (this.#findings === undefined) this.#findings = found;
-      else addFindings(this.#findings, found);
-    }
-    if (this.#findings === undefined) return;
+    for (const found of round) addFindings(this.#findings, found);
+    const wasSurvey = this.left[0] === SURVEY.replications;
     this.left = this.left.slice(1);
-    const { ordinaryEvents, histories } = this.#findings;
-    const events = this.#part * Math.max(this.#eventsLeast, ordinaryEvents / histories);
-    const around = this.left.length > 0 ? AROUND_AT_FIRST : AROUND;
-    const former = this.plan;
-    this.plan = nextPlan(this.#sources, this.#findings, events, around);
-    if (this.left.length === 0 && this.#part === 1) this.#spendLess(round, former, events);
+    const ordinary = this.#findings.ordinaryEvents / this.#findings.histories;
+    const events = Math.max(EVENTS_LEAST / timeOfEvents(this.#model), ordinary);
+    if (this.#mayBeLess && (wasSurvey || this.left.length === 0)) this.#spendLess(round, events);
+    const around = this.left.length > 0 && this.part === 1 ? AROUND_AT_FIRST : AROUND;
+    this.plan = nextPlan(this.#sources, this.#findings, this.part * events, around);
+    if (this.#mayBeLess && !wasSurvey && this.left.length === 1 && this.#isWorthASurvey(ordinary, events)) {
+      this.left = [SURVEY.replications, ...this.left];
+      this.plan = scaled(this.plan, SURVEY.part);
+    }
   }
 
-  /** Where fewer branches off more histories tell more, that is learned in one more round. */
-  #spendLess(round: readonly Findings[], former: BranchPlan, events: number): void {
-    const findings = this.#findings as Findings;
-    const variances = (plan: BranchPlan) => variancesBy(this.#sources, findings, plan);
-    this.#part = bestPart(round, variances(former), variances(this.plan), events);
-    if (this.#part === 1) return;
-    this.plan = nextPlan(this.#sources, findings, this.#part * events, AROUND);
+  #isWorthASurvey(ordinary: number, events: number): boolean {
+    const { replications, part, worth } = SURVEY;
+    return (
+      this.#model.instances.length > 0 &&
+      replications * (ordinary + part * events) <= worth * (ordinary + events)
+    );
+  }
+
+  /** Where fewer branches off more histories tell more, the last round has as few. */
+  #spendLess(round: readonly Findings[], events: number): void {
+    const variances = (plan: BranchPlan) => variancesBy(this.#sources, this.#findings, plan);
+    const usual = nextPlan(this.#sources, this.#findings, events, AROUND);
+    this.part = bestPart(round, variances(this.plan), variances(usual), events);
+    if (this.part === 1) return;
+    this.#mayBeLess = false;
     this.left = ROUNDS.slice(-1);
   }
 }

@@ -21,6 +21,11 @@ export function frequencyOf({ classes, frequencies }: BranchPlan, situation: num
   return frequencies[situation * classes.length + one];
 }
 
+/** The same with so many times the branches. */
+export function scaled(plan: BranchPlan, times: number): BranchPlan {
+  return { ...plan, frequencies: plan.frequencies.map((frequency) => times * frequency) };
+}
+
 /** Branches that a history has at first, and events of each, as far as can be told before there is any. */
 const BRANCHES_AT_FIRST = 300;
 const EVENTS_AT_FIRST = 100;

@@ -15,9 +15,11 @@ import { type ReplicationPool, withPool } from "../replicate/pool.ts";
 import type { Progress } from "../replicate/progress.ts";
 import { RUN_FORMAT } from "../result/manifest.ts";
 import type { Result } from "../result/result.ts";
-import { type Simulated, simulatedBy } from "../run/method.ts";
+import { simulatedBy } from "../run/method.ts";
+import type { RunOptions } from "../run/options.ts";
 import { KNOWN_WELL, type Plan } from "../run/precision.ts";
-import { type Compiled, type FinishedExperiment, planOf, type RunOptions, runPlanned } from "../run/run.ts";
+import { planOf, runPlanned } from "../run/run.ts";
+import type { Compiled, FinishedExperiment, PlannedRun } from "../run/under-way.ts";
 import { compareVariants, type Difference } from "./comparison.ts";
 
 export interface CompareOptions extends Omit<RunOptions, "onProgress"> {
@@ -50,8 +52,7 @@ export async function compareExperiment(
   const replaced = folder !== undefined && createComparisonFolder(folder, folders);
   const setup = { models: variants.map(({ model }) => model), migrations: options.migrations };
   return withPool(setup, options, async (pool) => {
-    const { ways, plans, pilot } = await planForAll(pool, variants, options);
-    const finished = await runAll(ways, variants, plans, pilot, options);
+    const finished = await runPlanned(await planForAll(pool, variants, options));
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
@@ -80,20 +81,12 @@ export function variantFolder(name: string): string {
   return fileName(name);
 }
 
-interface Planned {
-  /** By variant: how it is simulated, and how often; none if it was stopped before that was known. */
-  readonly ways: readonly Simulated[];
-  readonly plans: readonly Plan[];
-  /** Time that took, s. */
-  readonly pilot: number;
-}
-
-/** All variants run with the same failures, and as many replications as the one that needs most; they share the events of a run. */
+/** All variants run with the same failures, and share the events of a run. None if it was stopped before all were planned. */
 async function planForAll(
   pool: ReplicationPool,
   variants: readonly Compiled[],
   options: CompareOptions,
-): Promise<Planned> {
+): Promise<PlannedRun[]> {
   const start = performance.now();
   const runners = variants.map((_, i) => pool.runner(i));
   const models = variants.map(({ model }) => model);
@@ -102,29 +95,17 @@ async function planForAll(
   const { replications = { ...KNOWN_WELL, events: KNOWN_WELL.events / variants.length } } = options;
   for (const [i, way] of ways.entries()) {
     const plan = await planOf(way, models[i], { ...ofVariant(variants[i], i, options), replications });
-    if (plan === undefined) return { ways: [], plans: [], pilot: 0 };
+    if (plan === undefined) return [];
     plans.push(plan);
   }
-  const most = Math.max(...plans.map((plan) => plan.replications));
-  const pilot = (performance.now() - start) / 1000;
-  return { ways, plans: plans.map((plan) => ({ ...plan, replications: most })), pilot };
-}
-
-/** One after the other; `pilot` is booked to the first. */
-async function runAll(
-  ways: readonly Simulated[],
-  variants: readonly Compiled[],
-  plans: readonly Plan[],
-  pilot: number,
-  options: CompareOptions,
-): Promise<FinishedExperiment[]> {
-  const finished: FinishedExperiment[] = [];
-  for (const [i, way] of ways.entries()) {
-    if (options.signal?.aborted) break;
-    const booked = i === 0 ? pilot : 0;
-    finished.push(await runPlanned(way, variants[i], plans[i], booked, ofVariant(variants[i], i, options)));
-  }
-  return finished;
+  const seconds = (performance.now() - start) / 1000;
+  return ways.map((simulated, i) => ({
+    ...variants[i],
+    simulated,
+    plan: plans[i],
+    pilot: i === 0 ? seconds : 0,
+    options: ofVariant(variants[i], i, options),
+  }));
 }
 
 function ofVariant({ model }: Compiled, index: number, options: CompareOptions): RunOptions {

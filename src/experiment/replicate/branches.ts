@@ -1,7 +1,7 @@
 /** Learns by which plan branches leave the histories of a model, and has all further replications run by it. */
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
 import type { Findings } from "../../engine/branches/findings.ts";
-import { Learning } from "../../engine/branches/learning.ts";
+import { type Known, Learning } from "../../engine/branches/learning.ts";
 import { type BranchPlan, EVENTS_OF_A_COPY, timeOfEvents } from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
 import { type ReplicateOptions, replicate } from "./replicate.ts";
@@ -9,8 +9,7 @@ import { type ReplicateOptions, replicate } from "./replicate.ts";
 /** Number of the first replication that is for learning only; runs and their pilots have none of these. */
 const LEARNING_FIRST = 2_000_000_000;
 
-export interface Learned {
-  readonly plan: BranchPlan;
+export interface Learned extends Known {
   /** The last replications, by a plan that is as good as this one. */
   readonly last: readonly ReplicationBatch[];
   /** What such a replication takes, and its ordinary history alone: in events of a small site. */
@@ -20,7 +19,7 @@ export interface Learned {
 
 interface LearnOptions extends ReplicateOptions {
   /** What was learned of models alike. */
-  readonly known?: BranchPlan;
+  readonly known?: Known;
   /** Told how many replications are done. */
   readonly onProgress?: (done: number, of: number) => void;
 }
@@ -60,7 +59,13 @@ export async function learnBranches(
     done += count;
   }
   const time = timeOfEvents(model);
-  return { plan: learning.plan, last, events: time * events, ordinaryEvents: time * ordinaryEvents };
+  return {
+    plan: learning.plan,
+    part: learning.part,
+    last,
+    events: time * events,
+    ordinaryEvents: time * ordinaryEvents,
+  };
 }
 
 function eventsOf({ events, branches }: Findings): number {

@@ -4,8 +4,8 @@ import type { Model } from "../../model/model.ts";
 import { costTotals } from "../metrics/cost.ts";
 import { RUN_FORMAT, type RunManifest } from "../result/manifest.ts";
 import type { Estimates } from "../result/result.ts";
+import type { RunOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
-import type { RunOptions } from "./run.ts";
 import { type RunScenario, scenarioOf } from "./scenario.ts";
 
 /** What came of it besides the estimates. */

@@ -57,7 +57,7 @@ export async function simulatedBy(
     const started = performance.now();
     const learned = await learnBranches(runners[i], model, seed, {
       signal,
-      ...(i > 0 && { known: shared(i) }),
+      ...(i > 0 && { known: { plan: shared(i), part: all[0].part } }),
       onProgress: (done, of) =>
         onProgress?.({ phase: "learn", done, of, elapsed: (performance.now() - started) / 1000 }, i),
     });
@@ -83,15 +83,17 @@ function isPlainAsGood({ services }: ExperimentRecord, { events, ordinaryEvents 
   const known = services.filter(({ downtimeShares }) => momentsOf(downtimeShares.values()).mean > 0);
   if (known.length === 0) return false;
   const most = (needed: (service: ServiceRecord) => number) => Math.max(...known.map(needed));
-  const withBranches = most(({ downtimeShares }) => {
-    const moments = momentsOf(downtimeShares.values());
-    return variance(moments) / moments.mean ** 2;
-  });
-  return most(plainVariance) * ordinaryEvents <= withBranches * events;
+  return most(plainVariance) * ordinaryEvents <= most(relativeVariance) * events;
+}
+
+/** Variance of a replication's downtime over its squared mean. */
+export function relativeVariance({ downtimeShares }: ServiceRecord): number {
+  const moments = momentsOf(downtimeShares.values());
+  return variance(moments) / moments.mean ** 2;
 }
 
 /** Variance of a plain history's downtime over its squared mean, where outages come independently of each other. */
-function plainVariance({ outages, downtimeShares, observed, replications }: ServiceRecord): number {
+export function plainVariance({ outages, downtimeShares, observed, replications }: ServiceRecord): number {
   const weights = outages.weights.values();
   const squares = outages.durations
     .values()

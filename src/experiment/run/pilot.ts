@@ -1,22 +1,29 @@
 /**
  * How many replications a wanted precision takes: runs a pilot on replication numbers of its own, which is then thrown
- * away, and plans by it (see src/statistics/replications-needed.ts). The run itself is then exactly what
- * `--replications N` would give. Sizes are fixed beforehand, so that N does not depend on workers or batches.
+ * away, and plans by it (see src/statistics/replications-needed.ts). A run that falls short goes on, and is in the end
+ * exactly what `--replications N` would give. Sizes are fixed beforehand, so that N does not depend on workers or batches.
  */
 
 import type { ReplicationRunner } from "../../../workers/task.ts";
+import { availabilityInterval } from "../../statistics/availability.ts";
 import { nextPilotSize, pilotIsEnough } from "../../statistics/pilot.ts";
 import { replicationsNeeded } from "../../statistics/replications-needed.ts";
 import { ExperimentRecord, type RecordedModel } from "../record/record.ts";
 import type { ServiceRecord } from "../record/service-record.ts";
 import { type ReplicateOptions, replicate } from "../replicate/replicate.ts";
-import type { Plan, PrecisionGoal, ServicePlan } from "./precision.ts";
+import { type Plan, type PrecisionGoal, precisionOf, type ServicePlan } from "./precision.ts";
 
 /** Number of the first pilot replication; a run has fewer replications than this. */
 export const PILOT_FIRST = 1_000_000_000;
 
 /** Fewest replications that are planned. */
 export const REPLICATIONS_MIN = 30;
+
+/** A run that goes on grows so many times at most: what it has seen may be one outage that says little. */
+const GROWTH = 3;
+
+/** It aims at a width that is this part of the one asked for. */
+const AIM = 0.9;
 
 interface PilotOptions extends ReplicateOptions {
   /** Replications that are there already, of which each tells much: they are enough to begin with. */
@@ -34,10 +41,10 @@ export async function planReplications(
   confidence: number,
   options: PilotOptions = {},
 ): Promise<Plan | undefined> {
-  const record = options.pilot ?? new ExperimentRecord(model);
-  const least = options.pilot?.replications;
+  if (options.pilot !== undefined) return firstStage(options.pilot, goal, confidence);
+  const record = new ExperimentRecord(model);
   const cap = Math.floor(goal.maximum / 4);
-  for (let size = least ?? nextPilotSize(0, cap); size !== undefined; size = nextPilotSize(size, cap)) {
+  for (let size = nextPilotSize(0, cap); size !== undefined; size = nextPilotSize(size, cap)) {
     const total = size;
     const range = { seed, first: PILOT_FIRST + record.replications, count: total - record.replications };
     await replicate(
@@ -50,12 +57,41 @@ export async function planReplications(
       options,
     );
     if (options.signal?.aborted) return undefined;
-    const planned = plan(record, goal, confidence, least);
+    const planned = plan(record, goal, confidence);
     const isEnough = (service: ServiceRecord) =>
-      pilotIsEnough(service.downtimeShares.values(), planned.replications, least);
+      pilotIsEnough(service.downtimeShares.values(), planned.replications);
     if (record.services.every(isEnough)) return planned;
   }
-  return plan(record, goal, confidence, least);
+  return plan(record, goal, confidence);
+}
+
+/** By a few replications with branches. So few cannot tell that very many are needed: the run itself will. */
+function firstStage(pilot: ExperimentRecord, goal: PrecisionGoal, confidence: number): Plan {
+  const planned = plan(pilot, goal, confidence, pilot.replications);
+  return { ...planned, replications: Math.min(planned.replications, 2 * REPLICATIONS_MIN) };
+}
+
+/**
+ * The plan of a run that has done what was planned: with more replications if it falls short of its goal, and may have more. `shares`
+ * are by service and replication those of the time in which it was down.
+ */
+export function replanned(former: Plan, shares: readonly Float64Array[], confidence: number): Plan {
+  if (former.goal === undefined) return former;
+  const { precision, maximum } = former.goal;
+  const done = former.replications;
+  const needed = shares.map((own) => {
+    const reached = precisionOf(availabilityInterval(own, confidence)) ?? Infinity;
+    return Math.ceil(done * (reached / (reached > precision ? AIM * precision : precision)) ** 2);
+  });
+  const services = former.services.map(({ service }, i): ServicePlan => {
+    return {
+      service,
+      precision,
+      ...(needed[i] <= Math.max(done, maximum) && { replications: Math.max(1, needed[i]) }),
+    };
+  });
+  const most = Math.min(Math.max(...needed), GROWTH * done, maximum);
+  return { ...former, services, replications: Math.max(done, most) };
 }
 
 /** As many as the service that needs most; the most allowed when that is not enough or cannot be told. */

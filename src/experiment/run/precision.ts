@@ -1,4 +1,5 @@
 /** How well the downtime of each service is to be known, how many replications that takes, and what was reached. */
+import type { Estimate } from "../../format/format.ts";
 import type { ServiceEstimates } from "../result/result.ts";
 
 /** What decides how many replications are run. Precision: half the width of the interval of the mean downtime over it. */
@@ -14,7 +15,7 @@ export interface PrecisionGoal {
 /** Unless somebody says how many or how exactly: some ten seconds on two cores as a rule, half a minute at most. */
 export const KNOWN_WELL = { precision: 0.05, maximum: 20_000, events: 20_000_000 } satisfies PrecisionGoal;
 
-/** What a service asks for, and what that takes by the pilot. */
+/** What a service asks for, and what that takes by what was seen last. */
 export interface ServicePlan {
   readonly service: string;
   readonly precision: number;
@@ -40,7 +41,11 @@ export function decidingService({ services }: Plan): ServicePlan | undefined {
 
 /** Undefined when nothing is known, as without any downtime. */
 export function precisionReached({ metrics }: ServiceEstimates): number | undefined {
-  const { estimate, lower, upper } = metrics.downtime_per_year;
+  return precisionOf(metrics.downtime_per_year);
+}
+
+/** Half the width of an interval over its estimate; undefined where that is no number. */
+export function precisionOf({ estimate, lower, upper }: Estimate): number | undefined {
   const reached = (upper - lower) / 2 / estimate;
   return Number.isFinite(reached) ? reached : undefined;
 }
@@ -51,7 +56,7 @@ export function precisionWarnings(
   estimates: readonly ServiceEstimates[],
 ): string[] {
   if (goal?.events !== undefined) return [];
-  return services.flatMap(({ service: name, precision, replications }) => {
+  return services.flatMap(({ service: name, precision }) => {
     const service = estimates.find((one) => one.name === name);
     const reached = service && precisionReached(service);
     if (reached !== undefined && reached <= precision) return [];
@@ -59,10 +64,7 @@ export function precisionWarnings(
       reached === undefined
         ? `asked for ${formatPrecision(precision)}`
         : `${formatPrecision(reached)}, asked for ${formatPrecision(precision)}`;
-    const claim =
-      replications === undefined
-        ? "the precision asked for takes more replications than allowed; ran the most"
-        : "the precision asked for is not reached, as the pilot saw less variety than the run";
+    const claim = "the precision asked for takes more replications than allowed; ran the most";
     return [`${name}: ${claim} (${figures})`];
   });
 }

@@ -16,12 +16,18 @@ import {
   VIOLATIONS,
 } from "../../results/tables.ts";
 import { batchOf } from "../record/columns.ts";
+import { incidentsWithoutRoutine } from "./without-routine.ts";
 
 export class RunTables {
   readonly #writers: { table: Table; writer: TableWriter }[] = [];
+  readonly #model: Model;
+  /** Migrations name their incidents: with them all are kept. */
+  readonly #hasMigrations: boolean;
 
   /** Opens all tables in `folder`. Whoever opens them closes or aborts them. */
   constructor(folder: string, model: Model, migrations: boolean, metadata: Readonly<Record<string, string>>) {
+    this.#model = model;
+    this.#hasMigrations = migrations;
     const names = dictionaries(model);
     const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
     if (migrations) tables.push(MIGRATIONS);
@@ -38,7 +44,8 @@ export class RunTables {
 
   append(batches: readonly ColumnBatch[]): void {
     for (const { table, writer } of this.#writers) {
-      writer.append(batchOf(batches, table));
+      const isWhole = table !== INCIDENTS || this.#hasMigrations;
+      writer.append(isWhole ? batchOf(batches, table) : incidentsWithoutRoutine(batches, this.#model));
     }
   }
 

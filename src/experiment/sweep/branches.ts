@@ -1,6 +1,6 @@
 /** The failures that are made to happen in all points of a sweep: where to look for them is learned at a few of the points. */
 import type { ReplicationRunner } from "../../../workers/task.ts";
-import { type BranchPlan, sharedPlan } from "../../engine/branches/plan.ts";
+import { type BranchPlan, scaled, sharedPlan } from "../../engine/branches/plan.ts";
 import { sourceClasses } from "../../engine/branches/source-classes.ts";
 import type { Model } from "../../model/model.ts";
 import { withBranches } from "../replicate/branches.ts";
@@ -38,6 +38,5 @@ export function runnerOf(
   learned: readonly BranchPlan[],
 ): ReplicationRunner {
   if (learned.length === 0) return runner;
-  const { classes, frequencies } = sharedPlan(learned, sourceClasses(model), model.horizon);
-  return withBranches(runner, { classes, frequencies: frequencies.map((frequency) => SHARE * frequency) });
+  return withBranches(runner, scaled(sharedPlan(learned, sourceClasses(model), model.horizon), SHARE));
 }

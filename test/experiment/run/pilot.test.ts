@@ -139,7 +139,7 @@ describe("precisionWarnings", () => {
   test("tell what was reached beside what was asked, and nothing when it was", () => {
     expect(precisionWarnings(plan(0, 0.2, 64), services)).toEqual([]);
     expect(precisionWarnings(plan(0, 0.05, 64), services)).toEqual([
-      "service 0: the precision asked for is not reached, as the pilot saw less variety than the run (±10 %, asked for ±5 %)",
+      "service 0: the precision asked for takes more replications than allowed; ran the most (±10 %, asked for ±5 %)",
     ]);
   });
 

@@ -38,6 +38,9 @@ export class Demand {
   /** By cluster: 1 while it rests; then by step, what it asks for in those it rests through. */
   readonly #isResting: Uint8Array;
   readonly #demandedAt: Float64Array;
+  /** By cluster: 1 when something else has changed since the last step. */
+  readonly #wasWoken: Uint8Array;
+  readonly #noLoads: Float64Array;
 
   // The host being divided; filled anew each time.
   readonly #asked: Float64Array;
@@ -64,6 +67,8 @@ export class Demand {
     this.#toldUnmet = arrays.float64(model.clusters.length);
     this.#isResting = arrays.uint8(model.clusters.length);
     this.#demandedAt = arrays.float64(STEPS_AT_ONCE * model.clusters.length);
+    this.#wasWoken = arrays.uint8(model.clusters.length);
+    this.#noLoads = new Float64Array(model.hosts.length);
     context.state.clusterChanged = (cluster) => this.wake(cluster);
     this.#asked = new Float64Array(instances);
     this.#reserved = new Float64Array(instances);
@@ -145,6 +150,7 @@ export class Demand {
 
   /** If a cluster rests it does so no more, and its demand is that of now. */
   wake(cluster: number): void {
+    this.#wasWoken[cluster] = 1;
     if (this.#isResting[cluster] === 0) return;
     const { model, engine } = this.#context;
     const { forecast } = this;
@@ -172,10 +178,16 @@ export class Demand {
     const { model, engine, path } = this.#context;
     // What is denied in a branch is not recorded: there demand matters only if somebody moves instances by it.
     const own = model.clusters[cluster];
-    if (path.branch !== NONE && !isRebalanced(own)) return;
+    if (path.branch !== NONE && !isRebalanced(own)) {
+      this.#isResting[cluster] = 0;
+      return;
+    }
     this.#catchUp(cluster);
     engine.queue.schedule(this.#timer + cluster, (this.forecast.steps[cluster] + 2) * model.demandStep);
     this.#recompute(cluster);
+    // Where something happens in every hour, looking ahead would be in vain.
+    if (!isRebalanced(own) && this.#wasWoken[cluster] === 0) this.rest(cluster, this.#noLoads, 1, Infinity);
+    this.#wasWoken[cluster] = 0;
   }
 
   /** New demand of all instances of a cluster, and all that follows from it. */

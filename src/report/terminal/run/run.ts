@@ -5,7 +5,7 @@ import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
 import { RULE_METRICS } from "../../../experiment/metrics/rule.ts";
 import type { RunManifest } from "../../../experiment/result/manifest.ts";
 import type { Result, RuleResult } from "../../../experiment/result/result.ts";
-import { formatPrecision } from "../../../experiment/run/precision.ts";
+import { formatPrecision, KNOWN_WELL } from "../../../experiment/run/precision.ts";
 import type { RunOutcome } from "../../../experiment/run/run.ts";
 import {
   type Formatted,
@@ -77,16 +77,18 @@ function planned({ method, plain_because: why }: RunManifest): string[] {
 /** How well all services are known, where nobody said how well they should be. */
 function knownTo({ method }: RunManifest): string[] {
   if (method.kind === "fixed" || method.events === undefined) return [];
-  const { precision, services, events } = method;
+  const { precision, services, events, maximum } = method;
   const wanted = formatPrecision(precision);
   const others = services.filter(({ reached }) => reached === null || reached > precision);
   if (others.length === 0) return [`Every downtime is known to ${wanted}.`];
   const [worst, ...more] = others.toSorted((a, b) => (b.reached ?? Infinity) - (a.reached ?? Infinity));
   const known = worst.reached === null ? "never seen down" : `known to ${formatPrecision(worst.reached)}`;
+  const limit =
+    maximum < KNOWN_WELL.maximum
+      ? `${formatCount(events / 1e6)} million events`
+      : `${formatCount(maximum)} replications`;
   const rest = more.length === 0 ? "" : `, ${more.length} more not to ${wanted} either`;
-  return [
-    `${worst.service} is ${known}${rest}, as well as ${formatCount(events / 1e6)} million events tell; --precision 5% goes on.`,
-  ];
+  return [`${worst.service} is ${known}${rest}, as well as ${limit} tell; --precision 5% goes on.`];
 }
 
 /** What never happened is left out. */

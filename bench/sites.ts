@@ -1,0 +1,45 @@
+/** The scenarios that benchmarks simulate, as text. */
+import { readFileSync } from "node:fs";
+import { Simulation } from "../src/engine/simulation.ts";
+import type { Model } from "../src/model/model.ts";
+import { compile, parseScenario } from "../src/scenario/index.ts";
+
+export const scenario = (name: string): string => readFileSync(`scenarios/${name}.yaml`, "utf8");
+
+export const REFERENCE = scenario("opencenter-vsphere");
+
+export const modelOf = (text: string, variant?: string): Model =>
+  compile(parseScenario(text, "bench.yaml", {}, {}, variant));
+
+export const simulationOf = (text: string): Simulation => new Simulation(modelOf(text));
+
+/** The reference scenario with other numbers of hosts and workers; `more` is said of the workers. */
+export function reference(hosts: number, workers: number, more = ""): string {
+  return REFERENCE.replace("count: 20", `count: ${hosts}`).replace("count: 60", `count: ${workers}${more}`);
+}
+
+interface Size {
+  readonly clusters?: number;
+  /** Of each cluster. */
+  readonly hosts: number;
+  readonly vms: number;
+  readonly days: number;
+}
+
+/** Clusters alike. All hosts are patched once a month, so that each has as much to do, however many there are. */
+export function site(platform: string, { clusters = 1, hosts, vms, days }: Size): string {
+  const each = (line: (name: string) => string) =>
+    Array.from({ length: clusters }, (_, i) => `  ${line(`c${i}`)}`).join("\n");
+  const servers = `{host: {count: ${hosts}, cpu: 64, memory: 512GiB, network: 25Gbps, in: rack}}`;
+  const instances = `{vm: {count: ${vms}, cpu: 4, memory: 16GB}}`;
+  return `
+horizon: ${days}d
+domains: {rack: {count: ${Math.max(4, Math.ceil(hosts / 16))}}}
+clusters:
+${each((name) => `${name}: {platform: ${platform}, management: none, hosts: ${servers}, instances: ${instances}}`)}
+changes:
+${each((name) => `patches-${name}: {to: ${name}, every: 30d, atOnce: ${Math.ceil(hosts / 128)}}`)}
+services:
+${each((name) => `work-${name}: {needs: 80% of ${name}/vm}`)}
+`;
+}

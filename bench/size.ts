@@ -1,0 +1,28 @@
+/** Large sites: the time to set one up and to simulate a year of it, and what a worker holds. */
+import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
+import { cpuOf, memoryInUse, printTable } from "./measure.ts";
+import { modelOf, simulationOf, site } from "./sites.ts";
+
+const clusters = simulationOf(site("vsphere", { clusters: 64, hosts: 64, vms: 782, days: 365 }));
+printTable("large sites", [
+  ["what", "CPU s"],
+  ["a year of 64 clusters of 64 hosts, 50,000 VMs", cpuOf(() => clusters.run("bench", 0)).toFixed(1)],
+  ...["vsphere", "openstack", "kubevirt"].map((platform) => [
+    `setting up 100,000 VMs on 8,000 hosts, ${platform}`,
+    cpuOf(() => simulationOf(site(platform, { hosts: 8000, vms: 100_000, days: 1 }))).toFixed(1),
+  ]),
+]);
+
+const held: BranchingSimulation[] = [];
+const sizes = [20, 4_096, 16_384].map((hosts) => {
+  const start = memoryInUse();
+  const simulation = new BranchingSimulation(modelOf(site("openstack", { hosts, vms: 12 * hosts, days: 1 })));
+  held.push(simulation);
+  simulation.run("bench", 0);
+  simulation.take();
+  return [String(hosts), ((memoryInUse() - start) / 1e6).toFixed(0)];
+});
+printTable("what a worker holds besides Node itself: 12 VMs a host, with branches", [
+  ["hosts", "MB"],
+  ...sizes,
+]);

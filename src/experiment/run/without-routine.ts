@@ -1,0 +1,29 @@
+/** Most incidents only say that the rebalancer moved something. People ask about those that led to anything. */
+import type { Model } from "../../model/model.ts";
+import { engineCause } from "../../model/parts.ts";
+import type { ColumnBatch } from "../../results/table.ts";
+import { CHAINS, INCIDENTS, VIOLATIONS } from "../../results/tables.ts";
+import { batchOf, rowsOf } from "../record/columns.ts";
+
+/** The incidents of some replications, of rebalancing only those that took something down or that another table names. */
+export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
+  const rebalancing = engineCause(model, "rebalancing");
+  const named = new Map<number, Set<number>>();
+  for (const { rows, columns } of [rowsOf(batches, CHAINS), rowsOf(batches, VIOLATIONS)]) {
+    const { cause, replication, incident } = columns;
+    for (let row = 0; row < rows; row++) {
+      if (cause[row] !== rebalancing) continue;
+      named.set(replication[row], (named.get(replication[row]) ?? new Set<number>()).add(incident[row]));
+    }
+  }
+  const all = batchOf(batches, INCIDENTS);
+  const { cause, recovery_s, replication, incident } = rowsOf(batches, INCIDENTS).columns;
+  const kept: number[] = [];
+  for (let row = 0; row < all.rows; row++) {
+    const isRoutine = cause[row] === rebalancing && recovery_s[row] === 0;
+    if (!isRoutine || named.get(replication[row])?.has(incident[row])) kept.push(row);
+  }
+  if (kept.length === all.rows) return all;
+  const columns = all.columns.map((column) => column.slice(0, kept.length).map((_, i) => column[kept[i]]));
+  return { ...all, rows: kept.length, columns };
+}
