@@ -1,5 +1,8 @@
 /** `npm test`: all tests but the notebooks and those of test/prove/, which has a configuration of its own. */
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+
+const BUILT = fileURLToPath(new URL("dist", import.meta.url));
 
 export default defineConfig({
   test: {
@@ -11,7 +14,10 @@ export default defineConfig({
     maxWorkers: "100%",
     // The source is loaded once for all files of a worker, not anew for each.
     isolate: false,
-    // As built: loaded by Node itself, as it would be without tests.
+    // What tests import of the source is taken as built, and loaded by Node itself as it would be without tests: Vitest makes a call of
+    // each use of an import, and simulations take twice as long.
+    globalSetup: ["test/build.ts"],
+    alias: [{ find: /^(?:\.\.\/)+((?:src|workers)\/.*)\.ts$/, replacement: `${BUILT}/$1.js` }],
     server: { deps: { external: [/\/dist\//] } },
     // As many random cases as tests ask for (test/cases.ts).
     provide: { thoroughness: 1 },

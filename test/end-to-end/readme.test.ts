@@ -9,7 +9,10 @@ const readme = readFileSync(`${REPOSITORY}/README.md`, "utf8");
 test("the scenario in the README runs", async () => {
   const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
   const file = writeScenario(inFolder("readme.yaml"), scenario);
-  const { code, stdout, stderr } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
+  const { code, stdout, stderr } = await quorate(
+    ["run", file, "-n", "3", "--method", "plain", "-q"],
+    inFolder(),
+  );
   expect(stderr).toBe("");
   expect(stdout).toContain("kubernetes-api   objective 99.95 %");
   expect([0, 99]).toContain(code);

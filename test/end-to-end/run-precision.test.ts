@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
-import { quorate, writeScenario } from "./quorate.ts";
+import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
 
 test("--precision is for all services, --max-replications bounds it", async () => {
   const file = writeScenario(inFolder("small.yaml"));
-  const common = ["run", file, "--no-report", "-q"];
+  const common = ["run", file, "--method", "plain", "--no-report", "-q"];
   await quorate([...common, "-p", "40%", "-o", inFolder("p")], inFolder());
   expect(runFile(inFolder("p")).method).toMatchObject({
     precision: 0.4,
@@ -23,4 +23,10 @@ test("--precision is for all services, --max-replications bounds it", async () =
   const both = await quorate([...common, "-n", "5", "--max-replications", "300"], inFolder());
   expect(both.code).toBe(2);
   expect(both.stderr).toContain("goes with --precision");
+});
+
+test("where something is broken most of the time histories are plain, and it says so", async () => {
+  const file = writeScenario(inFolder("broken.yaml"), twoOfThree().replace("mttr: 20h", "mttr: 1000h"));
+  const { stdout } = await quorate(["run", file, "-n", "5", "--no-report", "-q"], inFolder());
+  expect(stdout).toContain("something is broken most of the time, so nothing was made to fail");
 });

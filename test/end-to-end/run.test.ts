@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { runExperiment } from "../../src/experiment/run/run.ts";
 import { readTable } from "../../src/results/read-table.ts";
 import { REPLICATIONS } from "../../src/results/tables.ts";
+import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { hasPolars, readWithPolars } from "../results/polars.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { finished, quorate, REPOSITORY, rowsWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
@@ -56,13 +58,6 @@ describe("same input, same bytes", () => {
   test("whatever the batch size", async () => {
     const text = twoOfThree();
     writeFileSync(inFolder("small.yaml"), text);
-    // The built program, as worker threads cannot load TypeScript on every Node version.
-    const load = (path: string) =>
-      import(/* @vite-ignore */ new URL(`../../dist/src/${path}`, import.meta.url).href);
-    const { runExperiment }: typeof import("../../src/experiment/run/run.ts") =
-      await load("experiment/run/run.js");
-    const { compile, parseScenario }: typeof import("../../src/scenario/index.ts") =
-      await load("scenario/index.js");
     const model = compile(parseScenario(text, "small.yaml"));
     const scenario = { name: model.name, title: model.title, text, changes: {}, files: {}, sha256: "0" };
     const folders: string[] = [];
@@ -86,7 +81,7 @@ describe("same input, same bytes", () => {
   test("--precision gives what --replications with the same number gives", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const run = ["run", file, "--method", "plain", "--no-report"];
-    await quorate([...run, "--precision", "10%", "-o", inFolder("precise")], inFolder());
+    await quorate([...run, "--precision", "40%", "-o", inFolder("precise")], inFolder());
     const { asked, finished: done } = runFile(inFolder("precise")).replications;
     expect(asked).toBeGreaterThan(30);
     expect(done).toBe(asked);

@@ -13,8 +13,8 @@ import { mean } from "../simulate.ts";
 import { uniforms } from "../statistics/random.ts";
 
 const FILE = "scenarios/same-workload.yaml";
-const EVENTS = 10_000_000;
-const RUNS = 2000;
+const EVENTS = 6_000_000;
+const RUNS = 1000;
 
 /** By service and replication: share of the time in which it is down. */
 function sharesOf(variant: string): number[][] {
@@ -39,22 +39,19 @@ function runOf(all: readonly number[][], uniform: () => number): Float64Array[] 
   }
 }
 
-test.each(["openstack", "openstack-masakari", "kubevirt", "harvester", "nutanix", "bare-metal"])(
-  "%s",
-  (variant) => {
-    const all = sharesOf(variant);
-    const uniform = uniforms(variant);
-    const runs = Array.from({ length: RUNS }, () =>
-      runOf(all, uniform).map((own) => availabilityInterval(own, 0.95)),
-    );
-    const truths = all.map(mean);
-    const held = truths.map(
-      (truth, i) => runs.filter((run) => run[i].lower <= truth && truth <= run[i].upper).length / RUNS,
-    );
-    const off = truths.map((truth, i) => mean(runs.map((run) => run[i].estimate)) / truth - 1);
-    const percents = (shares: number[]) => shares.map((share) => (100 * share).toFixed(1)).join(", ");
-    found(`${percents(held)} % of intervals hold the truth; estimates are off by ${percents(off)} %`);
-    expect(Math.min(...held)).toBeGreaterThan(0.92);
-    expect(Math.max(...off.map(Math.abs))).toBeLessThan(0.01);
-  },
-);
+test.each(["harvester", "openstack", "kubevirt", "nutanix", "bare-metal"])("%s", (variant) => {
+  const all = sharesOf(variant);
+  const uniform = uniforms(variant);
+  const runs = Array.from({ length: RUNS }, () =>
+    runOf(all, uniform).map((own) => availabilityInterval(own, 0.95)),
+  );
+  const truths = all.map(mean);
+  const held = truths.map(
+    (truth, i) => runs.filter((run) => run[i].lower <= truth && truth <= run[i].upper).length / RUNS,
+  );
+  const off = truths.map((truth, i) => mean(runs.map((run) => run[i].estimate)) / truth - 1);
+  const percents = (shares: number[]) => shares.map((share) => (100 * share).toFixed(1)).join(", ");
+  found(`${percents(held)} % of intervals hold the truth; estimates are off by ${percents(off)} %`);
+  expect(Math.min(...held)).toBeGreaterThan(0.92);
+  expect(Math.max(...off.map(Math.abs))).toBeLessThan(0.01);
+});

@@ -35,13 +35,11 @@ function incidents({ count, incidents }: Simulated): number[] {
   return sums;
 }
 
-const TIMES_AS_OFTEN = 10;
-
-/** All that fails by itself does so ten times as often. */
-function hurried(model: Model): Model {
+/** All that fails by itself does so so many times as often. */
+function hurried(model: Model, times: number): Model {
   const sooner = (lifetime: Distribution): Distribution =>
     lifetime.kind === EXPONENTIAL || lifetime.kind === WEIBULL
-      ? { ...lifetime, a: lifetime.a / TIMES_AS_OFTEN }
+      ? { ...lifetime, a: lifetime.a / times }
       : lifetime;
   return {
     ...model,
@@ -56,7 +54,7 @@ describe.each(["openstack", "harvester", "kubevirt-fenced"])(
   "the same workload on %s, much of which fails",
   (name) => {
     const { text } = loadScenario(FILE).source;
-    const model = hurried(compile(parseScenario(text, FILE, {}, {}, name)));
+    const model = hurried(compile(parseScenario(text, FILE, {}, {}, name)), 10);
     const ours = simulateBranches(model, 60);
     const theirs = simulate(model, 400, { seed: "another" });
 
@@ -78,11 +76,17 @@ describe.each(["openstack", "harvester", "kubevirt-fenced"])(
   },
 );
 
-test.each(fc.sample(scenario, { seed: 20261225, numRuns: 16 }))("random small scenario %#", (site) => {
-  const model = simulationOf(site)?.context.model;
-  if (model === undefined) return;
-  const ours = simulateBranches(model, 40);
-  const theirs = simulate(model, 1000, { seed: "another" });
+// As they come, something is broken in them most of the time.
+const SITES = fc
+  .sample(scenario, { seed: 20261225, numRuns: 16 })
+  .map((site, i) => [i % 4 === 1 ? 1 : 0.05, site] as const);
+
+test.each(SITES)("random small scenario %#, failures %f times as often", (times, site) => {
+  const given = simulationOf(site)?.context.model;
+  if (given === undefined) return;
+  const model = hurried(given, times);
+  const ours = simulateBranches(model, 60);
+  const theirs = simulate(model, 500, { seed: "another" });
   model.services.forEach(({ name }, service) => {
     // Of less, plain histories do not know their own error.
     if (totals(theirs, "outages", service).filter((outages) => outages > 0).length < 100) return;

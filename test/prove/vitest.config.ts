@@ -28,17 +28,40 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+const SPEED = "test/prove/speed.test.ts";
+
+/** Files that are run when those of a lower `groupOrder` are done. */
+function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
+  return {
+    test: {
+      ...tests.test,
+      globalSetup: [],
+      name,
+      include,
+      exclude,
+      // Each file goes to whichever core is free.
+      isolate: true,
+      sequence: { groupOrder },
+      setupFiles: ["test/prove/sample.ts"],
+      testTimeout: 1_800_000,
+      provide: { thoroughness: 10 },
+    },
+  };
+}
+
 export default defineConfig({
   test: {
-    ...tests.test,
-    include: FOLDERS.map((folder) => `test/${folder}/**/*.test.ts`),
-    exclude: [],
-    // Each file goes to whichever core is free.
-    isolate: true,
+    globalSetup: tests.test?.globalSetup,
+    projects: [
+      project(
+        "right",
+        1,
+        FOLDERS.map((folder) => `test/${folder}/**/*.test.ts`),
+        [SPEED],
+      ),
+      project("fast", 2, [SPEED], []),
+    ],
     sequence: { sequencer: LongestFirst },
-    setupFiles: ["test/prove/sample.ts"],
     reporters: ["default", "test/prove/findings.ts"],
-    testTimeout: 1_200_000,
-    provide: { thoroughness: 10 },
   },
 });

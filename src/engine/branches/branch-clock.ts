@@ -70,21 +70,22 @@ export class BranchClock implements Partial<Events> {
   readonly #first: Int32Array;
   /** Since when the path does not count, s; infinite while it does. */
   readonly #idleSince: Float64Array;
-  /** 1 for hosts that are out of service in good order; and how many are. */
-  readonly #isOut: Uint8Array;
+  /** Hosts that are being emptied or worked on. */
   readonly #out: Int32Array;
   #plan: BranchPlan;
   /** Branches that are to leave now: the simulation stops. */
   #due: Beginning[] = [];
   /** So it does when the branch under way is over. */
   isOver = false;
+  /** No more branches leave in this replication. */
+  isSpent = false;
 
   constructor(context: Context, sources: Sources, even: EvenNumbers, isSettled: IsSettled) {
     this.#context = context;
     this.#even = even;
     this.#sources = sources;
     this.#plan = firstPlan(sources.classes, context.model.horizon);
-    const { model, engine } = context;
+    const { engine } = context;
     this.episode = new Episode(context, isSettled, () => this.#whole());
     context.path.weightChanged = () => this.#changed();
     this.#timer = engine.timers.block(1, () => this.#clockedDue());
@@ -103,13 +104,13 @@ export class BranchClock implements Partial<Events> {
     this.#failures = engine.arrays.int32(1);
     this.#first = engine.arrays.int32(1);
     this.#idleSince = engine.arrays.float64(1).fill(Infinity);
-    this.#isOut = engine.arrays.uint8(model.hosts.length);
     this.#out = engine.arrays.int32(1);
   }
 
   /** A replication begins; so have its even numbers. */
   begin(plan: BranchPlan): void {
     this.#plan = plan;
+    this.isSpent = false;
     this.leave();
     this.#drawRhythms();
     this.#changed();
@@ -212,6 +213,12 @@ export class BranchClock implements Partial<Events> {
     this.isOver = false;
   }
 
+  /** From now on failures count as they come. To be said on each path that goes on. */
+  spent(): void {
+    this.isSpent = true;
+    this.#changed();
+  }
+
   sourceFailing(source: number): void {
     const one = this.#sources.classOf[source];
     if (one < 0) return;
@@ -221,7 +228,7 @@ export class BranchClock implements Partial<Events> {
 
   /** Whether failures of a class are left to branches on a path of this weight. */
   #areForced(one: number, weight: number): boolean {
-    return this.#weightOf(one) < HEAVIEST * weight;
+    return !this.isSpent && this.#weightOf(one) < HEAVIEST * weight;
   }
 
   /** What branches with the failure of a source of this class weigh now. */
@@ -236,23 +243,12 @@ export class BranchClock implements Partial<Events> {
     return isKnown ? planned : planned / 2 ** Math.floor(this.#counts[one] / AS_PLANNED);
   }
 
-  hostTakenOut(host: number): void {
-    this.#setOut(host, 1);
+  maintenanceBegan(): void {
+    if (this.#out[0]++ === 0) this.#changed();
   }
 
-  hostReturned(host: number): void {
-    this.#setOut(host, 0);
-  }
-
-  hostStaysDown(host: number): void {
-    this.#setOut(host, 0);
-  }
-
-  #setOut(host: number, isOut: 0 | 1): void {
-    if (this.#isOut[host] === isOut) return;
-    this.#isOut[host] = isOut;
-    this.#out[0] += isOut === 1 ? 1 : -1;
-    this.#changed();
+  maintenanceEnded(): void {
+    if (--this.#out[0] === 0) this.#changed();
   }
 
   /** An episode is over: a branch with it; the ordinary history goes on and counts again. */

@@ -9,12 +9,18 @@ import { type Extension, Simulation, type SimulationOptions } from "../simulatio
 import { type Beginning, BranchClock } from "./branch-clock.ts";
 import { EvenNumbers } from "./even-numbers.ts";
 import { type Findings, noFindings } from "./findings.ts";
-import { type BranchPlan, firstPlan } from "./plan.ts";
+import { type BranchPlan, EVENTS_OF_A_COPY, firstPlan } from "./plan.ts";
 import { Sources } from "./sources.ts";
 import { type Departure, depart, type Way } from "./way.ts";
 
 /** A moment that is early enough for what then happens not to have happened, s. */
 const JUST_BEFORE = 1e-6;
+
+/**
+ * Events in the branches of a replication, ten times what is planned: so many, and so many times those of its ordinary history. Where
+ * something is nearly always broken branches do not end, and would multiply.
+ */
+const EVENTS_MOST = { anyway: 500_000, times: 10 };
 
 export class BranchingSimulation {
   readonly #model: Model;
@@ -28,6 +34,7 @@ export class BranchingSimulation {
   #replication = 0;
   #branches = 0;
   #events = 0;
+  #ordinaryEvents = 0;
   #findings: Findings;
   /** Of the branches under way; and the branch that is looked for, with the way into it once it is over. */
   readonly #departures: Departure[] = [];
@@ -77,6 +84,7 @@ export class BranchingSimulation {
     this.#clock.begin(this.#plan);
     const ordinary = this.#follow(0);
     this.#clock.settle();
+    this.#simulation.end(this.#events);
     this.#findings.histories++;
     this.#findings.ordinaryEvents += ordinary;
     this.#findings.events += this.#events;
@@ -86,7 +94,6 @@ export class BranchingSimulation {
     this.#simulation.counted().forEach((value, figure) => {
       this.#findings.figures[figure] += value;
     });
-    this.#simulation.end(this.#events);
     return this.#events;
   }
 
@@ -120,13 +127,21 @@ export class BranchingSimulation {
   #follow(depth: number): number {
     let events = 0;
     for (;;) {
-      events += this.#simulation.advance(this.#model.horizon);
+      if (this.#isSpent()) this.#clock.spent();
+      const more = this.#simulation.advance(this.#model.horizon);
+      events += more;
+      this.#events += more;
+      if (depth === 0) this.#ordinaryEvents = events;
       const due = this.#clock.takeDue();
       if (due.length === 0) break;
       for (const beginning of due) this.#branchOff(depth, beginning);
     }
-    this.#events += events;
     return events;
+  }
+
+  #isSpent(): boolean {
+    const events = this.#events + EVENTS_OF_A_COPY * this.#branches;
+    return this.#clock.isSpent || events > EVENTS_MOST.anyway + EVENTS_MOST.times * this.#ordinaryEvents;
   }
 
   #branchOff(depth: number, beginning: Beginning): void {
@@ -158,7 +173,7 @@ export class BranchingSimulation {
     this.#simulation.cutOff();
     if (departure.branch === this.#wanted) this.#way = this.#wayHere();
     this.#departures.pop();
-    this.#learn(depth, beginning, events);
+    this.#learn(depth, beginning, events, queue.now - departure.time);
   }
 
   #wayHere(): Way {
@@ -170,10 +185,11 @@ export class BranchingSimulation {
    * What a branch found: the squares of its figures, less those of the branches off it. That is on average the square of what it
    * would find with ever more of these.
    */
-  #learn(depth: number, { situation, one, weight }: Beginning, events: number): void {
+  #learn(depth: number, { situation, one, weight }: Beginning, events: number, seconds: number): void {
     const cell = situation * this.#sources.classes.length + one;
     this.#findings.branches[cell]++;
     this.#findings.branchEvents[cell] += events;
+    this.#findings.branchSeconds[cell] += seconds;
     this.#simulation.counted().forEach((value, figure) => {
       const square = (value - this.#before[depth][figure]) ** 2;
       this.#findings.squares[figure][cell] += (square - this.#squares[depth][figure]) / (weight * weight);

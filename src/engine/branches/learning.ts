@@ -4,7 +4,7 @@
  */
 import type { Model } from "../../model/model.ts";
 import { bestPart } from "./effort.ts";
-import { addFindings, type Findings, noFindings } from "./findings.ts";
+import { addFindings, type Findings, isMostlyBroken, noFindings } from "./findings.ts";
 import { type BranchPlan, firstPlan, nextPlan, scaled, timeOfEvents, variancesBy } from "./plan.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
@@ -55,6 +55,10 @@ export class Learning {
     this.left = known === undefined ? ROUNDS : ROUNDS.slice(-1);
   }
 
+  get isMostlyBroken(): boolean {
+    return isMostlyBroken(this.#findings, this.#model.horizon);
+  }
+
   /** What the replications of a round have found, one after the other. */
   add(round: readonly Findings[]): void {
     for (const found of round) addFindings(this.#findings, found);
@@ -75,6 +79,7 @@ export class Learning {
     const { replications, part, worth } = SURVEY;
     return (
       this.#model.instances.length > 0 &&
+      !this.isMostlyBroken &&
       replications * (ordinary + part * events) <= worth * (ordinary + events)
     );
   }

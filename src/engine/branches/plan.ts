@@ -101,6 +101,7 @@ export function nextPlan(
   const exposure = findings.exposure.map((seconds) => seconds / findings.histories);
   const cost = costsOf(findings);
   const expected = exposure.map((seconds, cell) => seconds * sources[cell % classes].rate);
+  for (const cell of crowded(sources, findings)) expected[cell] = 0;
   const best = evenly(expected, cost, valuesOf(findings), (1 - around) * events);
   const least = (around * events) / situationCount(classes) / classes;
   return planFor(
@@ -108,6 +109,26 @@ export function nextPlan(
     exposure,
     best.map((branches, cell) => branches + Math.min(least / cost[cell], MOST_AROUND * expected[cell])),
   );
+}
+
+/** Failures for which other branches stand that may be expected to come by themselves while a branch lasts. */
+const OVERLAP = 0.7;
+
+/**
+ * Situations and classes in which failures are left to come by themselves, as they are seldom over before the next. Else each branch
+ * would soon leave the rest to others, and these again: on average that is right, but nearly every run would see far too little.
+ */
+function crowded(sources: readonly SourceClass[], { classes, branches, branchSeconds }: Findings): number[] {
+  const overlaps = shrunk(branchSeconds, branches, classes).map(
+    (seconds, cell) => seconds * sources[cell % classes].rate,
+  );
+  const sums = new Float64Array(situationCount(classes));
+  const cells = [...overlaps.keys()].sort((a, b) => overlaps[a] - overlaps[b]);
+  return cells.filter((cell) => {
+    const situation = Math.floor(cell / classes);
+    sums[situation] += overlaps[cell];
+    return sums[situation] > OVERLAP;
+  });
 }
 
 /** Rounds in which figures that are known worst gain weight. */

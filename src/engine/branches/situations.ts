@@ -1,5 +1,5 @@
 /**
- * In which situation a failure comes decides what it can do: while all is well, while a host is out for maintenance, after a
+ * In which situation a failure comes decides what it can do: while all is well, while a host is emptied or worked on, after a
  * failure of some class, after several.
  */
 export const UNDISTURBED = 0;

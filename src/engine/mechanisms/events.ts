@@ -71,6 +71,8 @@ export class Events {
 
   /** A host is to be emptied for maintenance. */
   maintenanceBegan = (_host: number): void => {};
+  /** That is over, done or not. */
+  maintenanceEnded = (_host: number): void => {};
   /** The host left service for maintenance, empty of running instances. */
   hostTakenOut = (_host: number): void => {};
   /** What a round of maintenance brings to hosts was found to be bad: it is not to go on. */

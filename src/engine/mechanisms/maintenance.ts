@@ -349,6 +349,7 @@ export class Maintenance {
     engine.queue.cancel(this.#retryTimer + host);
     this.#busy[cluster]--;
     state.endDraining(host);
+    events.maintenanceEnded(host);
     this.#wake(cluster);
     if (state.isOpen(host)) events.capacityFreed(cluster);
   }

@@ -10,10 +10,14 @@ import { Lengths } from "../../kernel/lengths.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Streams } from "../../kernel/streams.ts";
 
+/** Durations on a path that are drawn by length: the product of many weights is nearly always far below its mean. */
+const BY_LENGTH = 3;
+
 export class Path {
   readonly #weight: Float64Array;
   readonly #branch: Int32Array;
   readonly #ratio: Float64Array;
+  readonly #drawn: Int32Array;
   readonly #lengths = new Map<Distribution, Lengths>();
   /** To be told when a duration has changed the weight. */
   weightChanged = (): void => {};
@@ -21,6 +25,7 @@ export class Path {
   constructor(arrays: StateArrays) {
     this.#weight = arrays.float64(1).fill(1);
     this.#branch = arrays.int32(1).fill(NONE);
+    this.#drawn = arrays.int32(1);
     this.#ratio = arrays.float64(1).fill(1);
   }
 
@@ -37,7 +42,7 @@ export class Path {
    * Draws a duration that decides how long things are down: in a branch long ones more often, for which the path weighs less.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
-    if (this.branch === NONE) return sample(distribution, streams, stream);
+    if (this.branch === NONE || this.#drawn[0]++ >= BY_LENGTH) return sample(distribution, streams, stream);
     let lengths = this.#lengths.get(distribution);
     if (lengths === undefined) {
       lengths = new Lengths(distribution);

@@ -10,6 +10,7 @@ import { type ReplicateOptions, replicate } from "./replicate.ts";
 const LEARNING_FIRST = 2_000_000_000;
 
 export interface Learned extends Known {
+  readonly isMostlyBroken: boolean;
   /** The last replications, by a plan that is as good as this one. */
   readonly last: readonly ReplicationBatch[];
   /** What such a replication takes, and its ordinary history alone: in events of a small site. */
@@ -62,6 +63,7 @@ export async function learnBranches(
   return {
     plan: learning.plan,
     part: learning.part,
+    isMostlyBroken: learning.isMostlyBroken,
     last,
     events: time * events,
     ordinaryEvents: time * ordinaryEvents,

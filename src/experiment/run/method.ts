@@ -24,6 +24,10 @@ export interface Simulated {
 
 export const NOTHING_BY_CHANCE = "nothing fails by chance, so nothing was made to fail";
 const SEEN_OFTEN = "what fails is seen often enough, so nothing was made to fail";
+const MOSTLY_BROKEN = "something is broken most of the time, so nothing was made to fail";
+
+/** Outages in a history from which on they are not rare. */
+const OFTEN = 0.3;
 
 interface MethodOptions {
   readonly method?: Method;
@@ -69,13 +73,19 @@ export async function simulatedBy(
     for (const { batches } of last) record.add(batches);
     return record;
   });
-  if (all.every((learned, i) => isPlainAsGood(pilots[i], learned)))
-    return plain(SEEN_OFTEN).map((one, i) => ({ ...one, events: all[i].ordinaryEvents }));
+  const isBroken = (learned: Learned, i: number) => learned.isMostlyBroken && !isAnyRare(pilots[i]);
+  const because = all.every(isBroken) ? MOSTLY_BROKEN : SEEN_OFTEN;
+  if (all.every((learned, i) => isBroken(learned, i) || isPlainAsGood(pilots[i], learned)))
+    return plain(because).map((one, i) => ({ ...one, events: all[i].ordinaryEvents }));
   return all.map(({ events }, i) => ({
     runner: withBranches(runners[i], shared(i)),
     pilot: pilots[i],
     events,
   }));
+}
+
+function isAnyRare({ services }: ExperimentRecord): boolean {
+  return services.some(({ outageCounts }) => momentsOf(outageCounts.values()).mean < OFTEN);
 }
 
 /** Whether plain histories would know the service that takes most events to know as well with as many. */

@@ -74,6 +74,13 @@ test("some repairs take fifty times as long as most", () => {
   expectMean(unavailability(result), exact, PRECISION);
 });
 
+test("what is rare beside what is nearly always broken", () => {
+  const hosts = `{good: {count: 2, failures: ${breakdown(1e5)}}, bad: {count: 8, failures: {wear: {mtbf: 200h, mttr: 200h}}}}`;
+  const result = simulateBranches(site(hosts, "1 of good}, other: {needs: 2 of bad"), HISTORIES);
+  expectMean(unavailability(result), down(1e5) ** 2, 3 * PRECISION);
+  expectMean(unavailability(result, 1), 9 / 256, 2 * PRECISION);
+});
+
 provedTest("hosts of one cluster that fail unlike often", () => {
   const hosts = `{old: {count: 2, failures: ${breakdown(1e4)}}, new: {failures: ${breakdown(1e5)}}}`;
   const exact = unlikeUnavailability(2, [down(1e4), down(1e4), down(1e5)]);
