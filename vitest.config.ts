@@ -15,7 +15,7 @@ export default defineConfig({
     // The source is loaded once for all files of a worker, not anew for each.
     isolate: false,
     // What tests import of the source is taken as built, and loaded by Node itself as it would be without tests: Vitest makes a call of
-    // each use of an import, and simulations take twice as long.
+    // each use of an import, which slows simulations down.
     globalSetup: ["test/build.ts"],
     alias: [{ find: /^(?:\.\.\/)+((?:src|workers)\/.*)\.ts$/, replacement: `${BUILT}/$1.js` }],
     server: { deps: { external: [/\/dist\//] } },

@@ -2,19 +2,20 @@
  * The worker thread: holds one simulation of each model it was started with and runs the replications it is told to.
  * Everything worth testing is in task.ts.
  */
-import { move, transferableSymbol, valueSymbol, workerData } from "piscina";
+import { workerData } from "piscina";
 import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
-import { type ModelTask, runTask, transferables, type WorkerSetup } from "./task.ts";
+import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
 
 const { models, migrations }: WorkerSetup = workerData;
 /** By model, without branches and with them. */
 const plain: Simulation[] = [];
 const branching: BranchingSimulation[] = [];
 
-export default function replications(task: ModelTask): unknown {
+/** Rows are copied, not transferred: once a thread has given a buffer away, V8 checks each use of any typed array, which costs 13 %. */
+export default function replications(task: ModelTask): TaskResult {
   const { model, plan } = task;
-  const result = runTask(() => {
+  return runTask(() => {
     if (plan === undefined) {
       plain[model] ??= new Simulation(models[model], { migrations });
       return plain[model];
@@ -22,13 +23,4 @@ export default function replications(task: ModelTask): unknown {
     branching[model] ??= new BranchingSimulation(models[model], { migrations });
     return branching[model];
   }, task);
-  // Rows are moved; piscina's move() takes no plain objects, so this says itself what to transfer.
-  return move({
-    get [transferableSymbol]() {
-      return transferables(result);
-    },
-    get [valueSymbol]() {
-      return result;
-    },
-  });
 }

@@ -6,7 +6,6 @@
 import type { Findings } from "../src/engine/branches/findings.ts";
 import type { BranchPlan } from "../src/engine/branches/plan.ts";
 import type { Model } from "../src/model/model.ts";
-import { buffersOf } from "../src/results/column-log.ts";
 import type { ColumnBatch } from "../src/results/table.ts";
 
 /** What each thread is given once, when it starts. */
@@ -105,9 +104,4 @@ export function failureOf(error: unknown): Failure {
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? message) : message;
   return { ok: false, message, stack };
-}
-
-/** The buffers of a result that are moved to another thread rather than copied. */
-export function transferables(result: TaskResult): ArrayBuffer[] {
-  return result.ok ? result.value.batches.flatMap(buffersOf) : [];
 }

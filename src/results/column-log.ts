@@ -90,7 +90,7 @@ export class ColumnLog<T extends Table> {
     this.#length = length;
   }
 
-  /** Copies the rows into arrays of exactly their length, whose buffers may be transferred, and clears the log. */
+  /** Copies the rows into arrays of exactly their length, and clears the log. */
   take(): ColumnBatch {
     const rows = this.#length;
     const columns = this.#arrays.map((array) => array.slice(0, rows));
@@ -109,9 +109,4 @@ export class ColumnLog<T extends Table> {
     });
     this.#capacity = capacity;
   }
-}
-
-/** The buffers of a batch, as the transfer list of a message to another thread. */
-export function buffersOf(batch: ColumnBatch): ArrayBuffer[] {
-  return batch.columns.map((column) => column.buffer);
 }

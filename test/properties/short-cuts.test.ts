@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import { Demand } from "../../src/engine/mechanisms/demand/demand.ts";
+import { WaitingList } from "../../src/engine/mechanisms/recovery/waiting-list.ts";
 import { Culprits } from "../../src/engine/observers/culprits.ts";
 import { TANGLED } from "../../src/engine/observers/term.ts";
 import { compile, loadScenario } from "../../src/scenario/index.ts";
@@ -45,4 +46,22 @@ test("a cluster that rests through quiet hours has the history of one that is lo
   expect(quick.activity.events[0]).toBeLessThan(0.7 * slow.activity.events[0]);
   expect(quick.migrations).toEqual(slow.migrations);
   expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
+});
+
+test("guests are reset as they would be if all that wait were tried each time", () => {
+  const model = {
+    ...withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 300),
+    horizon: 5e6,
+  };
+  const quick = simulate(model, cases(1));
+  const { visit } = WaitingList.prototype;
+  const spy = vi.spyOn(WaitingList.prototype, "visit").mockImplementation(function (
+    this: WaitingList,
+    cluster,
+    leaves,
+  ) {
+    visit.call(this, cluster, leaves);
+  });
+  expect(quick).toEqual(simulate(model, cases(1)));
+  expect(spy.mock.calls.filter(([, , isDone]) => isDone !== undefined).length).toBeGreaterThan(20);
 });

@@ -5,13 +5,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { ServiceEstimates } from "../../src/experiment/result/result.ts";
-import { REPOSITORY } from "../end-to-end/quorate.ts";
+import { loadScenario, run } from "../../src/index.ts";
 import { calledIn, isShown, withAnswers } from "../scenarios/answers.ts";
-
-/** As built: worker threads need plain JavaScript. */
-const { loadScenario, run }: typeof import("../../src/index.ts") = await import(
-  `${REPOSITORY}/dist/src/index.js`
-);
 
 const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;
 

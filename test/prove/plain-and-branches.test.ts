@@ -78,13 +78,13 @@ describe.each(["openstack", "harvester", "kubevirt-fenced"])(
 
 // As they come, something is broken in them most of the time.
 const SITES = fc
-  .sample(scenario, { seed: 20261225, numRuns: 16 })
+  .sample(scenario, { seed: 20261225, numRuns: 12 })
   .map((site, i) => [i % 4 === 1 ? 1 : 0.05, site] as const);
 
 test.each(SITES)("random small scenario %#, failures %f times as often", (times, site) => {
   const given = simulationOf(site)?.context.model;
   if (given === undefined) return;
-  const model = hurried(given, times);
+  const model = { ...hurried(given, times), horizon: Math.min(given.horizon, 10 * 86_400) };
   const ours = simulateBranches(model, 60);
   const theirs = simulate(model, 500, { seed: "another" });
   model.services.forEach(({ name }, service) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { buffersOf, ColumnLog } from "../../src/results/column-log.ts";
+import { ColumnLog } from "../../src/results/column-log.ts";
 import type { Table } from "../../src/results/table.ts";
 import { INCIDENTS } from "../../src/results/tables.ts";
 
@@ -76,7 +76,7 @@ describe("ColumnLog", () => {
     expect([...log.take().columns[4]]).toEqual([0, 1, 9]);
   });
 
-  test("take gives copies of exactly the rows, whose buffers can be transferred, and keeps the log's own", () => {
+  test("take gives copies of exactly the rows, and keeps the log's own", () => {
     const log = new ColumnLog(TIMES, 64);
     const arrays = { ...log.columns };
     for (let i = 0; i < 3; i++) log.columns.start_s[log.add()] = i;
@@ -86,9 +86,7 @@ describe("ColumnLog", () => {
     expect(log.columns).toEqual(arrays);
     for (const column of batch.columns) expect(column.buffer.byteLength).toBe(3 * column.BYTES_PER_ELEMENT);
 
-    const received = structuredClone(batch, { transfer: buffersOf(batch) });
-    expect([...received.columns[3]]).toEqual([0, 1, 2]);
-    expect(batch.columns[3]).toHaveLength(0);
+    expect([...batch.columns[3]]).toEqual([0, 1, 2]);
     expect(log.add()).toBe(0);
     expect(log.columns.start_s).toBe(arrays.start_s);
   });

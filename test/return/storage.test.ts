@@ -48,6 +48,12 @@ describe("guests that gave up", () => {
     expect(long.median).toBeLessThan(90 * MINUTE);
   });
 
+  it("wait for their turn when the array is back, not for room", () => {
+    const { outages } = simulate(site({ platform: "vsphere", script: away(2000) }), 1);
+    expect(outages.capacity_s[0]).toBe(0);
+    expect(outages.restart_s[0]).toBeGreaterThan(0);
+  });
+
   it("are looked at one after the other, the most important first", () => {
     const instances =
       "{web: {count: 60, cpu: 1, memory: 4GB, start: 60s, priority: low}, db: {cpu: 1, memory: 4GB, start: 60s, priority: high}}";

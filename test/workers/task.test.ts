@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { runTask, transferables } from "../../workers/task.ts";
+import { runTask } from "../../workers/task.ts";
 import { GivenSimulator } from "../experiment/simulator.ts";
 
 describe("runTask", () => {
-  test("returns the rows of its replications with the buffers to move", () => {
+  test("returns the rows of its replications as plain data", () => {
     const simulator = new GivenSimulator((replication) => [{ duration: replication, cause: 0 }]);
     const result = runTask(() => simulator, { seed: "s", from: 3, to: 5 });
     if (!result.ok) throw new Error(result.message);
@@ -16,10 +16,10 @@ describe("runTask", () => {
       "parts 0",
       "incidents 0",
     ]);
-    const buffers = transferables(result);
-    const moved = structuredClone(result, { transfer: buffers });
-    expect(buffers.every((buffer) => buffer.byteLength === 0)).toBe(true);
-    expect(moved).toMatchObject({ ok: true, value: { batches: [{ rows: 2 }, {}, {}, {}, {}, {}] } });
+    expect(structuredClone(result)).toMatchObject({
+      ok: true,
+      value: { batches: [{ rows: 2 }, {}, {}, {}, {}, {}] },
+    });
   });
 
   test("returns what failed as data, with the replication", () => {
@@ -29,7 +29,6 @@ describe("runTask", () => {
     });
     const result = runTask(() => simulator, { seed: "s", from: 3, to: 9 });
     expect(result).toMatchObject({ ok: false, replication: 4, message: "no" });
-    expect(transferables(result)).toEqual([]);
   });
 
   test("also what fails before the first replication", () => {

@@ -11,15 +11,15 @@ const HALVINGS = 6;
 /**
  * The part of the planned branches, 1, 1/2, 1/4 ..., with which the figure that is known worst takes the fewest events to know.
  * `round` are histories one by one; `left` and `planned` are by figure the variances that were due to branches in these
- * and would be with the planned ones, relative to its square; `events` those of the planned branches.
+ * and would be with the planned ones, relative to its square; `ordinary` and `events` what a history and its planned branches take.
  */
 export function bestPart(
   round: readonly Findings[],
   left: readonly number[],
   planned: readonly number[],
+  ordinary: number,
   events: number,
 ): number {
-  const ordinary = momentsOf(round.map(({ ordinaryEvents }) => ordinaryEvents)).mean;
   const remaining = left.map((variance, figure) => Math.max(0, relativeVariance(round, figure) - variance));
   const effort = (part: number) =>
     (ordinary + events * part) *

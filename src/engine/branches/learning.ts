@@ -5,7 +5,15 @@
 import type { Model } from "../../model/model.ts";
 import { bestPart } from "./effort.ts";
 import { addFindings, type Findings, isMostlyBroken, noFindings } from "./findings.ts";
-import { type BranchPlan, firstPlan, nextPlan, scaled, timeOfEvents, variancesBy } from "./plan.ts";
+import {
+  type BranchPlan,
+  eventsOfDemand,
+  firstPlan,
+  nextPlan,
+  scaled,
+  timeOfEvents,
+  variancesBy,
+} from "./plan.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
 /** Replications of each round. The last one's plan is as good as final: it tells as well how many replications a run needs. */
@@ -64,9 +72,9 @@ export class Learning {
     for (const found of round) addFindings(this.#findings, found);
     const wasSurvey = this.left[0] === SURVEY.replications;
     this.left = this.left.slice(1);
-    const ordinary = this.#findings.ordinaryEvents / this.#findings.histories;
+    const ordinary = this.#findings.ordinaryEvents / this.#findings.histories + eventsOfDemand(this.#model);
     const events = Math.max(EVENTS_LEAST / timeOfEvents(this.#model), ordinary);
-    if (this.#mayBeLess && (wasSurvey || this.left.length === 0)) this.#spendLess(round, events);
+    if (this.#mayBeLess && (wasSurvey || this.left.length === 0)) this.#spendLess(round, ordinary, events);
     const around = this.left.length > 0 && this.part === 1 ? AROUND_AT_FIRST : AROUND;
     this.plan = nextPlan(this.#sources, this.#findings, this.part * events, around);
     if (this.#mayBeLess && !wasSurvey && this.left.length === 1 && this.#isWorthASurvey(ordinary, events)) {
@@ -85,10 +93,10 @@ export class Learning {
   }
 
   /** Where fewer branches off more histories tell more, the last round has as few. */
-  #spendLess(round: readonly Findings[], events: number): void {
+  #spendLess(round: readonly Findings[], ordinary: number, events: number): void {
     const variances = (plan: BranchPlan) => variancesBy(this.#sources, this.#findings, plan);
     const usual = nextPlan(this.#sources, this.#findings, events, AROUND);
-    this.part = bestPart(round, variances(this.plan), variances(usual), events);
+    this.part = bestPart(round, variances(this.plan), variances(usual), ordinary, events);
     if (this.part === 1) return;
     this.#mayBeLess = false;
     this.left = ROUNDS.slice(-1);

@@ -33,6 +33,8 @@ const EVENTS_AT_FIRST = 100;
 export const EVENTS_OF_A_COPY = 10;
 /** Events take twice as long with so many hosts, and so on: measured with 200; with 2,000 that all fail at once it is more. */
 const HOSTS = 100;
+/** Steps of an instance's demand that take as long as an event of a small site. */
+const DEMANDS = 400;
 /** Branches that what is known of a class in other situations stands for. */
 const PRIOR = 20;
 
@@ -42,6 +44,11 @@ const MOST_AROUND = 1e6;
 /** How many times as long an event of a model takes as one of a small site, about. */
 export function timeOfEvents({ hosts }: Model): number {
   return 1 + hosts.length / HOSTS;
+}
+
+/** What running demand ahead takes in a history, in events of the model: it is hardly any itself. */
+export function eventsOfDemand(model: Model): number {
+  return (model.instances.length * model.horizon) / model.demandStep / DEMANDS / timeOfEvents(model);
 }
 
 /** Before anything is known: as many branches of each class while all is well. What follows a failure comes by itself. */

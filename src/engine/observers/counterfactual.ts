@@ -20,14 +20,18 @@ export class Counterfactual {
   readonly #reasons: Reasons;
   readonly #terms: Terms;
   readonly #partOf: (incident: number) => number;
-  /** By part: the answer of the question with this stamp. While it is being answered it counts as down. */
+  /** By part: the last question in which it was found up, and the last pass that asked for it. Until answered it counts as down. */
+  readonly #upIn: Float64Array;
   readonly #asked: Float64Array;
-  readonly #answer: Uint8Array;
+  #question = 0;
   #stamp = 0;
+  /** By part: the last pass that relied on its being down. Whether one of these has turned out to be up. */
+  readonly #takenAsDown: Float64Array;
+  #wasWrong = false;
   /** By part: 1 for those taken as if they had never failed. */
   readonly #excused: Uint8Array;
   readonly #excusedParts: number[] = [];
-  /** By cluster: whether there would be more room, for the question with this stamp. */
+  /** By cluster: whether there would be more room, in the pass with this stamp. */
   readonly #roomAsked: Float64Array;
   readonly #roomAnswer: Uint8Array;
 
@@ -47,7 +51,8 @@ export class Counterfactual {
     this.#terms = terms;
     this.#partOf = partOf;
     this.#asked = new Float64Array(parts.count);
-    this.#answer = new Uint8Array(parts.count);
+    this.#upIn = new Float64Array(parts.count);
+    this.#takenAsDown = new Float64Array(parts.count);
     this.#excused = new Uint8Array(partNames(model).length);
     this.#roomAsked = new Float64Array(model.clusters.length);
     this.#roomAnswer = new Uint8Array(model.clusters.length);
@@ -56,7 +61,7 @@ export class Counterfactual {
   /** Whether a service would be up without the failures of one part. */
   isUpWithout(part: number, service: number): boolean {
     this.#excuse(part);
-    const isUp = this.#isUp(this.#parts.firstService + service);
+    const isUp = this.#ask(service);
     this.#accuseLast();
     return isUp;
   }
@@ -69,7 +74,7 @@ export class Counterfactual {
     let kept = 0;
     for (const part of parts) {
       this.#excuse(part);
-      if (part !== last && !this.#isUp(this.#parts.firstService + service)) continue;
+      if (part !== last && !this.#ask(service)) continue;
       this.#accuseLast();
       parts[kept++] = part;
     }
@@ -77,25 +82,37 @@ export class Counterfactual {
     return kept;
   }
 
-  /** Begins another question. */
   #excuse(part: number): void {
     this.#excused[part] = 1;
     this.#excusedParts.push(part);
-    this.#stamp++;
   }
 
   #accuseLast(): void {
     this.#excused[this.#excusedParts.pop() as number] = 0;
   }
 
+  /** Management may rest on instances that wait for management: a pass that was wrong about a part in such a circle is made again. */
+  #ask(service: number): boolean {
+    this.#question++;
+    do {
+      this.#stamp++;
+      this.#wasWrong = false;
+      if (this.#isUp(this.#parts.firstService + service)) return true;
+    } while (this.#wasWrong);
+    return false;
+  }
+
   #isUp(part: number): boolean {
-    if (this.#reasons.up[part] === 1) return true;
-    if (this.#asked[part] === this.#stamp) return this.#answer[part] === 1;
+    if (this.#reasons.up[part] === 1 || this.#upIn[part] === this.#question) return true;
+    if (this.#asked[part] === this.#stamp) {
+      this.#takenAsDown[part] = this.#stamp;
+      return false;
+    }
     this.#asked[part] = this.#stamp;
-    this.#answer[part] = 0;
-    const isUp = this.#wouldBeUp(part);
-    this.#answer[part] = isUp ? 1 : 0;
-    return isUp;
+    if (!this.#wouldBeUp(part)) return false;
+    this.#upIn[part] = this.#question;
+    this.#wasWrong ||= this.#takenAsDown[part] === this.#stamp;
+    return true;
   }
 
   #wouldBeUp(part: number): boolean {

@@ -18,6 +18,7 @@ export class Culprits {
   readonly #state: ClusterState;
   readonly #reasons: Reasons;
   readonly #incidents: Incidents;
+  /** By host: 1 if any of its cluster is an instance. */
   readonly #isNested: Uint8Array;
   /** By host and domain (parts): the answer, and the moment it is of. That of a host which is up is about its storage. */
   readonly #answer: Int32Array;
@@ -28,7 +29,10 @@ export class Culprits {
     this.#state = state;
     this.#reasons = reasons;
     this.#incidents = incidents;
-    this.#isNested = Uint8Array.from(model.hosts, ({ nestedIn }) => (nestedIn === undefined ? 0 : 1));
+    const isNested = model.clusters.map(({ hosts }) =>
+      hosts.some((host) => model.hosts[host].nestedIn !== undefined),
+    );
+    this.#isNested = Uint8Array.from(model.hosts, ({ cluster }) => (isNested[cluster] ? 1 : 0));
     this.#answer = new Int32Array(parts.count);
     this.#moment = new Float64Array(parts.count);
   }
@@ -44,7 +48,7 @@ export class Culprits {
     const reasons = this.#reasons;
     const host = reasons.instanceHost[instance];
     const phase = reasons.instancePhase[instance];
-    const { cluster, store } = this.#state.groupOf(instance);
+    const { store } = this.#state.groupOf(instance);
     if (host === NONE || this.#isNested[host] === 1) return TANGLED;
     if (phase === NOTHING) {
       const by = reasons.unavailableBy(instance);
@@ -53,7 +57,7 @@ export class Culprits {
       return this.#ofIncident(reasons.downIncident[this.#parts.firstInstance + instance]);
     }
     if (phase === CAPACITY || phase === STORAGE) return TANGLED;
-    if (reasons.waitsForManagement(instance) || !reasons.isAnyHostServing(cluster)) return TANGLED;
+    if (reasons.waitsForManagement(instance)) return TANGLED;
     const own = this.#ofIncident(reasons.instanceIncident[instance]);
     return reasons.up[host] === 0 && reasons.waitsForItsHost(instance) ? both(own, this.#known(host)) : own;
   }

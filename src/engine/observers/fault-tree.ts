@@ -45,7 +45,7 @@ export class FaultTree {
     this.#clusterEntered = new Float64Array(model.clusters.length);
   }
 
-  /** Tells `find` of all incidents that keep a service down; with `blame`, tells that instead of the culprits which terms know. */
+  /** Tells `find` of all incidents that keep a service down; with `blame`, tells that instead of the culprits which terms know, and chains are cut short. */
   visit(service: number, find: Finder, blame?: (culprit: number) => void): void {
     this.#stamp++;
     this.#find = find;
@@ -210,7 +210,8 @@ export class FaultTree {
 
   /** The incident an instance was lost in; the chain goes through its host while that is down because of it. */
   #findThrough(host: number, incident: number, depth: number): void {
-    if (host === NONE || !this.#seek(host, incident, depth)) this.#found(incident, depth);
+    const isForChains = this.#blame === undefined && host !== NONE;
+    if (!isForChains || !this.#seek(host, incident, depth)) this.#found(incident, depth);
   }
 
   /** Looks for an incident at and behind a part that is down; true when it was found, and told. */

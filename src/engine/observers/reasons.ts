@@ -175,19 +175,19 @@ export class Reasons implements Partial<Events> {
 
   hostLost(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.changes.add(host);
+    this.#hostChanged(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostBooting(host: number): void {
     this.hostPhase[host] = BOOT;
-    this.changes.add(host);
+    this.#hostChanged(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostStaysDown(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.changes.add(host);
+    this.#hostChanged(host);
   }
 
   requirementFelt(part: number, position: number, isFelt: boolean): void {
@@ -197,13 +197,13 @@ export class Reasons implements Partial<Events> {
 
   hostTakenOut(host: number): void {
     this.hostPhase[host] = MAINTENANCE;
-    this.changes.add(host);
+    this.#hostChanged(host);
     this.downIncident[host] = this.#engine.queue.incident;
   }
 
   hostReturned(host: number): void {
     this.hostPhase[host] = NOTHING;
-    this.changes.add(host);
+    this.#hostChanged(host);
   }
 
   effectBegan(host: number, effect: Effect): void {
@@ -395,14 +395,21 @@ export class Reasons implements Partial<Events> {
     else this.changes.add(part);
   }
 
+  /** While no host of a cluster serves, all its instances wait for the nearest. */
+  #hostChanged(host: number): void {
+    const isOwn = this.#state.isBare[host] === 1 || this.isAnyHostServing(this.#model.hosts[host].cluster);
+    if (isOwn) this.changes.add(host);
+    else this.changes.addAll();
+  }
+
   #setHost(host: number, up: number, isStalled: number): void {
     const change = (up & ~isStalled) - (this.up[host] & ~this.#isStalled[host]);
     this.#isStalled[host] = isStalled;
-    this.changes.add(host);
+    this.#hostChanged(host);
     if (change === 0 || this.#state.isBare[host] === 1) return;
     const { cluster } = this.#model.hosts[host];
     this.#serving[cluster] += change;
-    if (this.#serving[cluster] === Math.max(0, change)) this.changes.addAll();
+    if (this.#serving[cluster] === 0) this.changes.addAll();
   }
 
   /** Reads, at the moment of the change, what became of an instance that is not available any more. */

@@ -28,8 +28,9 @@ export class Waiting {
   readonly #state: ClusterState;
   readonly #reasons: Reasons;
   readonly #terms: Terms;
-  /** The cluster whose nearest host was asked for last in the question under way, and the answer. */
+  /** The cluster whose nearest host was asked for last, at which moment, and the answer. */
   #cluster = NONE;
+  #moment = NONE;
   #nearest = REPAIR;
 
   constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: Terms) {
@@ -42,7 +43,6 @@ export class Waiting {
 
   /** Of a service that is down. */
   phaseOf(service: number): Phase {
-    this.#cluster = NONE;
     let farthest = ELECTION;
     for (const term of this.#terms.of(service)) {
       if (term.lacking > 0) farthest = Math.max(farthest, this.#phaseOfTerm(term));
@@ -115,12 +115,13 @@ export class Waiting {
 
   /** Phase of the host of a cluster that is nearest to taking instances. */
   #nearestHost(cluster: number): Phase {
-    if (cluster === this.#cluster) return this.#nearest;
+    if (cluster === this.#cluster && this.#moment === this.#reasons.moment) return this.#nearest;
     this.#nearest = this.#model.clusters[cluster].hosts.reduce((nearest, host) => {
       const phase = this.#reasons.isStalled(host) ? REPAIR : this.#phaseOfHost(host);
       return Math.min(nearest, phase);
     }, REPAIR);
     this.#cluster = cluster;
+    this.#moment = this.#reasons.moment;
     return this.#nearest;
   }
 

@@ -23,6 +23,8 @@ export class Totals {
   readonly memory: Float64Array;
   /** By cluster: hosts that are there but take nothing. */
   readonly closed: Int32Array;
+  /** By cluster: how often the state of a host has changed. */
+  readonly hostChanges: Int32Array;
   readonly #isInService: Uint8Array;
   readonly #isClosed: Uint8Array;
 
@@ -33,6 +35,7 @@ export class Totals {
     this.cores = arrays.float64(model.clusters.length);
     this.memory = arrays.float64(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
+    this.hostChanges = arrays.int32(model.clusters.length);
     this.#isInService = arrays.uint8(model.hosts.length);
     this.#isClosed = arrays.uint8(model.hosts.length);
     for (const { group } of model.instances) this.#count(group, 0, 1);
@@ -61,6 +64,7 @@ export class Totals {
 
   hostChanged(host: number, { isInService, isClosed }: HostState): void {
     const { cluster, cores, memory } = this.#model.hosts[host];
+    this.hostChanges[cluster]++;
     if (isInService !== (this.#isInService[host] === 1)) {
       const sign = isInService ? 1 : -1;
       this.#isInService[host] = isInService ? 1 : 0;

@@ -2,7 +2,12 @@
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
 import type { Findings } from "../../engine/branches/findings.ts";
 import { type Known, Learning } from "../../engine/branches/learning.ts";
-import { type BranchPlan, EVENTS_OF_A_COPY, timeOfEvents } from "../../engine/branches/plan.ts";
+import {
+  type BranchPlan,
+  EVENTS_OF_A_COPY,
+  eventsOfDemand,
+  timeOfEvents,
+} from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
 import { type ReplicateOptions, replicate } from "./replicate.ts";
 
@@ -54,8 +59,9 @@ export async function learnBranches(
     );
     if (options.signal?.aborted) return undefined;
     const findings = last.flatMap((batch) => batch.findings);
-    events = findings.reduce((sum, found) => sum + eventsOf(found), 0) / count;
-    ordinaryEvents = findings.reduce((sum, found) => sum + found.ordinaryEvents, 0) / count;
+    events = findings.reduce((sum, found) => sum + eventsOf(found), 0) / count + eventsOfDemand(model);
+    ordinaryEvents =
+      findings.reduce((sum, found) => sum + found.ordinaryEvents, 0) / count + eventsOfDemand(model);
     learning.add(findings);
     done += count;
   }

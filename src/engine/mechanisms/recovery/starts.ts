@@ -46,7 +46,17 @@ export class Starts {
   #cluster = NONE;
   #isAllowed = false;
   #isStorageLost = false;
-  readonly #leaves = (instance: number) => this.#attempt(instance, this.#cluster);
+  readonly #leaves = (instance: number) => {
+    const leaves = this.#attempt(instance, this.#cluster);
+    if (!leaves && !this.#lacksOnlyPeople(instance)) this.#onlyPeopleLackAt[this.#cluster] = NONE;
+    return leaves;
+  };
+  readonly #arePeopleBusy = () => this.#people.areBusyIn(this.#cluster);
+  /**
+   * By cluster: its `hostChanges` when all in the queue lacked nothing but people who are free, or -1. As long as that holds nobody
+   * behind the next need be tried: after an outage of an array thousands of guests are reset one after the other.
+   */
+  readonly #onlyPeopleLackAt: Int32Array;
   readonly #hasSlot = (host: number) => this.#powerOns.mayBeginAt(host);
   readonly #anyHost = () => true;
 
@@ -60,6 +70,8 @@ export class Starts {
   readonly #stuckBy: Int32Array;
   /** 1 when it was shut down in good order: then its next start does not get stuck. */
   readonly #wasShutDown: Uint8Array;
+  /** 1 when its last attempt found no storage, for which it waits. */
+  readonly #lackedStorage: Uint8Array;
   /** Attempts that failed for want of storage, and when the first was made, s. */
   readonly #failed: Int32Array;
   readonly #firstAttempt: Float64Array;
@@ -87,17 +99,20 @@ export class Starts {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
+    this.#onlyPeopleLackAt = arrays.int32(model.clusters.length).fill(NONE);
     this.#lostOn = arrays.int32(count).fill(NONE);
     this.#incident = arrays.int32(count);
     this.#isNew = arrays.uint8(count);
     this.#isHung = arrays.uint8(count);
     this.#stuckBy = arrays.int32(count).fill(NONE);
     this.#wasShutDown = arrays.uint8(count);
+    this.#lackedStorage = arrays.uint8(count);
     this.#failed = arrays.int32(count);
     this.#firstAttempt = arrays.float64(count);
   }
 
   instanceLost(instance: number): void {
+    this.#lacksOther(instance);
     const { engine, state } = this.#context;
     if (this.#powerOns.end(instance)) this.capacityFreed(state.clusterOf(instance));
     this.#incident[instance] = engine.queue.incident;
@@ -127,6 +142,7 @@ export class Starts {
 
   /** Whatever its guest waited for, it is off now. */
   isOff(instance: number): void {
+    this.#lacksOther(instance);
     this.#isHung[instance] = 0;
     this.#stuckBy[instance] = NONE;
   }
@@ -180,6 +196,7 @@ export class Starts {
   }
 
   enqueue(instance: number): void {
+    this.#lacksOther(instance);
     const { state, events } = this.#context;
     if (state.phase[instance] !== LOST || this.#waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
@@ -203,6 +220,7 @@ export class Starts {
 
   /** A lost instance whose host is back is started there, if nobody needs to be asked who is away. */
   resume(instance: number, host: number, cluster: number): void {
+    this.#lacksOther(instance);
     const { detection, needsManagement } = this.#context.model.clusters[cluster].recovery;
     const isFree = (detection === "management" && !needsManagement) || this.mayStart(cluster);
     if (isFree && this.#context.state.volumeDown[instance] === 0) this.startOn(instance, host, 0);
@@ -224,7 +242,22 @@ export class Starts {
     if (!this.#isAllowed && !this.#people.areAtWorkIn(cluster)) return;
     this.#cluster = cluster;
     this.#isStorageLost = this.#hasNoStorage(cluster);
-    this.#waiting.visit(cluster, this.#leaves);
+    const changes = this.#context.state.totals.hostChanges[cluster];
+    const isAsBefore = this.#onlyPeopleLackAt[cluster] === changes;
+    this.#onlyPeopleLackAt[cluster] = changes;
+    this.#waiting.visit(cluster, this.#leaves, isAsBefore ? this.#arePeopleBusy : undefined);
+  }
+
+  #lacksOnlyPeople(instance: number): boolean {
+    const { state } = this.#context;
+    const home = state.hostOf[instance];
+    const hasAll = home !== NONE && state.isOpen(home) && state.groupOf(instance).store < 0;
+    return hasAll && this.#isHung[instance] === 1 && this.#people.areAt(instance);
+  }
+
+  /** An instance that is in the queue, or comes into it, may lack something else than before. */
+  #lacksOther(instance: number): void {
+    this.#onlyPeopleLackAt[this.#context.state.clusterOf(instance)] = NONE;
   }
 
   /** Tries to start an instance; true when it leaves the queue, started or to be tried at its own time. */
@@ -251,7 +284,11 @@ export class Starts {
 
   /** People reset a guest, if they are not busy with another one. */
   #lookAt(instance: number, host: number, cluster: number): boolean {
-    if (this.#people.areBusyIn(cluster)) return false;
+    if (this.#people.areBusyIn(cluster)) {
+      if (this.#lackedStorage[instance] === 1) this.#context.events.instanceWaiting(instance);
+      this.#lackedStorage[instance] = 0;
+      return false;
+    }
     this.startOn(instance, host, this.#people.lookAt(instance, this.#stuckBy[instance]));
     return true;
   }
@@ -285,6 +322,7 @@ export class Starts {
     const { model, engine, events } = this.#context;
     const { attempts, retryEvery } = model.clusters[cluster].recovery;
     if (attempts.length === 0 || this.#people.areAt(instance)) {
+      this.#lackedStorage[instance] = 1;
       events.instanceStranded(instance);
       return false;
     }
@@ -344,6 +382,7 @@ export class Starts {
   startOn(instance: number, host: number, handling: number): void {
     this.#stuckBy[instance] = this.#drawStartFailure(instance);
     this.#isNew[instance] = 0;
+    this.#lackedStorage[instance] = 0;
     this.#isHung[instance] = 0;
     this.#wasShutDown[instance] = 0;
     this.#people.drop(instance);

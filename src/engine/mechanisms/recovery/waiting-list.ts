@@ -38,12 +38,13 @@ export class WaitingList {
     this.#last[list] = instance;
   }
 
-  /** Shows `leaves` those of a cluster in their order, highest priority first, and drops those that leave. */
-  visit(cluster: number, leaves: (instance: number) => boolean): void {
+  /** Shows `leaves` those of a cluster in their order, highest priority first, and drops those that leave; until `isDone`. */
+  visit(cluster: number, leaves: (instance: number) => boolean, isDone?: () => boolean): void {
     for (let list = cluster * RESTART_PRIORITIES; list < (cluster + 1) * RESTART_PRIORITIES; list++) {
       let previous = NONE;
       let instance = this.#first[list];
       while (instance !== NONE) {
+        if (isDone?.()) return;
         const next = this.#next[instance];
         if (leaves(instance)) {
           this.#isWaiting[instance] = 0;
