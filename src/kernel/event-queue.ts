@@ -257,23 +257,21 @@ export class EventQueue {
     else this.sink();
   }
 
-  /** Adds the entry of a timer just set where there is no plain hole for it to fill. */
+  /**
+   * Adds the entry of a timer just set where there is no plain hole for it to fill, by sifting it up from the end. It is
+   * the newest, so it stays below entries of the same time.
+   */
   private insert(timer: number, time: number): void {
-    const { counts } = this;
+    const counts = this.counts;
+    const times = this.times;
+    const tags = this.tags;
+    const tag = this.live[timer];
     if (time > this.clock[BOUNDARY]) {
-      this.far.add(time, this.live[timer]);
+      this.far.add(time, tag);
       return;
     }
     if (counts[HOLE] !== NO_HOLE) this.closeHole();
-    this.rise(this.live[timer], time);
-    if (counts[LENGTH] > counts[SPLIT_AT]) this.split();
-  }
-
-  /** Sifts a new entry up from the end. It is the newest, so it stays below entries of the same time. */
-  private rise(tag: number, time: number): void {
-    const times = this.times;
-    const tags = this.tags;
-    let node = this.counts[LENGTH]++;
+    let node = counts[LENGTH]++;
     while (node > 0) {
       const parent = (node - 1) >> 2;
       if (times[parent] <= time) break;
@@ -283,6 +281,7 @@ export class EventQueue {
     }
     times[node] = time;
     tags[node] = tag;
+    if (counts[LENGTH] > counts[SPLIT_AT]) this.split();
   }
 
   /** Sifts the entry at the root down by time only. The hot path. */
