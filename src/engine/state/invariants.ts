@@ -91,6 +91,8 @@ function checkTotals(model: Model, state: ClusterState): void {
     check(near(totals.cores[cluster], sumOf("cores"), 1 + sumOf("cores")), `cores in service in ${name}`);
     check(near(totals.memory[cluster], sumOf("memory"), 1 + sumOf("memory")), `memory in service in ${name}`);
     check(totals.closed[cluster] === closed.length, `hosts of ${name} that take nothing`);
+    const inTouch = hosts.filter((host) => state.isInTouch(host));
+    check(totals.inTouch[cluster] === inTouch.length, `hosts of ${name} that are in touch`);
     for (const phase of [OFF, LOST, STARTING, RUNNING]) {
       const count = instances.reduce((sum, one) => sum + (state.phase[one] === phase ? 1 : 0), 0);
       check(totals.ofCluster(cluster, phase) === count, `instances of ${name} in phase ${phase}`);

@@ -168,7 +168,7 @@ export class ClusterState {
     this.totals = new Totals(model, arrays);
     for (let host = 0; host < hosts; host++) {
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
-      else this.rules.hostJoined(host);
+      else this.#hostJoined(host);
       this.#hostChanged(host);
     }
   }
@@ -180,7 +180,7 @@ export class ClusterState {
   }
 
   setHostPhase(host: number, phase: number): void {
-    if (!this.hasJoined(host)) this.rules.hostJoined(host);
+    if (!this.hasJoined(host)) this.#hostJoined(host);
     this.hostPhase[host] = phase;
     this.#hostChanged(host);
   }
@@ -358,8 +358,14 @@ export class ClusterState {
     this.rules.instanceIsAt(instance, this.phase[instance] < STARTING ? NONE : host, this.targetOf[instance]);
   }
 
+  #hostJoined(host: number): void {
+    this.rules.hostJoined(host);
+    this.totals.hostJoined(host);
+  }
+
   /** A host is in another phase, under another effect, or wanted for something else. */
   #hostChanged(host: number): void {
+    this.totals.setInTouch(host, this.isInTouch(host));
     if (this.isBare[host] === 1) return;
     this.totals.hostChanged(host, {
       isInService: this.hostPhase[host] === HOST_UP && this.draining[host] === 0,

@@ -21,12 +21,18 @@ export class Totals {
   /** By cluster: cores and bytes of the hosts in service. */
   readonly cores: Float64Array;
   readonly memory: Float64Array;
-  /** By cluster: hosts that are there but take nothing. */
+  /** By host: which size it is of, within its cluster. By size: hosts in service. */
+  readonly sizeOf: Int32Array;
+  readonly ofSize: Int32Array;
+  /** By cluster: hosts that are there; that are in touch; that are there but take nothing. */
+  readonly joined: Int32Array;
+  readonly inTouch: Int32Array;
   readonly closed: Int32Array;
   /** By cluster: how often the state of a host has changed. */
   readonly hostChanges: Int32Array;
   readonly #isInService: Uint8Array;
   readonly #isClosed: Uint8Array;
+  readonly #isInTouch: Uint8Array;
 
   constructor(model: Model, arrays: StateArrays) {
     this.#model = model;
@@ -34,10 +40,17 @@ export class Totals {
     this.#ofCluster = arrays.int32(PHASES * model.clusters.length);
     this.cores = arrays.float64(model.clusters.length);
     this.memory = arrays.float64(model.clusters.length);
+    const sizes = model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`);
+    const numbers = new Map([...new Set(sizes)].map((size, number) => [size, number]));
+    this.sizeOf = Int32Array.from(sizes, (size) => numbers.get(size) ?? 0);
+    this.ofSize = arrays.int32(numbers.size);
+    this.joined = arrays.int32(model.clusters.length);
+    this.inTouch = arrays.int32(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
     this.hostChanges = arrays.int32(model.clusters.length);
     this.#isInService = arrays.uint8(model.hosts.length);
     this.#isClosed = arrays.uint8(model.hosts.length);
+    this.#isInTouch = arrays.uint8(model.hosts.length);
     for (const { group } of model.instances) this.#count(group, 0, 1);
   }
 
@@ -62,18 +75,28 @@ export class Totals {
     this.#ofCluster[PHASES * this.#model.groups[group].cluster + phase] += change;
   }
 
+  hostJoined(host: number): void {
+    this.joined[this.#model.hosts[host].cluster]++;
+  }
+
+  setInTouch(host: number, isInTouch: boolean): void {
+    this.inTouch[this.#model.hosts[host].cluster] += set(this.#isInTouch, host, isInTouch);
+  }
+
   hostChanged(host: number, { isInService, isClosed }: HostState): void {
     const { cluster, cores, memory } = this.#model.hosts[host];
     this.hostChanges[cluster]++;
-    if (isInService !== (this.#isInService[host] === 1)) {
-      const sign = isInService ? 1 : -1;
-      this.#isInService[host] = isInService ? 1 : 0;
-      this.cores[cluster] += sign * cores;
-      this.memory[cluster] += sign * memory;
-    }
-    if (isClosed !== (this.#isClosed[host] === 1)) {
-      this.#isClosed[host] = isClosed ? 1 : 0;
-      this.closed[cluster] += isClosed ? 1 : -1;
-    }
+    const more = set(this.#isInService, host, isInService);
+    this.cores[cluster] += more * cores;
+    this.memory[cluster] += more * memory;
+    this.ofSize[this.sizeOf[host]] += more;
+    this.closed[cluster] += set(this.#isClosed, host, isClosed);
   }
+}
+
+/** Sets a flag, and says how many more are set now: 1, 0 or -1. */
+function set(flags: Uint8Array, index: number, isSet: boolean): number {
+  const before = flags[index];
+  flags[index] = isSet ? 1 : 0;
+  return flags[index] - before;
 }

@@ -3,7 +3,7 @@
  * all that is powered on after the loss of the hosts it is to tolerate. It never limits restarts after a failure.
  * Hosts count while they are up and stay so: not in maintenance, and not being emptied for it.
  *
- * An answer costs a look at each group of instances and at the hosts to be tolerated; with slots one at each host.
+ * An answer costs a look at each group of instances and at the hosts to be tolerated; with slots one at each size of host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
@@ -22,8 +22,8 @@ export class AdmissionControl {
   /** Hosts of each cluster from the largest to the smallest. */
   readonly #byCores: readonly (readonly number[])[];
   readonly #byMemory: readonly (readonly number[])[];
-  /** Slots of each host of the cluster looked at; filled anew each time. */
-  readonly #slots: Float64Array;
+  /** By cluster: one host of each size. */
+  readonly #samples: readonly (readonly number[])[];
 
   constructor(context: Context) {
     this.#context = context;
@@ -44,7 +44,10 @@ export class AdmissionControl {
     this.#byMemory = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].memory - model.hosts[a].memory),
     );
-    this.#slots = new Float64Array(model.hosts.length);
+    const { sizeOf } = context.state.totals;
+    this.#samples = model.clusters.map(({ hosts }) => [
+      ...new Map(hosts.map((host) => [sizeOf[host], host])).values(),
+    ]);
   }
 
   /** Whether an instance that is off may be powered on now. */
@@ -106,7 +109,7 @@ export class AdmissionControl {
   /** All that is powered on has one slot each, as large as the largest needs, outside the hosts with most slots. */
   #holdsBySlots(cluster: number, extra: number, without: number): boolean {
     const { model } = this.#context;
-    const { admission, hosts } = model.clusters[cluster];
+    const { admission } = model.clusters[cluster];
     let count = 0;
     let cpu = admission.slotCpu;
     let memory = admission.slotMemory;
@@ -117,25 +120,25 @@ export class AdmissionControl {
       cpu = Math.max(cpu, this.#cpu[group]);
       memory = Math.max(memory, this.#memory[group]);
     }
-    for (let position = 0; position < hosts.length; position++) {
-      const host = model.hosts[hosts[position]];
-      const slots = Math.floor(Math.min(host.cores / cpu, host.memory / memory) + ROUNDING);
-      this.#slots[position] = this.#counts(hosts[position], without) ? slots : 0;
-    }
-    return count === 0 || this.#slotsWithoutLargest(hosts.length, admission.hosts) >= count;
+    return count === 0 || this.#slotsWithoutLargest(cluster, cpu, memory, without) >= count;
   }
 
-  #slotsWithoutLargest(hosts: number, tolerated: number): number {
-    const slots = this.#slots;
-    for (let taken = 0; taken < tolerated; taken++) {
-      let largest = 0;
-      for (let position = 1; position < hosts; position++) {
-        if (slots[position] > slots[largest]) largest = position;
-      }
-      slots[largest] = 0;
-    }
+  #slotsWithoutLargest(cluster: number, cpu: number, memory: number, without: number): number {
+    const { model, state } = this.#context;
+    const { sizeOf, ofSize } = state.totals;
+    const leaving = without !== NONE && this.#counts(without, NONE) ? sizeOf[without] : NONE;
+    const sizes = this.#samples[cluster].map((host) => ({
+      hosts: ofSize[sizeOf[host]] - (sizeOf[host] === leaving ? 1 : 0),
+      slots: Math.floor(
+        Math.min(model.hosts[host].cores / cpu, model.hosts[host].memory / memory) + ROUNDING,
+      ),
+    }));
+    let tolerated = model.clusters[cluster].admission.hosts;
     let left = 0;
-    for (let position = 0; position < hosts; position++) left += slots[position];
+    for (const { hosts, slots } of sizes.sort((a, b) => b.slots - a.slots)) {
+      if (hosts > tolerated) left += (hosts - tolerated) * slots;
+      tolerated = Math.max(0, tolerated - hosts);
+    }
     return left;
   }
 

@@ -311,16 +311,10 @@ export class Detection {
   }
 
   #areEnoughHealthy(host: number): boolean {
-    const { state } = this.#context;
-    const { recovery, hosts } = this.#clusterOf(host);
-    if (recovery.minHealthy === 0) return true;
-    let joined = 0;
-    let healthy = 0;
-    for (const other of hosts) {
-      if (state.hasJoined(other)) joined++;
-      if (state.isInTouch(other)) healthy++;
-    }
-    return healthy >= recovery.minHealthy * joined - ROUNDING;
+    const { model, state } = this.#context;
+    const { cluster } = model.hosts[host];
+    const { inTouch, joined } = state.totals;
+    return inTouch[cluster] >= model.clusters[cluster].recovery.minHealthy * joined[cluster] - ROUNDING;
   }
 
   #setUnnoticed(host: number, is: 0 | 1): void {
