@@ -4,6 +4,7 @@
  */
 import type { Formatted } from "../../format/format.ts";
 import type { Appearance, Colors } from "./appearance.ts";
+import { intervalLines } from "./table.ts";
 import { wrap } from "./wrap.ts";
 
 export interface Quantity {
@@ -122,11 +123,6 @@ function cellBlock(cell: Cell | undefined, width: number, colors: Colors): Line[
   const paint = cell.tone === undefined ? undefined : tones[cell.tone];
   const interval = intervalLines(cell.interval, width).flatMap((line) => block(line, width, colors.dim));
   return [...block(cell.estimate, width, paint), ...interval];
-}
-
-/** An interval that is too long is broken between its bounds. */
-function intervalLines(interval: string, width: number): string[] {
-  return interval.length > width ? interval.split(/(?<=…) /) : [interval];
 }
 
 function indented({ text, length }: Line): Line {

@@ -44,19 +44,31 @@ function wrapped(label: string, width: number): string {
     .join("\n");
 }
 
-/** Rows as aligned columns, indented by two. */
+/** An interval that is too long is broken between its bounds. */
+export function intervalLines(interval: string, width: number): string[] {
+  return interval.length > width ? interval.split(/(?<=…) /) : [interval];
+}
+
+/** Rows as aligned columns, indented by two. No digit is cut off, however many nines there are. */
 export function table(rows: readonly Row[], { colors, width }: Appearance): string {
-  const numbersWidth = 2 + ESTIMATE_WIDTH + 1 + INTERVAL_WIDTH;
+  const estimateWidth = Math.max(ESTIMATE_WIDTH, ...rows.map(({ estimate }) => estimate.length));
+  const numbersWidth = 2 + estimateWidth + 1 + INTERVAL_WIDTH;
   const labelWidth = Math.max(12, Math.min(LABEL_WIDTH, width - numbersWidth - 1));
   const hasBars = width >= labelWidth + 1 + numbersWidth + 1 + BAR_WIDTH;
   const lines = new Table({
     chars: NO_LINES,
     style: { "padding-left": 0, "padding-right": 0, head: [], border: [], compact: true },
-    colWidths: [labelWidth, ESTIMATE_WIDTH, INTERVAL_WIDTH, null],
+    colWidths: [labelWidth, estimateWidth, INTERVAL_WIDTH, null],
   });
   for (const { label, estimate, interval, bar } of rows) {
     const drawn = hasBars && bar !== undefined ? colors.cyan("█".repeat(Math.round(bar * BAR_WIDTH))) : "";
-    lines.push([wrapped(label, labelWidth), estimate, colors.dim(interval), drawn]);
+    const bounds = intervalLines(interval, INTERVAL_WIDTH).flatMap((line) => wrap(line, INTERVAL_WIDTH));
+    lines.push([
+      wrapped(label, labelWidth),
+      estimate,
+      bounds.map((line) => colors.dim(line)).join("\n"),
+      drawn,
+    ]);
   }
   return lines
     .toString()
