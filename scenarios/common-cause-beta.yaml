@@ -13,13 +13,13 @@
 # helps is to have less in common.
 #
 # Answer (95 % intervals of quorate run):
-#   single-machine: available 99.005 % (98.988 to 99.021 %)
-#   two-of-three-beta-0: available 99.97060 % (99.97027 to 99.97094 %)
-#   two-of-three-beta-5: available 99.9266 % (99.9228 to 99.9301 %)
-#   two-of-three-beta-10: available 99.881 % (99.875 to 99.886 %)
-#   one-of-three-beta-0: available 99.9999008 % (99.9998958 to 99.9999055 %)
-#   one-of-three-beta-5: available 99.9527 % (99.9490 to 99.9561 %)
-#   one-of-three-beta-10: available 99.904 % (99.899 to 99.909 %)
+#   single-machine: available 99.007 % (98.991 to 99.022 %)
+#   two-of-three-beta-0: available 99.9708 % (99.9701 to 99.9714 %)
+#   two-of-three-beta-5: available 99.9234 % (99.9201 to 99.9263 %)
+#   two-of-three-beta-10: available 99.8777 % (99.8739 to 99.8813 %)
+#   one-of-three-beta-0: available 99.999903 % (99.999897 to 99.999908 %)
+#   one-of-three-beta-5: available 99.9490 % (99.9458 to 99.9518 %)
+#   one-of-three-beta-10: available 99.9010 % (99.8973 to 99.9046 %)
 title: Redundancy with a beta factor of 0, 5 and 10 %
 horizon: 10y
 warmUp: 1000h

@@ -8,9 +8,9 @@
 # lost switches; here it is Longhorn's own software, after whose outages people reset one VM after the other.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99699 % (99.99683 to 99.99715 %)
-#   worker-capacity: available 99.99615 % (99.99598 to 99.99631 %)
-#   management-plane: available 99.9999892 % (99.9999885 to 99.9999899 %)
+#   kubernetes-api: available 99.99691 % (99.99683 to 99.99699 %)
+#   worker-capacity: available 99.99605 % (99.99597 to 99.99612 %)
+#   management-plane: available 99.9999883 % (99.9999874 to 99.9999890 %)
 title: Three years of twenty hosts on SUSE Harvester
 horizon: 3y
 domains:

@@ -8,13 +8,13 @@
 # 1,610 kUSD, nearly all of it staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99698 % (99.99690 to 99.99706 %)
-#   worker-capacity: available 99.99302 % (99.99288 to 99.99315 %)
-#   keystone: available 99.9999639 % (99.9999628 to 99.9999649 %)
-#   nova: available 99.9999180 % (99.9999155 to 99.9999202 %)
-#   neutron: available 99.9999180 % (99.9999155 to 99.9999202 %)
-#   cinder: available 99.9999180 % (99.9999155 to 99.9999202 %)
-#   management-plane: available 99.9999180 % (99.9999155 to 99.9999202 %)
+#   kubernetes-api: available 99.997040 % (99.996992 to 99.997090 %)
+#   worker-capacity: available 99.99307 % (99.99299 to 99.99315 %)
+#   keystone: available 99.9999633 % (99.9999625 to 99.9999640 %)
+#   nova: available 99.9999165 % (99.9999143 to 99.9999184 %)
+#   neutron: available 99.9999165 % (99.9999143 to 99.9999184 %)
+#   cinder: available 99.9999165 % (99.9999143 to 99.9999184 %)
+#   management-plane: available 99.9999165 % (99.9999143 to 99.9999184 %)
 title: Three years of twenty hosts on OpenStack
 horizon: 3y
 domains:

@@ -10,9 +10,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.9999827 % (99.9999816 to 99.9999837 %)
-#   five-members: available 99.9999999862 % (99.9999999853 to 99.9999999870 %)
-#   storage: available 99.9999999507 % (99.9999999456 to 99.9999999551 %)
+#   three-members: available 99.9999824 % (99.9999816 to 99.9999832 %)
+#   five-members: available 99.9999999853 % (99.9999999846 to 99.9999999860 %)
+#   storage: available 99.9999999491 % (99.9999999450 to 99.9999999528 %)
 title: Majorities over five failure domains
 horizon: 50y
 domains:

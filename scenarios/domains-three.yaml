@@ -10,9 +10,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99998204 % (99.99998165 to 99.99998238 %)
-#   five-members: available 99.999998187 % (99.999998149 to 99.999998221 %)
-#   storage: available 99.9999999515 % (99.9999999509 to 99.9999999521 %)
+#   three-members: available 99.99998244 % (99.99998203 to 99.99998283 %)
+#   five-members: available 99.999998220 % (99.999998181 to 99.999998255 %)
+#   storage: available 99.9999999530 % (99.9999999508 to 99.9999999550 %)
 title: Majorities over three failure domains
 horizon: 50y
 domains:

@@ -14,9 +14,9 @@
 #   storage: 112 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99997668 % (99.99997633 to 99.99997702 %)
-#   five-members: available 99.999997894 % (99.999997865 to 99.999997923 %)
-#   storage: available 99.9999996445 % (99.9999996407 to 99.9999996480 %)
+#   three-members: available 99.9999774 % (99.9999763 to 99.9999785 %)
+#   five-members: available 99.99999791 % (99.99999784 to 99.99999798 %)
+#   storage: available 99.999999639 % (99.999999624 to 99.999999653 %)
 title: Majorities over two failure domains and a witness
 horizon: 50y
 domains:

@@ -16,9 +16,9 @@
 #   storage: 6.67 min
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.9987153 % (99.9987123 to 99.9987184 %)
-#   five-members: available 99.9987297 % (99.9987273 to 99.9987322 %)
-#   storage: available 99.9987307 % (99.9987285 to 99.9987331 %)
+#   three-members: available 99.9987152 % (99.9987121 to 99.9987181 %)
+#   five-members: available 99.9987302 % (99.9987280 to 99.9987323 %)
+#   storage: available 99.9987311 % (99.9987290 to 99.9987332 %)
 title: Majorities over two failure domains
 horizon: 50y
 domains:

@@ -6,11 +6,11 @@
 # three servers each crash makes all volumes hang for eight seconds, long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99997908 % (99.99997887 to 99.99997928 %)
-#   production-workers: available 99.999820 % (99.999812 to 99.999828 %)
-#   staging-api: available 99.999756 % (99.999728 to 99.999775 %)
-#   dev-api: available 99.999747 % (99.999715 to 99.999768 %)
-#   management-plane: available 99.99999387 % (99.99999370 to 99.99999402 %)
+#   production-api: available 99.99997899 % (99.99997889 to 99.99997908 %)
+#   production-workers: available 99.9998243 % (99.9998222 to 99.9998263 %)
+#   staging-api: available 99.999745 % (99.999733 to 99.999754 %)
+#   dev-api: available 99.999749 % (99.999738 to 99.999758 %)
+#   management-plane: available 99.99999369 % (99.99999359 to 99.99999378 %)
 title: Harvester on three servers of 64 GB
 people:
   engineers: {}

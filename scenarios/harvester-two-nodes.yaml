@@ -8,11 +8,11 @@
 # Production API and management are down for some two and some three hours a year; on three servers it is seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.97940 % (99.97916 to 99.97970 %)
-#   production-workers: available 99.97991 % (99.97969 to 99.98017 %)
-#   staging-api: available 99.97697 % (99.97668 to 99.97729 %)
-#   dev-api: available 99.97989 % (99.97966 to 99.98015 %)
-#   management-plane: available 99.9623 % (99.9617 to 99.9630 %)
+#   production-api: available 99.97937 % (99.97918 to 99.97959 %)
+#   production-workers: available 99.97989 % (99.97971 to 99.98009 %)
+#   staging-api: available 99.97696 % (99.97677 to 99.97717 %)
+#   dev-api: available 99.97985 % (99.97967 to 99.98005 %)
+#   management-plane: available 99.9623 % (99.9618 to 99.9629 %)
 title: Harvester on two servers, the documented mistake
 people:
   engineers: {}

@@ -8,12 +8,12 @@
 # notice; evacuations wait only when a compute dies meanwhile, which is rare.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999882 % (99.99999838 to 99.99999898 %)
-#   worker-capacity: available 99.9999994 % (99.9999982 to 99.9999996 %)
-#   every-worker: available 99.99629 % (99.99594 to 99.99656 %)
-#   keystone: available 99.9749 % (99.9742 to 99.9757 %)
-#   nova: available 99.9749 % (99.9742 to 99.9757 %)
-#   management-plane: available 99.9749 % (99.9742 to 99.9757 %)
+#   kubernetes-api: available 99.99999905 % (99.99999897 to 99.99999912 %)
+#   worker-capacity: available 99.9999994 % (99.9999981 to 99.9999996 %)
+#   every-worker: available 99.99630 % (99.99602 to 99.99654 %)
+#   keystone: available 99.97498 % (99.97460 to 99.97536 %)
+#   nova: available 99.97498 % (99.97460 to 99.97536 %)
+#   management-plane: available 99.97498 % (99.97460 to 99.97536 %)
 title: Keystone without high availability
 people:
   engineers: {count: 2}

@@ -4,8 +4,8 @@
 # control-plane and two worker containers. Try a scenario on it; it is not a platform to be available.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.964362 % (99.964354 to 99.964368 %)
-#   workers: available 99.963910 % (99.963904 to 99.963915 %)
+#   kubernetes-api: available 99.964362 % (99.964355 to 99.964369 %)
+#   workers: available 99.963910 % (99.963904 to 99.963916 %)
 title: A Kind cluster on one machine
 horizon: 90d
 clusters:

@@ -13,9 +13,9 @@
 # `recovery: fence-agent` that takes minutes.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.99626 % (99.99620 to 99.99631 %)
-#   all-vms: available 99.99583 % (99.99577 to 99.99588 %)
-#   management-plane: available 99.99998790 % (99.99998767 to 99.99998812 %)
+#   half-the-vms: available 99.99624 % (99.99619 to 99.99629 %)
+#   all-vms: available 99.99580 % (99.99573 to 99.99586 %)
+#   management-plane: available 99.99998783 % (99.99998758 to 99.99998804 %)
 title: Kubermatic Virtualization, the least highly available installation
 domains:
   rack: {count: 3}

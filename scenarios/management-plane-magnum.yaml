@@ -9,14 +9,14 @@
 # Masakari restarts through Nova. So a cluster suffers from the controllers only where a server dies meanwhile.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.97439 % (99.97420 to 99.97460 %)
-#   magnum: available 99.97439 % (99.97420 to 99.97460 %)
-#   a-etcd: available 99.9999584 % (99.9999573 to 99.9999593 %)
-#   b-etcd: available 99.9999586 % (99.9999577 to 99.9999596 %)
-#   a-api: available 99.9999575 % (99.9999564 to 99.9999585 %)
-#   b-api: available 99.9999541 % (99.9999531 to 99.9999550 %)
-#   a-workload: available 99.999787 % (99.999772 to 99.999801 %)
-#   all-apis: available 99.9999503 % (99.9999492 to 99.9999513 %)
+#   nova: available 99.97438 % (99.97408 to 99.97469 %)
+#   magnum: available 99.97438 % (99.97408 to 99.97469 %)
+#   a-etcd: available 99.9999595 % (99.9999587 to 99.9999603 %)
+#   b-etcd: available 99.9999595 % (99.9999586 to 99.9999603 %)
+#   a-api: available 99.9999583 % (99.9999573 to 99.9999592 %)
+#   b-api: available 99.9999547 % (99.9999537 to 99.9999555 %)
+#   a-workload: available 99.999793 % (99.999783 to 99.999802 %)
+#   all-apis: available 99.9999512 % (99.9999502 to 99.9999522 %)
 title: Magnum over Kubernetes clusters on OpenStack
 domains:
   rack: {count: 3}

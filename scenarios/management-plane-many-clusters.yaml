@@ -10,11 +10,11 @@
 # larger than any of its clusters, and its availability is that of one VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.97130 % (99.97087 to 99.97173 %)
-#   provisioning: available 99.97130 % (99.97087 to 99.97173 %)
-#   guest-api: available 99.99701 % (99.99695 to 99.99708 %)
-#   guest-workload: available 99.99678 % (99.99670 to 99.99685 %)
-#   work-b-vms: available 99.99597 % (99.99591 to 99.99602 %)
+#   vcenter: available 99.97124 % (99.97081 to 99.97171 %)
+#   provisioning: available 99.97124 % (99.97081 to 99.97171 %)
+#   guest-api: available 99.99698 % (99.99689 to 99.99707 %)
+#   guest-workload: available 99.99678 % (99.99667 to 99.99688 %)
+#   work-b-vms: available 99.99596 % (99.99590 to 99.99603 %)
 title: vCenter and Supervisor over three clusters, in one of them
 domains:
   array: {count: 3}

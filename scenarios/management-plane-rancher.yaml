@@ -11,11 +11,11 @@
 # as long as one of three pods and two of three nodes are left.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.9999905 % (99.9999897 to 99.9999913 %)
-#   rancher-etcd: available 99.99997540 % (99.99997482 to 99.99997582 %)
-#   rancher: available 99.9999754 % (99.9999748 to 99.9999758 %)
-#   guest-api: available 99.9999805 % (99.9999796 to 99.9999812 %)
-#   guest-workload: available 99.999325 % (99.999317 to 99.999334 %)
+#   harvester-control-plane: available 99.99999075 % (99.99999044 to 99.99999104 %)
+#   rancher-etcd: available 99.9999752 % (99.9999745 to 99.9999756 %)
+#   rancher: available 99.9999752 % (99.9999745 to 99.9999756 %)
+#   guest-api: available 99.9999804 % (99.9999795 to 99.9999810 %)
+#   guest-workload: available 99.999322 % (99.999315 to 99.999329 %)
 title: Rancher in VMs on Harvester, which it manages
 domains:
   rack: {count: 3}

@@ -13,10 +13,10 @@
 # where the layer below was back after two.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.99999475 % (99.99999463 to 99.99999486 %)
-#   platform-etcd: available 99.99693 % (99.99686 to 99.99700 %)
-#   tenant-etcd: available 99.99685 % (99.99678 to 99.99692 %)
-#   application: available 99.99639 % (99.99631 to 99.99647 %)
+#   servers: available 99.99999485 % (99.99999469 to 99.99999501 %)
+#   platform-etcd: available 99.99694 % (99.99680 to 99.99709 %)
+#   tenant-etcd: available 99.99684 % (99.99669 to 99.99699 %)
+#   application: available 99.99638 % (99.99623 to 99.99653 %)
 title: Pods on VMs on VMs on servers
 domains:
   rack: {count: 3}

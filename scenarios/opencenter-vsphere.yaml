@@ -10,9 +10,9 @@
 # `quorate explain` tells for every number whether it is set here, a default of vSphere, or an assumption.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99633 % (99.99624 to 99.99642 %)
-#   worker-capacity: available 99.99228 % (99.99221 to 99.99234 %)
-#   management-plane: available 99.99550 % (99.99540 to 99.99560 %)
+#   kubernetes-api: available 99.99633 % (99.99622 to 99.99644 %)
+#   worker-capacity: available 99.99228 % (99.99217 to 99.99237 %)
+#   management-plane: available 99.99552 % (99.99538 to 99.99565 %)
 title: openCenter reference architecture on vSphere
 # Some five years between feed failures, an hour to a working day to repair: an assumption to be replaced by the
 # site's own record.

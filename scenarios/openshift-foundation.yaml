@@ -10,10 +10,10 @@
 # set to that of pods.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999924 % (99.9999894 to 99.9999942 %)
-#   hosted-control-plane: available 99.9999894 % (99.9999847 to 99.9999925 %)
-#   database: available 99.99999993 % (99.99999979 to 99.99999996 %)
-#   application-capacity: available 99.9999987 % (99.9999946 to 99.9999995 %)
+#   foundation-management: available 99.9999912 % (99.9999902 to 99.9999922 %)
+#   hosted-control-plane: available 99.9999925 % (99.9999913 to 99.9999935 %)
+#   database: available 99.999999931 % (99.999999925 to 99.999999936 %)
+#   application-capacity: available 99.9999978 % (99.9999964 to 99.9999987 %)
 title: OpenShift Virtualization, foundation cluster and workloads over two domains
 # What a single point of failure is in that document: a hall with its power and network. Assumption.
 domains:

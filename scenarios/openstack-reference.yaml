@@ -13,15 +13,15 @@
 # most of them after the loss of a rack, is the downtime of the APIs. The control plane itself is away for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   small-api: available 99.99844 % (99.99837 to 99.99851 %)
-#   medium-api: available 99.99785 % (99.99776 to 99.99794 %)
-#   large-api: available 99.99797 % (99.99788 to 99.99805 %)
-#   worker-capacity: available 99.99514 % (99.99502 to 99.99526 %)
-#   keystone: available 99.9999630 % (99.9999612 to 99.9999647 %)
-#   nova: available 99.9999177 % (99.9999134 to 99.9999217 %)
-#   neutron: available 99.9999177 % (99.9999134 to 99.9999217 %)
-#   cinder: available 99.9999177 % (99.9999134 to 99.9999217 %)
-#   management-plane: available 99.9999177 % (99.9999134 to 99.9999217 %)
+#   small-api: available 99.99845 % (99.99839 to 99.99852 %)
+#   medium-api: available 99.99784 % (99.99779 to 99.99790 %)
+#   large-api: available 99.99801 % (99.99792 to 99.99809 %)
+#   worker-capacity: available 99.99508 % (99.99501 to 99.99515 %)
+#   keystone: available 99.9999631 % (99.9999623 to 99.9999639 %)
+#   nova: available 99.9999187 % (99.9999167 to 99.9999206 %)
+#   neutron: available 99.9999187 % (99.9999167 to 99.9999206 %)
+#   cinder: available 99.9999187 % (99.9999167 to 99.9999206 %)
+#   management-plane: available 99.9999187 % (99.9999167 to 99.9999206 %)
 title: openCenter reference architecture on OpenStack
 domains:
   feed: {count: 2}

@@ -10,8 +10,8 @@
 # the tutorial has it.
 #
 # Answer (95 % intervals of quorate run):
-#   api-in-two-rooms: available 99.99180 % (99.99147 to 99.99214 %)
-#   api-in-three-rooms: available 99.999884 % (99.999872 to 99.999890 %)
+#   api-in-two-rooms: available 99.99207 % (99.99194 to 99.99220 %)
+#   api-in-three-rooms: available 99.9998842 % (99.9998803 to 99.9998879 %)
 title: A Kubernetes API over two rooms and over three, with people who rebuild a quorum
 domains:
   room:

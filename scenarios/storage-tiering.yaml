@@ -7,9 +7,9 @@
 # The databases are away for minutes a year, nearly forty times less; the logs as long as before.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.99699 % (99.99692 to 99.99707 %)
-#   worker-capacity: available 99.99676 % (99.99669 to 99.99683 %)
-#   logging: available 99.8886 % (99.8861 to 99.8913 %)
+#   database: available 99.99698 % (99.99685 to 99.99711 %)
+#   worker-capacity: available 99.99674 % (99.99661 to 99.99685 %)
+#   logging: available 99.8887 % (99.8847 to 99.8929 %)
 title: Storage tiering
 # NVMe for the databases, bulk disks for the logs. Logs still fill their own datastore.
 domains:

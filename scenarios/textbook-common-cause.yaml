@@ -5,7 +5,7 @@
 # the shock comes about once in 20,000 h (a beta factor of about 5 %) and gives the machines independent repairs.
 #
 # Answer (95 % intervals of quorate run):
-#   two-of-three: available 99.9285 % (99.9278 to 99.9293 %)
+#   two-of-three: available 99.9285 % (99.9277 to 99.9293 %)
 title: Two of three with a common cause
 horizon: 10y
 warmUp: 1000h

@@ -5,7 +5,7 @@
 # longer than the repair time, so that what is measured is the steady state.
 #
 # Answer (95 % intervals of quorate run):
-#   two-of-three: available 99.97074 % (99.97033 to 99.97102 %)
+#   two-of-three: available 99.97073 % (99.97032 to 99.97101 %)
 title: Two of three, independent repair
 horizon: 10y
 warmUp: 1000h

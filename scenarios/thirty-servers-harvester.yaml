@@ -10,15 +10,15 @@
 # volumes with a replica on it for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99612 % (99.99598 to 99.99626 %)
-#   staging-api: available 99.99647 % (99.99634 to 99.99659 %)
-#   prod-api: available 99.99681 % (99.99669 to 99.99694 %)
-#   ml-api: available 99.99640 % (99.99627 to 99.99652 %)
-#   data-api: available 99.99644 % (99.99630 to 99.99656 %)
-#   prod-workers: available 99.99662 % (99.99649 to 99.99675 %)
-#   ml-workers: available 99.99582 % (99.99569 to 99.99594 %)
-#   data-workers: available 99.99605 % (99.99592 to 99.99618 %)
-#   management-plane: available 99.9999899 % (99.9999887 to 99.9999909 %)
+#   dev-api: available 99.99609 % (99.99579 to 99.99621 %)
+#   staging-api: available 99.99641 % (99.99620 to 99.99650 %)
+#   prod-api: available 99.99678 % (99.99663 to 99.99686 %)
+#   ml-api: available 99.99633 % (99.99586 to 99.99642 %)
+#   data-api: available 99.99639 % (99.99614 to 99.99648 %)
+#   prod-workers: available 99.99657 % (99.99643 to 99.99666 %)
+#   ml-workers: available 99.99575 % (99.99518 to 99.99585 %)
+#   data-workers: available 99.99601 % (99.99545 to 99.99611 %)
+#   management-plane: available 99.99998847 % (99.99998788 to 99.99998880 %)
 title: Thirty servers, five clusters, on Harvester
 domains:
   feed: {count: 2}

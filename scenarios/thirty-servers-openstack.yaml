@@ -9,19 +9,19 @@
 # start it elsewhere. That takes about an hour, and is rare: some half an hour a year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99212 % (99.99180 to 99.99242 %)
-#   staging-api: available 99.99721 % (99.99713 to 99.99729 %)
-#   prod-api: available 99.99711 % (99.99704 to 99.99718 %)
-#   ml-api: available 99.99718 % (99.99709 to 99.99726 %)
-#   data-api: available 99.99730 % (99.99722 to 99.99737 %)
-#   prod-workers: available 99.99615 % (99.99597 to 99.99629 %)
-#   ml-workers: available 99.99580 % (99.99570 to 99.99590 %)
-#   data-workers: available 99.99448 % (99.99437 to 99.99458 %)
-#   keystone: available 99.9999641 % (99.9999630 to 99.9999651 %)
-#   nova: available 99.9999206 % (99.9999185 to 99.9999226 %)
-#   neutron: available 99.9999206 % (99.9999185 to 99.9999226 %)
-#   cinder: available 99.9999206 % (99.9999185 to 99.9999226 %)
-#   management-plane: available 99.9999206 % (99.9999185 to 99.9999226 %)
+#   dev-api: available 99.99218 % (99.99195 to 99.99239 %)
+#   staging-api: available 99.99723 % (99.99716 to 99.99730 %)
+#   prod-api: available 99.99708 % (99.99702 to 99.99714 %)
+#   ml-api: available 99.99718 % (99.99710 to 99.99725 %)
+#   data-api: available 99.99732 % (99.99726 to 99.99739 %)
+#   prod-workers: available 99.99612 % (99.99591 to 99.99627 %)
+#   ml-workers: available 99.99580 % (99.99571 to 99.99590 %)
+#   data-workers: available 99.99441 % (99.99433 to 99.99449 %)
+#   keystone: available 99.9999625 % (99.9999618 to 99.9999633 %)
+#   nova: available 99.9999180 % (99.9999163 to 99.9999197 %)
+#   neutron: available 99.9999180 % (99.9999163 to 99.9999197 %)
+#   cinder: available 99.9999180 % (99.9999163 to 99.9999197 %)
+#   management-plane: available 99.9999180 % (99.9999163 to 99.9999197 %)
 title: Thirty servers, five clusters, on OpenStack
 domains:
   feed: {count: 2}

@@ -9,16 +9,16 @@
 # and balancing go on by themselves.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99541 % (99.99534 to 99.99547 %)
-#   staging-api: available 99.99572 % (99.99566 to 99.99578 %)
-#   prod-api: available 99.99608 % (99.99601 to 99.99614 %)
-#   ml-api: available 99.99575 % (99.99569 to 99.99581 %)
-#   data-api: available 99.99574 % (99.99568 to 99.99580 %)
-#   prod-workers: available 99.99497 % (99.99490 to 99.99503 %)
-#   ml-workers: available 99.99365 % (99.99358 to 99.99371 %)
-#   data-workers: available 99.99388 % (99.99381 to 99.99394 %)
-#   supervisor: available 99.99491 % (99.99483 to 99.99499 %)
-#   management-plane: available 99.99543 % (99.99535 to 99.99551 %)
+#   dev-api: available 99.99539 % (99.99525 to 99.99553 %)
+#   staging-api: available 99.99569 % (99.99555 to 99.99583 %)
+#   prod-api: available 99.99610 % (99.99596 to 99.99623 %)
+#   ml-api: available 99.99568 % (99.99554 to 99.99580 %)
+#   data-api: available 99.99577 % (99.99564 to 99.99589 %)
+#   prod-workers: available 99.99493 % (99.99478 to 99.99508 %)
+#   ml-workers: available 99.99365 % (99.99351 to 99.99380 %)
+#   data-workers: available 99.99391 % (99.99377 to 99.99406 %)
+#   supervisor: available 99.99489 % (99.99467 to 99.99506 %)
+#   management-plane: available 99.99545 % (99.99524 to 99.99562 %)
 title: Thirty servers, five clusters, on vSphere
 domains:
   feed: {count: 2}

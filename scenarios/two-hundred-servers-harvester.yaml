@@ -12,18 +12,18 @@
 # loss of one concerns 25 hosts, not 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.999997 % (99.999988 to 99.999999 %)
-#   h2-management: available 99.9999982 % (99.9999950 to 99.9999993 %)
-#   h3-management: available 99.9999976 % (99.9999913 to 99.9999988 %)
-#   h4-management: available 99.99996 % (99.99970 to 100.00000 %)
-#   h5-management: available 99.999996 % (99.999983 to 99.999998 %)
-#   h6-management: available 99.9999943 % (99.9999873 to 99.9999969 %)
-#   h7-management: available 99.99991 % (99.99938 to 100.00000 %)
-#   h8-management: available 99.999996 % (99.999982 to 99.999998 %)
-#   kubernetes-api: available 99.99994 % (99.99976 to 99.99998 %)
-#   every-kubernetes-api: available 99.99985 % (99.99976 to 99.99990 %)
-#   worker-capacity: available 99.99992 % (99.99967 to 99.99997 %)
-#   management-plane: available 99.99985 % (99.99919 to 99.99998 %)
+#   h1-management: available 99.999992 % (99.999962 to 99.999998 %)
+#   h2-management: available 99.999996 % (99.999984 to 99.999998 %)
+#   h3-management: available 99.999980 % (99.999911 to 99.999992 %)
+#   h4-management: available 99.999996 % (99.999981 to 99.999998 %)
+#   h5-management: available 99.999992 % (99.999971 to 99.999996 %)
+#   h6-management: available 99.999988 % (99.999955 to 99.999994 %)
+#   h7-management: available 99.999990 % (99.999977 to 99.999995 %)
+#   h8-management: available 99.999989 % (99.999950 to 99.999997 %)
+#   kubernetes-api: available 99.99995 % (99.99981 to 99.99998 %)
+#   every-kubernetes-api: available 99.99985 % (99.99977 to 99.99989 %)
+#   worker-capacity: available 99.99993 % (99.99974 to 99.99996 %)
+#   management-plane: available 99.999930 % (99.999890 to 99.999950 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

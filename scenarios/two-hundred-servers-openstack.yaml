@@ -8,14 +8,14 @@
 # One API or all eight are away for minutes a year, mostly with their storage; the region's control plane for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.998913 % (99.998891 to 99.998933 %)
-#   every-kubernetes-api: available 99.99849 % (99.99844 to 99.99854 %)
-#   worker-capacity: available 99.998220 % (99.998187 to 99.998257 %)
-#   keystone: available 99.9999627 % (99.9999602 to 99.9999647 %)
-#   nova: available 99.9999200 % (99.9999168 to 99.9999230 %)
-#   neutron: available 99.9999200 % (99.9999168 to 99.9999230 %)
-#   cinder: available 99.9999200 % (99.9999168 to 99.9999230 %)
-#   management-plane: available 99.9999200 % (99.9999168 to 99.9999230 %)
+#   kubernetes-api: available 99.998912 % (99.998890 to 99.998934 %)
+#   every-kubernetes-api: available 99.998495 % (99.998448 to 99.998539 %)
+#   worker-capacity: available 99.998216 % (99.998182 to 99.998251 %)
+#   keystone: available 99.9999638 % (99.9999622 to 99.9999650 %)
+#   nova: available 99.9999211 % (99.9999185 to 99.9999237 %)
+#   neutron: available 99.9999211 % (99.9999185 to 99.9999237 %)
+#   cinder: available 99.9999211 % (99.9999185 to 99.9999237 %)
+#   management-plane: available 99.9999211 % (99.9999185 to 99.9999237 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

@@ -9,9 +9,9 @@
 # nothing can be changed in them.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999906 % (99.99999895 to 99.99999916 %)
-#   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999997 %)
-#   management-plane: available 99.9172 % (99.9124 to 99.9213 %)
+#   kubernetes-api: available 99.99999901 % (99.99999895 to 99.99999907 %)
+#   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999996 %)
+#   management-plane: available 99.9154 % (99.9134 to 99.9172 %)
 title: vCenter without high availability
 people:
   engineers: {count: 2}

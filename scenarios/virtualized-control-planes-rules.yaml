@@ -14,10 +14,10 @@
 # spread with a skew of one is, for three members over three racks, the same as required.
 #
 # Answer (95 % intervals of quorate run):
-#   required-api: available 99.99999777 % (99.99999770 to 99.99999784 %)
-#   preferred-api: available 99.999922 % (99.999897 to 99.999927 %)
-#   spread-api: available 99.99999779 % (99.99999772 to 99.99999786 %)
-#   hosting-management: available 99.99999091 % (99.99999064 to 99.99999118 %)
+#   required-api: available 99.999997855 % (99.999997840 to 99.999997870 %)
+#   preferred-api: available 99.9999234 % (99.9999178 to 99.9999254 %)
+#   spread-api: available 99.999997850 % (99.999997835 to 99.999997864 %)
+#   hosting-management: available 99.99999071 % (99.99999060 to 99.99999082 %)
 title: Control-plane VMs kept apart as required, as preferred, as spread
 domains:
   rack: {count: 3}

@@ -9,12 +9,12 @@
 # lets two control planes of one target share a rack: a rack outage is most of the downtime.
 #
 # Answer (95 % intervals of quorate run):
-#   api-a: available 99.998362 % (99.998325 to 99.998401 %)
-#   api-b: available 99.998395 % (99.998351 to 99.998437 %)
-#   api-c: available 99.998377 % (99.998335 to 99.998421 %)
-#   api-d: available 99.998363 % (99.998320 to 99.998406 %)
-#   all-apis: available 99.997690 % (99.997646 to 99.997734 %)
-#   hosting-management: available 99.99999062 % (99.99999027 to 99.99999096 %)
+#   api-a: available 99.998326 % (99.998307 to 99.998345 %)
+#   api-b: available 99.998361 % (99.998341 to 99.998382 %)
+#   api-c: available 99.998344 % (99.998327 to 99.998362 %)
+#   api-d: available 99.998361 % (99.998340 to 99.998381 %)
+#   all-apis: available 99.997668 % (99.997646 to 99.997691 %)
+#   hosting-management: available 99.99999061 % (99.99999041 to 99.99999081 %)
 title: Control-plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}

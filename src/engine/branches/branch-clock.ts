@@ -24,7 +24,10 @@ const HEAVIEST = 2;
 /** So many times as frequent is much more frequent. */
 const MUCH = 10;
 
-/** Of a class, so many leave a branch as often as planned; of twice as many, half as often: it was not known how long that can last. */
+/**
+ * Each time so many of a class were to be expected off a branch, they leave half as often: it was not known how long that can last.
+ * Not when so many have left: that is sooner or later by chance, and for the time right after it no branch would stand.
+ */
 const AS_PLANNED = 8;
 
 /** So many leave at a moment at most: it was not known how much the path there can weigh. */
@@ -53,6 +56,9 @@ export class BranchClock implements Partial<Events> {
   readonly #left: Float64Array;
   readonly #rates: Float64Array;
   readonly #counts: Int32Array;
+  /** By class: branches to be expected until they leave half as often, and the part of the planned ones that leaves. */
+  readonly #untilHalved: Float64Array;
+  readonly #parts: Float64Array;
   /** By class, the first of its even numbers. */
   readonly #members: Float64Array;
   readonly #repairs: Float64Array;
@@ -93,6 +99,8 @@ export class BranchClock implements Partial<Events> {
     this.#left = engine.arrays.float64(classes.length);
     this.#rates = engine.arrays.float64(classes.length);
     this.#counts = engine.arrays.int32(classes.length);
+    this.#untilHalved = engine.arrays.float64(classes.length);
+    this.#parts = engine.arrays.float64(classes.length);
     this.#members = engine.arrays.float64(classes.length);
     this.#repairs = engine.arrays.float64(classes.length);
     this.#next = engine.arrays.int32(1);
@@ -124,6 +132,8 @@ export class BranchClock implements Partial<Events> {
       this.#repairs[one] = this.#even.draw(one, USES.repair);
     }
     this.#counts.fill(0);
+    this.#untilHalved.fill(this.#context.path.branch === NONE ? Infinity : AS_PLANNED);
+    this.#parts.fill(1);
   }
 
   /** Since when the path does not count, as branches stand for what is going on, s; infinite if it does. */
@@ -152,10 +162,18 @@ export class BranchClock implements Partial<Events> {
   #clockedDue(): void {
     this.settle();
     const [one] = this.#next;
-    const member = later(this.#members[one], this.#counts[one], USES.member);
-    this.#left[one] = 0;
-    this.#beginWith(one, this.#sources.memberAt(one, member), this.#weightOf(one));
+    if (this.#untilHalved[one] < this.#left[one]) this.#halve(one);
+    else {
+      const member = later(this.#members[one], this.#counts[one], USES.member);
+      this.#left[one] = 0;
+      this.#beginWith(one, this.#sources.memberAt(one, member), this.#weightOf(one));
+    }
     this.#schedule();
+  }
+
+  #halve(one: number): void {
+    this.#parts[one] /= 2;
+    this.#untilHalved[one] = AS_PLANNED;
   }
 
   #beginWith(one: number, source: number, weight: number): void {
@@ -177,6 +195,8 @@ export class BranchClock implements Partial<Events> {
     const frequency = Math.min(this.#frequencyOf(one), AT_ONCE / time);
     this.#left[one] -= time * frequency;
     while (this.#left[one] <= 0) this.#beginWith(one, source, this.#sources.classes[one].rate / frequency);
+    this.#untilHalved[one] -= time * frequency;
+    if (this.#untilHalved[one] <= 0) this.#halve(one);
   }
 
   /** A branch begins, and so have its even numbers: a source of this class fails, and it weighs so much. */
@@ -238,9 +258,7 @@ export class BranchClock implements Partial<Events> {
 
   /** Branches that leave a path of weight 1 in a second with the failure of a source of this class. */
   #frequencyOf(one: number): number {
-    const planned = frequencyOf(this.#plan, this.#situation[0], one);
-    const isKnown = this.#context.path.branch === NONE || this.#counts[one] < AS_PLANNED;
-    return isKnown ? planned : planned / 2 ** Math.floor(this.#counts[one] / AS_PLANNED);
+    return this.#parts[one] * frequencyOf(this.#plan, this.#situation[0], one);
   }
 
   maintenanceBegan(): void {
@@ -273,7 +291,9 @@ export class BranchClock implements Partial<Events> {
     const first = this.#situation[0] * this.#left.length;
     for (let one = 0; one < this.#left.length; one++) {
       if (this.#moments[one] > 0) continue;
-      this.#left[one] = Math.max(0, this.#left[one] - this.#rates[one] * elapsed);
+      const expected = this.#rates[one] * elapsed;
+      this.#left[one] = Math.max(0, this.#left[one] - expected);
+      this.#untilHalved[one] = Math.max(0, this.#untilHalved[one] - expected);
       this.exposure[first + one] += this.#weight[0] * elapsed;
     }
     this.#since[0] = now;
@@ -295,7 +315,7 @@ export class BranchClock implements Partial<Events> {
       const isClocked = this.#moments[one] === 0 && this.#areForced(one, path.weight);
       const rate = isClocked ? path.weight * this.#frequencyOf(one) : 0;
       this.#rates[one] = rate;
-      const wait = rate > 0 ? this.#left[one] / rate : Infinity;
+      const wait = rate > 0 ? Math.min(this.#left[one], this.#untilHalved[one]) / rate : Infinity;
       if (wait < soonest) {
         soonest = wait;
         this.#next[0] = one;

@@ -32,12 +32,32 @@ export function sourceClasses(model: Model): SourceClass[] {
   }));
 }
 
-/** All sources, as they are numbered (../../model/source-numbers.ts). Hosts of a cluster are alike, and what differs in its number only. */
-function sourcesOf({ processes, commonCauses, causes, clusters, hosts }: Model): Source[] {
-  const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
+/** What differs in its number only is alike. */
+const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
+
+/** Less than this part of a cluster's hosts are few: two of them would hardly ever be made to fail together. */
+const FEW = 1 / 6;
+
+/** By host, what those alike are called: all of its cluster, but for a few that vote, or that a service needs. */
+function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
+  const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
+  const needed = services.flatMap(({ terms }) => terms.map(({ parts }) => parts));
+  const few = [...quorums.map(({ members }) => members), ...needed].flatMap((parts) =>
+    parts.filter(
+      ({ kind, index }) =>
+        kind === "host" && parts.length < FEW * clusters[hosts[index].cluster].hosts.length,
+    ),
+  );
+  for (const host of new Set(few.map(({ index }) => index))) kinds[host] += " (few)";
+  return kinds;
+}
+
+/** All sources, as they are numbered (../../model/source-numbers.ts). */
+function sourcesOf(model: Model): Source[] {
+  const { processes, commonCauses, causes, clusters, hosts } = model;
+  const kinds = kindsOfHosts(model);
   const clocked = processes.map(({ name, owner, subject, cause, lifetime, warning }) => ({
-    name:
-      owner === "host" ? `${clusters[hosts[subject].cluster].name} ${causes[cause]}` : withoutNumbers(name),
+    name: owner === "host" ? `${kinds[subject]} ${causes[cause]}` : withoutNumbers(name),
     // A failure that is announced begins before it happens.
     rate: warning === undefined ? rateOf(lifetime) : 0,
   }));

@@ -161,3 +161,9 @@ provedTest("in the long run only the means of lifetimes count", () => {
     expectMean(unavailability(result, service), exact, PRECISION);
   });
 });
+
+test("two of three hosts among three hundred that do not matter", () => {
+  const hosts = `{voter: {count: 3, failures: ${breakdown(1e6)}}, other: {count: 300, failures: ${breakdown(1e6)}}}`;
+  const result = simulateBranches(site(hosts, "2 of shop/voter"), HISTORIES);
+  expectMean(unavailability(result), kOfN({ n: 3, need: 2, ...rates(1e6) }), 0.03);
+});
