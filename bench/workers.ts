@@ -1,37 +1,37 @@
-/** The reference scenario on one worker thread and on two, in turn: whole commands that take a minute on one, start-up included. */
-import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+/**
+ * The reference scenario on one worker thread and on two, in turn: whole commands that take a minute on one, start-up included. What the
+ * machine gives at best is seen from two commands side by side, each with half of the replications.
+ */
+import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { printTable } from "./measure.ts";
 
 const SECONDS = 60;
 const ROUNDS = 3;
-const out = join(tmpdir(), `quorate-bench-${process.pid}`);
+const RUN = "dist/src/cli/main.js run scenarios/opencenter-vsphere.yaml --quiet --no-report --method plain";
+const out = mkdtempSync(join(tmpdir(), "quorate-bench-"));
 
-function secondsFor(replications: number, workers: number): number {
-  const args = [
-    "run",
-    "scenarios/opencenter-vsphere.yaml",
-    "--quiet",
-    "--no-report",
-    "--method",
-    "plain",
-    "--out",
-    out,
-  ];
-  const sizes = ["--replications", String(replications), "--workers", String(workers)];
+async function secondsFor(replications: number, workers: number, commands = 1): Promise<number> {
+  const args =
+    `${RUN} --replications ${Math.round(replications / commands)} --workers ${workers} --out`.split(" ");
   const start = performance.now();
-  execFileSync(process.execPath, ["dist/src/cli/main.js", ...args, ...sizes]);
+  await Promise.all(
+    Array.from({ length: commands }, (_, i) =>
+      promisify(execFile)(process.execPath, [...args, join(out, String(i))]),
+    ),
+  );
   return (performance.now() - start) / 1000;
 }
 
-const replications = Math.round((SECONDS * 600) / (secondsFor(800, 1) - secondsFor(200, 1)));
-const rounds = Array.from({ length: ROUNDS }, () =>
-  [1, 2].map((workers) => secondsFor(replications, workers)),
-);
-rmSync(out, { recursive: true, force: true });
-printTable(`${replications} plain replications of the reference scenario; the mark is 1.9`, [
-  ["one worker, s", "two, s", "speed-up"],
-  ...rounds.map(([one, two]) => [one.toFixed(1), two.toFixed(1), (one / two).toFixed(2)]),
-]);
+const replications = Math.round((SECONDS * 600) / ((await secondsFor(800, 1)) - (await secondsFor(200, 1))));
+const rows = [["one worker, s", "speed-up of two", "of two commands"]];
+for (let round = 0; round < ROUNDS; round++) {
+  const one = await secondsFor(replications, 1);
+  const others = [await secondsFor(replications, 2), await secondsFor(replications, 1, 2)];
+  rows.push([one.toFixed(1), ...others.map((seconds) => (one / seconds).toFixed(2))]);
+}
+rmSync(out, { recursive: true });
+printTable(`${replications} plain replications of the reference scenario; the mark is 1.9`, rows);
