@@ -3,7 +3,7 @@
  * histories know them well.
  */
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { type Distribution, EXPONENTIAL, WEIBULL } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
@@ -50,29 +50,26 @@ function hurried(model: Model, times: number): Model {
 
 const FILE = "scenarios/same-workload.yaml";
 
-describe.each(["openstack", "harvester", "kubevirt-fenced"])(
+function expectAlike(what: string, ours: readonly number[], theirs: readonly number[]): void {
+  const z = distance(ours, theirs) ?? 0;
+  compared(z);
+  expect(Math.abs(z), what).toBeLessThan(4);
+}
+
+const COLUMNS = ["downtime_s", "outages"] as const;
+
+test.each(["kubevirt-fenced", "openstack", "harvester"])(
   "the same workload on %s, much of which fails",
-  (name) => {
+  (variant) => {
     const { text } = loadScenario(FILE).source;
-    const model = hurried(compile(parseScenario(text, FILE, {}, {}, name)), 10);
+    const model = hurried(compile(parseScenario(text, FILE, {}, {}, variant)), 10);
     const ours = simulateBranches(model, 60);
     const theirs = simulate(model, 400, { seed: "another" });
-
-    test.each(model.services.map((service, index) => [service.name, index] as const))("%s", (_, service) => {
-      for (const column of ["downtime_s", "outages"] as const) {
-        const z = distance(totals(ours, column, service), totals(theirs, column, service)) ?? 0;
-        compared(z);
-        expect(Math.abs(z), column).toBeLessThan(4);
-      }
+    model.services.forEach(({ name }, service) => {
+      for (const column of COLUMNS)
+        expectAlike(`${name} ${column}`, totals(ours, column, service), totals(theirs, column, service));
     });
-
-    test("incidents, and time for which parts are failed", () => {
-      for (const of of [incidents, failedTime]) {
-        const z = distance(of(ours), of(theirs)) ?? 0;
-        compared(z);
-        expect(Math.abs(z), of.name).toBeLessThan(4);
-      }
-    });
+    for (const of of [incidents, failedTime]) expectAlike(of.name, of(ours), of(theirs));
   },
 );
 
@@ -90,10 +87,7 @@ test.each(SITES)("random small scenario %#, failures %f times as often", (times,
   model.services.forEach(({ name }, service) => {
     // Of less, plain histories do not know their own error.
     if (totals(theirs, "outages", service).filter((outages) => outages > 0).length < 100) return;
-    for (const column of ["downtime_s", "outages"] as const) {
-      const z = distance(totals(ours, column, service), totals(theirs, column, service)) ?? 0;
-      compared(z);
-      expect(Math.abs(z), `${name} ${column}`).toBeLessThan(4);
-    }
+    for (const column of COLUMNS)
+      expectAlike(`${name} ${column}`, totals(ours, column, service), totals(theirs, column, service));
   });
 });

@@ -30,6 +30,10 @@ class LongestFirst extends BaseSequencer {
 
 const SPEED = "test/prove/speed.test.ts";
 
+/** A sample (sample.ts) leaves out what `npm test` has looked at already, and files whose first test alone takes minutes. */
+const IS_SAMPLE = process.env.SAMPLE !== undefined;
+const LONG = "test/prove/{intervals,plain-and-branches,sweeping,tutorial}.test.ts";
+
 /** Files that are run when those of a lower `groupOrder` are done. */
 function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
   return {
@@ -44,6 +48,7 @@ function project(name: string, groupOrder: number, include: string[], exclude: s
       sequence: { groupOrder },
       setupFiles: ["test/prove/sample.ts"],
       testTimeout: 1_800_000,
+      hookTimeout: 1_800_000,
       provide: { thoroughness: 10 },
     },
   };
@@ -56,8 +61,8 @@ export default defineConfig({
       project(
         "right",
         1,
-        FOLDERS.map((folder) => `test/${folder}/**/*.test.ts`),
-        [SPEED],
+        (IS_SAMPLE ? ["prove", "notebooks"] : FOLDERS).map((folder) => `test/${folder}/**/*.test.ts`),
+        IS_SAMPLE ? [SPEED, LONG] : [SPEED],
       ),
       project("fast", 2, [SPEED], []),
     ],
