@@ -7,7 +7,9 @@
  * and a longer one of the others). Two variants of a scenario that give a part different parameters thus still have
  * the same good and bad luck at the same draw.
  */
-import { gammaFunction, normalQuantile } from "./special-functions.ts";
+
+import { exp, expm1, log } from "../numerics/elementary.ts";
+import { gammaFunction, normalQuantile } from "../numerics/special-functions.ts";
 import type { Streams } from "./streams.ts";
 
 // Kinds, for those who know a distribution from within.
@@ -62,7 +64,7 @@ export function lognormal(median: number, sigma: number): Distribution {
 /** Lognormal with the given mean: median = mean exp(-sigma^2 / 2). */
 export function lognormalMean(mean: number, sigma: number): Distribution {
   finiteAtLeastZero("sigma", sigma);
-  return lognormal(atLeastZero("mean", mean) * Math.exp((-sigma * sigma) / 2), sigma);
+  return lognormal(atLeastZero("mean", mean) * exp((-sigma * sigma) / 2), sigma);
 }
 
 /**
@@ -167,7 +169,7 @@ export function mean(d: Distribution): number {
     case WEIBULL:
       return d.a * gammaFunction(1 + d.b);
     case LOGNORMAL:
-      return d.a * Math.exp((d.b * d.b) / 2);
+      return d.a * exp((d.b * d.b) / 2);
     case GAMMA:
       return d.a * d.b;
     case UNIFORM:
@@ -206,12 +208,12 @@ export function valueAt(d: Distribution, u: number): number {
     case FIXED:
       return d.a;
     case EXPONENTIAL:
-      return -Math.log(u) * d.a;
+      return -log(u) * d.a;
     case WEIBULL:
       // x^(1 / shape) without pow, whose last bit depends on the Node version.
-      return d.a * Math.exp(Math.log(-Math.log(u)) * d.b);
+      return d.a * exp(log(-log(u)) * d.b);
     case LOGNORMAL:
-      return d.a * Math.exp(d.b * normalQuantile(u));
+      return d.a * exp(d.b * normalQuantile(u));
     case GAMMA:
       return Number.NaN;
     case UNIFORM:
@@ -219,7 +221,7 @@ export function valueAt(d: Distribution, u: number): number {
     case EMPIRICAL:
       return d.table[Math.floor(u * d.table.length)];
     case PIECEWISE_HAZARD:
-      return timeOfHazard(d.table, -Math.log(u), 0);
+      return timeOfHazard(d.table, -log(u), 0);
     default: {
       const part = partAt(d.table, u);
       const from = part === 0 ? 0 : d.table[part - 1];
@@ -233,7 +235,7 @@ export function valueAt(d: Distribution, u: number): number {
  * before. At age 0 the same as `sample`. One uniform number.
  */
 export function sampleFromAge(d: Distribution, age: number, streams: Streams, stream: number): number {
-  return timeOfHazard(d.table, -Math.log(streams.uniform(stream)), age);
+  return timeOfHazard(d.table, -log(streams.uniform(stream)), age);
 }
 
 /** Integral of a piecewise hazard between two ages: the failures to be expected if repairs take no time. */
@@ -254,7 +256,7 @@ export function cumulativeHazard(d: Distribution, from: number, to: number): num
  */
 function sampleGamma(shape: number, streams: Streams, stream: number): number {
   if (shape < 1) {
-    const power = Math.exp(Math.log(streams.uniform(stream)) / shape);
+    const power = exp(log(streams.uniform(stream)) / shape);
     return power * sampleGamma(shape + 1, streams, stream);
   }
   const d = shape - 1 / 3;
@@ -264,7 +266,7 @@ function sampleGamma(shape: number, streams: Streams, stream: number): number {
     const w = 1 + c * x;
     if (w <= 0) continue;
     const v = w * w * w;
-    if (Math.log(streams.uniform(stream)) < 0.5 * x * x + d * (1 - v + Math.log(v))) return d * v;
+    if (log(streams.uniform(stream)) < 0.5 * x * x + d * (1 - v + log(v))) return d * v;
   }
 }
 
@@ -294,7 +296,7 @@ function meanPiecewiseHazard(table: Float64Array): number {
     if (rate === 0) {
       total += survival * length;
     } else {
-      const failed = -Math.expm1(-length * rate);
+      const failed = -expm1(-length * rate);
       total += (survival * failed) / rate;
       survival *= 1 - failed;
     }
@@ -326,7 +328,7 @@ function logRatio(name: string, location: number, p: number, quantile: number): 
     throw new RangeError(`${name} must be above 0, got ${location}`);
   if (!(quantile > 0 && quantile < Infinity))
     throw new RangeError(`quantile must be above 0, got ${quantile}`);
-  return Math.log(quantile / location);
+  return log(quantile / location);
 }
 
 function sum(values: Iterable<number>): number {

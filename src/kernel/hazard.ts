@@ -1,5 +1,8 @@
 /** Hazard of a lifetime: the rate at which what has reached an age fails. */
-import { logUpperGamma } from "../statistics/fit/incomplete-gamma.ts";
+
+import { exp, log } from "../numerics/elementary.ts";
+import { logNormalSurvival, logUpperGamma } from "../numerics/incomplete-gamma.ts";
+import { gammaFunction } from "../numerics/special-functions.ts";
 import {
   cumulativeHazard,
   type Distribution,
@@ -10,10 +13,8 @@ import {
   PIECEWISE_HAZARD,
   WEIBULL,
 } from "./distributions.ts";
-import { gammaFunction } from "./special-functions.ts";
 
 const ROOT_TWO_PI = 2.5066282746310002;
-const LOG_ROOT_PI = 0.5723649429247001;
 
 /**
  * Whether a lifetime has a hazard that is known, and whose square has a finite mean over a life. It has not where an age is
@@ -44,15 +45,15 @@ export function hazard(d: Distribution, age: number): number {
     case EXPONENTIAL:
       return 1 / d.a;
     case WEIBULL:
-      return Math.exp(Math.log(age / d.a) * (1 / d.b - 1)) / (d.a * d.b);
+      return exp(log(age / d.a) * (1 / d.b - 1)) / (d.a * d.b);
     case LOGNORMAL: {
-      const z = Math.log(age / d.a) / d.b;
-      return Math.exp(-0.5 * z * z - logNormalSurvival(z)) / (ROOT_TWO_PI * d.b * age);
+      const z = log(age / d.a) / d.b;
+      return exp(-0.5 * z * z - logNormalSurvival(z)) / (ROOT_TWO_PI * d.b * age);
     }
     case GAMMA: {
       const x = age / d.b;
-      const logGamma = Math.log(gammaFunction(d.a));
-      return Math.exp(d.a * Math.log(x) - x - logGamma - logUpperGamma(d.a, Math.log(x), logGamma)) / age;
+      const logGamma = log(gammaFunction(d.a));
+      return exp(d.a * log(x) - x - logGamma - logUpperGamma(d.a, log(x), logGamma)) / age;
     }
     case PIECEWISE_HAZARD: {
       let i = 0;
@@ -69,7 +70,7 @@ function mixedHazard({ parts, table }: Distribution, age: number): number {
   let alive = 0;
   let failing = 0;
   for (let i = 0; i < parts.length; i++) {
-    const share = (table[i] - (i === 0 ? 0 : table[i - 1])) * Math.exp(logSurvival(parts[i], age));
+    const share = (table[i] - (i === 0 ? 0 : table[i - 1])) * exp(logSurvival(parts[i], age));
     alive += share;
     failing += share * hazard(parts[i], age);
   }
@@ -82,21 +83,14 @@ function logSurvival(d: Distribution, age: number): number {
     case EXPONENTIAL:
       return -age / d.a;
     case WEIBULL:
-      return -Math.exp(Math.log(age / d.a) / d.b);
+      return -exp(log(age / d.a) / d.b);
     case LOGNORMAL:
-      return logNormalSurvival(Math.log(age / d.a) / d.b);
+      return logNormalSurvival(log(age / d.a) / d.b);
     case GAMMA:
-      return logUpperGamma(d.a, Math.log(age / d.b), Math.log(gammaFunction(d.a)));
+      return logUpperGamma(d.a, log(age / d.b), log(gammaFunction(d.a)));
     case PIECEWISE_HAZARD:
       return -cumulativeHazard(d, 0, age);
     default:
       throw new Error("a mixture in a mixture");
   }
-}
-
-/** log P(Z > z): P(Z^2 > z^2) is an incomplete gamma function. */
-function logNormalSurvival(z: number): number {
-  if (z === 0) return -Math.LN2;
-  const outside = logUpperGamma(0.5, Math.log(0.5 * z * z), LOG_ROOT_PI);
-  return z > 0 ? outside - Math.LN2 : Math.log(1 - 0.5 * Math.exp(outside));
 }

@@ -2,6 +2,8 @@
  * Durations drawn the longer the more often, where long ones decide. With density 1/2 + x / (2 mean) a duration counts at most
  * twice the mean over itself, whatever the tail.
  */
+
+import { exp } from "../numerics/elementary.ts";
 import { type Distribution, mean, valueAt } from "./distributions.ts";
 
 /** Intervals on either side of the median, ever narrower towards the ends: the outermost are of 1e-9. */
@@ -11,8 +13,8 @@ const DEPTH = 20;
 /** Where the intervals begin and end, of numbers that are uniform over 0..1. */
 const EDGES = Float64Array.of(
   0,
-  ...Array.from({ length: HALF }, (_, i) => 0.5 * Math.exp(((i - HALF) / HALF) * DEPTH)),
-  ...Array.from({ length: HALF + 1 }, (_, i) => 1 - 0.5 * Math.exp((-i / HALF) * DEPTH)),
+  ...Array.from({ length: HALF }, (_, i) => 0.5 * exp(((i - HALF) / HALF) * DEPTH)),
+  ...Array.from({ length: HALF + 1 }, (_, i) => 1 - 0.5 * exp((-i / HALF) * DEPTH)),
   1,
 );
 

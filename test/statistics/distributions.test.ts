@@ -1,13 +1,17 @@
 import { readFileSync } from "node:fs";
+import * as cephes from "cephes";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { digamma, logGamma, trigamma } from "../../src/numerics/special-functions.ts";
 import {
   betaQuantile,
   binomialCdf,
   chiSquareQuantile,
+  normalCdf,
   normalQuantile,
   studentQuantile,
 } from "../../src/statistics/distributions.ts";
+import { cases } from "../cases.ts";
 
 const functions = {
   normal: normalQuantile,
@@ -26,7 +30,7 @@ function toleranceOf(name: keyof typeof functions, values: number[]): number {
   return name === "binomial" ? 1e-8 : 4e-10;
 }
 
-test("no chi-square quantile makes the library throw, up to millions of events", () => {
+test("no chi-square quantile fails, up to millions of events", () => {
   for (let k = 1; k < 1e7; k = k < 8000 ? k + 7 : Math.ceil(k * 1.05)) {
     for (const p of [0.0005, 0.025, 0.5, 0.975, 0.9995]) expect(chiSquareQuantile(p, k)).toBeGreaterThan(0);
   }
@@ -101,4 +105,35 @@ test("what makes no sense is refused", () => {
   expect(() => betaQuantile(0.9, 0, 1)).toThrow(RangeError);
   expect(binomialCdf(-1, 5, 0.5)).toBe(0);
   expect(binomialCdf(5, 5, 0.5)).toBe(1);
+});
+
+test("as Cephes has them, at random arguments", async () => {
+  await cephes.compiled;
+  const between = (least: number, most: number) =>
+    fc.integer({ min: 0, max: 1e6 }).map((i) => least * (most / least) ** (i / 1e6));
+  const close = (own: number, other: number, least = 0) =>
+    expect(Math.abs(own - other)).toBeLessThan(1e-8 * Math.max(least, Math.abs(other)));
+  fc.assert(
+    fc.property(
+      between(1e-5, 0.49),
+      fc.boolean(),
+      between(0.3, 2000),
+      between(0.3, 1e5),
+      (tail, isUpper, a, b) => {
+        const p = isUpper ? 1 - tail : tail;
+        close(studentQuantile(p, Math.ceil(b)), cephes.stdtri(Math.ceil(b), p));
+        close(chiSquareQuantile(p, 2 * a), 2 * cephes.igami(a, 1 - p));
+        close(betaQuantile(p, a, b), cephes.incbi(a, b, p));
+        close(normalCdf(3 * cephes.ndtri(p)), cephes.ndtr(3 * cephes.ndtri(p)));
+        close(
+          binomialCdf(Math.floor(p * b), Math.ceil(b), p),
+          cephes.bdtr(Math.floor(p * b), Math.ceil(b), p),
+        );
+        close(logGamma(b), cephes.lgam(b), 1e-5);
+        close(digamma(b), cephes.psi(b), 1e-5);
+        close(trigamma(b), cephes.zeta(2, b));
+      },
+    ),
+    { seed: 1, numRuns: cases(500) },
+  );
 });

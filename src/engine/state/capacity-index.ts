@@ -40,7 +40,7 @@ export class CapacityIndex {
   #weigh: Weigh | undefined;
 
   constructor(arrays: StateArrays, hosts: number) {
-    this.#leaves = 2 ** Math.ceil(Math.log2(Math.max(1, hosts)));
+    this.#leaves = 1 << (32 - Math.clz32(Math.max(1, hosts) - 1));
     this.#cpu = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);
     this.#memory = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);
     this.#score = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);

@@ -7,6 +7,7 @@ import { FIELD_DATA } from "../../field-data/index.ts";
 import { type Distribution, exponential, piecewiseHazard } from "../../kernel/distributions.ts";
 import type { Effect, Slowness } from "../../model/effects.ts";
 import type { Warning } from "../../model/failures.ts";
+import { log1p } from "../../numerics/elementary.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { HOUR, YEAR } from "../../text/units.ts";
 import { isMap, mapValues, type RawMap } from "../paths.ts";
@@ -243,7 +244,7 @@ function lifetimeOf(
   if (lifetime !== undefined && parts > 1)
     given.report('"count" multiplies a rate: give "mtbf", "afr" or "fit"', ["count"], true);
   // The hazard, per s, for an annual failure rate: -ln(1 - afr) per 8,760 h.
-  const hazards = (afr ?? []).map((one) => (-Math.log1p(-one) / YEAR) * parts);
+  const hazards = (afr ?? []).map((one) => (-log1p(-one) / YEAR) * parts);
   if (hazards.length > 1) {
     const ends = hazards.slice(1).map((_, i) => (i + 1) * YEAR);
     return { lifetime: piecewiseHazard(ends, hazards), isAgeing: true };

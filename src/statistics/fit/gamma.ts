@@ -1,6 +1,6 @@
-import { digamma, logGamma, trigamma } from "../distributions.ts";
+import { logUpperGamma } from "../../numerics/incomplete-gamma.ts";
+import { digamma, logGamma, trigamma } from "../../numerics/special-functions.ts";
 import type { Family, Point } from "./family.ts";
-import { logUpperGamma } from "./incomplete-gamma.ts";
 import { countOf, type Lifetimes, sum, totalTime } from "./lifetimes.ts";
 import { type Derivatives, maximiseNewton } from "./newton.ts";
 

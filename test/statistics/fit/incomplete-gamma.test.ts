@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { logGamma } from "../../../src/statistics/distributions.ts";
-import { logUpperGamma } from "../../../src/statistics/fit/incomplete-gamma.ts";
+import { logUpperGamma } from "../../../src/numerics/incomplete-gamma.ts";
+import { logGamma } from "../../../src/numerics/special-functions.ts";
 
 /** log Q(shape, x) by mpmath with 40 digits. */
 const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [

@@ -1,25 +1,58 @@
-/** The few special functions variates need, from log, exp and sqrt only: those are the same bits on every Node version. */
+/** The gamma function with its relatives, and the normal quantile. Formulas with numbers are of Abramowitz and Stegun. */
+import { exp, log, log1p } from "./elementary.ts";
 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
 
-/**
- * Gamma function for x > 0; relative error below 1e-14, Infinity above 171.62.
- * Stirling's series (Abramowitz and Stegun 6.1.41) after shifting x to 12 or more by gamma(x + 1) = x gamma(x).
- */
+/** From here on the asymptotic series are as exact as doubles; what is less is shifted by gamma(x + 1) = x gamma(x). */
+const LARGE = 12;
+
+/** Gamma function for x > 0; relative error below 1e-14, Infinity above 171.62. */
 export function gammaFunction(x: number): number {
-  let y = x;
-  let product = 1;
-  while (y < 12) {
-    product *= y;
-    y += 1;
-  }
-  const r = 1 / y;
-  const s = r * r;
-  const series =
-    r *
+  return x < LARGE ? gammaFunction(x + 1) / x : exp(logGamma(x));
+}
+
+/** log(gamma(x)) for x > 0, by Stirling's series (6.1.41). */
+export function logGamma(x: number): number {
+  return x < LARGE ? log(gammaFunction(x)) : (x - 0.5) * log(x) - x + HALF_LOG_TWO_PI + stirlingRest(x);
+}
+
+function stirlingRest(x: number): number {
+  const s = 1 / (x * x);
+  return (
     (1 / 12 -
-      s * (1 / 360 - s * (1 / 1260 - s * (1 / 1680 - s * (1 / 1188 - s * (691 / 360360 - s / 156))))));
-  return Math.exp((y - 0.5) * Math.log(y) - y + HALF_LOG_TWO_PI + series) / product;
+      s * (1 / 360 - s * (1 / 1260 - s * (1 / 1680 - s * (1 / 1188 - s * (691 / 360360 - s / 156)))))) /
+    x
+  );
+}
+
+/** log(beta(a, b)) for a, b > 0; the large terms of gamma(b) and gamma(a + b) are cancelled before they are rounded. */
+export function logBeta(a: number, b: number): number {
+  if (a > b) return logBeta(b, a);
+  if (b < LARGE) return logGamma(a) + logGamma(b) - logGamma(a + b);
+  return logGamma(a) + a - a * log(a + b) - (b - 0.5) * log1p(a / b) + stirlingRest(b) - stirlingRest(a + b);
+}
+
+/** First derivative of log(gamma(x)) for x > 0 (6.3.18). */
+export function digamma(x: number): number {
+  if (x < LARGE) return digamma(x + 1) - 1 / x;
+  const s = 1 / (x * x);
+  return (
+    log(x) -
+    0.5 / x -
+    s * (1 / 12 - s * (1 / 120 - s * (1 / 252 - s * (1 / 240 - s * (1 / 132 - (s * 691) / 32760)))))
+  );
+}
+
+/** Second derivative of log(gamma(x)) for x > 0 (6.4.12). */
+export function trigamma(x: number): number {
+  const s = 1 / (x * x);
+  if (x < LARGE) return trigamma(x + 1) + s;
+  return (
+    (1 +
+      0.5 / x +
+      s * (1 / 6 - s * (1 / 30 - s * (1 / 42 - s * (1 / 30 - s * (5 / 66 - (s * 691) / 2730)))))) /
+    x
+  );
 }
 
 /**
@@ -30,7 +63,7 @@ export function gammaFunction(x: number): number {
 export function normalQuantile(p: number): number {
   const q = p - 0.5;
   if (q <= 0.425 && q >= -0.425) return normalCentre(q);
-  const tail = normalTail(Math.sqrt(-Math.log(q < 0 ? p : 1 - p)));
+  const tail = normalTail(Math.sqrt(-log(q < 0 ? p : 1 - p)));
   return q < 0 ? -tail : tail;
 }
 

@@ -1,3 +1,5 @@
+import { exp, log, log1p } from "./elementary.ts";
+
 /**
  * log Q(shape, x), the logarithm of the regularised upper incomplete gamma function: the log survival of a gamma
  * lifetime of scale 1. It does not underflow far out, where Q itself does. `logX` is log(x), `logGammaShape` is
@@ -8,13 +10,13 @@
  * below 1e-12 for shapes from 0.05 to 1,000 (test against SciPy). Cost: some 10 to 50 terms, 0.1 to 0.3 us.
  */
 export function logUpperGamma(shape: number, logX: number, logGammaShape: number): number {
-  const x = Math.exp(logX);
+  const x = exp(logX);
   if (x === 0) return 0;
   if (x === Infinity) return -Infinity;
   const logFactor = shape * logX - x - logGammaShape;
   return x < shape + 1
-    ? Math.log1p(-Math.min(1, Math.exp(logFactor) * lowerSeries(shape, x)))
-    : logFactor + Math.log(upperFraction(shape, x));
+    ? log1p(-Math.min(1, exp(logFactor) * lowerSeries(shape, x)))
+    : logFactor + log(upperFraction(shape, x));
 }
 
 const PRECISION = 1e-16;
@@ -53,4 +55,13 @@ function upperFraction(shape: number, x: number): number {
     if (Math.abs(change - 1) <= 2 * PRECISION) break;
   }
   return value;
+}
+
+const LOG_ROOT_PI = 0.5723649429247001;
+
+/** log P(Z > z) of a standard normal Z: P(Z^2 > z^2) is an incomplete gamma function. */
+export function logNormalSurvival(z: number): number {
+  if (z === 0) return -Math.LN2;
+  const outside = logUpperGamma(0.5, log(0.5 * z * z), LOG_ROOT_PI);
+  return z > 0 ? outside - Math.LN2 : log(1 - 0.5 * exp(outside));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { gammaFunction, normalQuantile } from "../../src/kernel/special-functions.ts";
+import { gammaFunction, normalQuantile } from "../../src/numerics/special-functions.ts";
 
 describe("gammaFunction", () => {
   test("is the factorial at whole numbers", () => {
