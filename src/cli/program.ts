@@ -13,7 +13,7 @@ const COMMANDS = [
   import("./export.ts"),
   import("./contingency.ts"),
   import("./validate.ts"),
-  import("./draw.ts"),
+  import("./play.ts"),
   import("./explain.ts"),
   import("./platforms.ts"),
   import("./field-data.ts"),

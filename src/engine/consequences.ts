@@ -69,12 +69,14 @@ export function consequences(
     processFailed(process) {
       const { owner, subject, effect = "down", slow } = model.processes[process];
       if (owner === "host") hostFailed(subject, effect, slow);
+      else if (owner === "instance") instances.faultChanged(subject, true);
       else dependencies.domainFault(subject);
     },
 
     processRepaired(process) {
       const { owner, subject, effect = "down", slow } = model.processes[process];
       if (owner === "host") hostRepaired(subject, effect, slow);
+      else if (owner === "instance") instances.faultChanged(subject, false);
       else dependencies.domainRepaired(subject, false);
     },
 

@@ -8,6 +8,7 @@ import { Engine } from "../kernel/engine.ts";
 import { type LoopHooks, runUntil } from "../kernel/event-loop.ts";
 import { NONE } from "../kernel/none.ts";
 import type { Model } from "../model/model.ts";
+import type { Moment, MomentChanges } from "../model/moment.ts";
 import { Parts } from "../model/parts.ts";
 import { SourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../results/table.ts";
@@ -18,10 +19,10 @@ import type { Context } from "./mechanisms/context.ts";
 import { connect, Events } from "./mechanisms/events.ts";
 import { placeAll } from "./mechanisms/placement/initial-placement.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
+import { Conditions } from "./observers/conditions.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
 import { Timeline } from "./observers/timeline.ts";
 import { checkInvariants } from "./state/invariants.ts";
-import { hostMoment, instanceMoment, type Moment } from "./state/moment.ts";
 import { Path } from "./state/path.ts";
 import { ClusterState } from "./state/state.ts";
 
@@ -30,6 +31,8 @@ export interface SimulationOptions {
   readonly migrations?: boolean;
   /** Record all that happens for `takeTimeline`; snapshots leave it out. */
   readonly timeline?: boolean;
+  /** Follow what each part is doing, for `moment` and `takeChanges`. */
+  readonly conditions?: boolean;
   /** Check after every event that nothing is lost or counted twice; slow, for tests. */
   readonly checked?: boolean;
   /** What else takes part, made before the engine is sealed. */
@@ -47,6 +50,7 @@ export interface SimulationSnapshot {
   readonly arrays: Snapshot;
   readonly counts: Snapshot;
   readonly observed: ObservedSnapshot;
+  readonly timeline: readonly number[];
 }
 
 export class Simulation {
@@ -55,11 +59,12 @@ export class Simulation {
   readonly mechanisms: Mechanisms;
   readonly #observers: Observers;
   readonly #timeline: Timeline | undefined;
+  readonly #conditions: Conditions | undefined;
   /** Where is told what is so from the beginning: it is recorded, and nothing follows from it. */
   readonly records = new Events();
   /** Incidents opened in this replication. */
   readonly #incidents: Int32Array;
-  readonly #beginning: Omit<SimulationSnapshot, "observed">;
+  readonly #beginning: Pick<SimulationSnapshot, "arrays" | "counts">;
   readonly #hooks: LoopHooks | undefined;
 
   constructor(model: Model, options: SimulationOptions = {}) {
@@ -72,6 +77,8 @@ export class Simulation {
     this.mechanisms = createMechanisms(context);
     this.#observers = new Observers(context, this.mechanisms.volumes, options.migrations ?? false);
     this.#timeline = options.timeline ? new Timeline(context) : undefined;
+    const conditions = options.conditions ? new Conditions(context, this.#observers.reasons) : undefined;
+    this.#conditions = conditions;
     this.#incidents = engine.counts.int32(1);
     const extension = options.extension?.(this.context, this.mechanisms);
     this.#connect(extension?.listeners ?? []);
@@ -79,8 +86,12 @@ export class Simulation {
     const { instances, placement, admission } = this.mechanisms;
     placeAll(context, instances, placement, admission);
     this.#beginning = { arrays: engine.arrays.snapshot(), counts: engine.counts.snapshot() };
-    const check = { afterEvent: () => this.#check(extension?.afterEvent) };
-    this.#hooks = options.checked ? { ...extension, ...check } : extension;
+    const afterEvent = () => {
+      extension?.afterEvent?.();
+      conditions?.record();
+      if (options.checked) this.#check();
+    };
+    this.#hooks = options.checked || options.conditions ? { ...extension, afterEvent } : extension;
   }
 
   /** Says who hears of all that happens: an incident is numbered, then all is recorded, then comes what follows. */
@@ -90,8 +101,8 @@ export class Simulation {
         this.#engine.queue.incident = this.#incidents[0]++;
       },
     };
-    const timeline = this.#timeline === undefined ? [] : [this.#timeline];
-    const recorders = [numbers, ...timeline, ...this.#observers.listeners, ...others];
+    const asked = [this.#timeline ?? [], this.#conditions?.listener ?? []].flat();
+    const recorders = [numbers, ...asked, ...this.#observers.listeners, ...others];
     connect(this.records, recorders);
     connect(this.context.events, [...recorders, consequences(this.context, this.mechanisms)]);
   }
@@ -115,6 +126,7 @@ export class Simulation {
     this.#timeline?.begin(replication);
     bringUp(this.context, this.mechanisms, this.records);
     startClocks(this.mechanisms);
+    this.#conditions?.begin();
     queue.incident = NONE;
   }
 
@@ -124,10 +136,22 @@ export class Simulation {
     return runUntil(queue, time, timers.handlers, timers.kinds, timers.subjects, this.#hooks);
   }
 
-  /** Makes an event of the model's script happen now, in the replication under way. */
-  happen(event: number): void {
-    this.mechanisms.script.happen(event);
+  /** The same while nothing begins to fail. What would have is lost for good: for use in `aside`. */
+  advanceCalmly(time: number): void {
+    const { queue, timers } = this.#engine;
+    runUntil(queue, time, timers.calmHandlers, timers.kinds, timers.subjects, this.#hooks);
+  }
+
+  /** Does something to the replication under way, as an event at this instant. */
+  intervene(deed: (mechanisms: Mechanisms) => void): void {
+    deed(this.mechanisms);
+    this.#hooks?.afterEvent?.(NONE);
     this.#engine.queue.incident = NONE;
+  }
+
+  /** Makes an event of the model's script happen now. */
+  happen(event: number): void {
+    this.intervene(({ script }) => script.happen(event));
   }
 
   /**
@@ -172,32 +196,39 @@ export class Simulation {
   /** All that is needed to go on from here again: see `restore`. */
   snapshot(): SimulationSnapshot {
     const { arrays, counts } = this.#engine;
-    return { arrays: arrays.snapshot(), counts: counts.snapshot(), observed: this.#observers.copy() };
+    return {
+      arrays: arrays.snapshot(),
+      counts: counts.snapshot(),
+      observed: this.#observers.copy(),
+      timeline: this.#timeline?.copy() ?? [],
+    };
   }
 
-  /** Goes back to a snapshot of the replication under way. */
+  /** Goes back, or forth, to a snapshot of the replication under way. */
   restore(snapshot: SimulationSnapshot): void {
     this.#engine.arrays.restore(snapshot.arrays);
     this.#engine.counts.restore(snapshot.counts);
     this.#observers.restore(snapshot.observed);
+    this.#timeline?.restore(snapshot.timeline);
+    this.#conditions?.take();
   }
 
-  /** The state of everything now. */
+  /** The state of everything now; needs the option `conditions`. */
   moment(): Moment {
-    const { model, state } = this.context;
-    const { dependencies, quorums, services } = this.mechanisms;
-    return {
-      time: this.#engine.queue.now,
-      hosts: model.hosts.map((_, host) => hostMoment(state, host)),
-      instances: model.instances.map((_, instance) => instanceMoment(state, instance)),
-      domains: model.domains.map((_, domain) => dependencies.isUp(domain)),
-      quorums: model.quorums.map((_, quorum) => quorums.isUp(quorum)),
-      services: model.services.map((_, service) => services.isUp(service)),
-    };
+    return this.#followed().moment();
   }
 
-  #check(first?: () => void): void {
-    first?.();
+  /** How that has changed since the last call. */
+  takeChanges(): MomentChanges {
+    return this.#followed().take();
+  }
+
+  #followed(): Conditions {
+    if (this.#conditions === undefined) throw new Error("the simulation follows no conditions");
+    return this.#conditions;
+  }
+
+  #check(): void {
     checkInvariants(this.context);
     checkVolumes(this.context, this.mechanisms.volumes);
   }

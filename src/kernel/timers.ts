@@ -10,6 +10,7 @@ const KINDS_MAX = 256;
 
 export class Timers {
   readonly #handlers: TimerHandler[] = [];
+  readonly #calmHandlers: TimerHandler[] = [];
   readonly #sizes: number[] = [];
   #count = 0;
   #kinds: Uint8Array | undefined;
@@ -23,6 +24,11 @@ export class Timers {
   /** Handler of each kind. */
   get handlers(): readonly TimerHandler[] {
     return this.#handlers;
+  }
+
+  /** The same, but nothing comes of timers with which trouble begins. */
+  get calmHandlers(): readonly TimerHandler[] {
+    return this.#calmHandlers;
   }
 
   /** Kind of each timer: the index of its handler. Reading it ends the registration. */
@@ -51,8 +57,16 @@ export class Timers {
     if (this.#handlers.length === KINDS_MAX) throw new RangeError(`more than ${KINDS_MAX} blocks of timers`);
     const base = this.#count;
     this.#handlers.push(handler);
+    this.#calmHandlers.push(handler);
     this.#sizes.push(count);
     this.#count += count;
+    return base;
+  }
+
+  /** A block of timers with which trouble begins, by chance or by a script, and not because of what happened before. */
+  troubles(count: number, handler: TimerHandler): number {
+    const base = this.block(count, handler);
+    this.#calmHandlers[this.#handlers.length - 1] = () => {};
     return base;
   }
 

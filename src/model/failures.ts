@@ -6,7 +6,7 @@ import type { Effect, Slowness } from "./effects.ts";
 export interface FailureProcess {
   /** Unique: owner and process, e.g. "prod/host-03 hardware". Keys its random streams. */
   readonly name: string;
-  readonly owner: "host" | "domain";
+  readonly owner: "host" | "instance" | "domain";
   readonly subject: number;
   /** Index into `Model.causes`. */
   readonly cause: number;

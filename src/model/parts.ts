@@ -3,6 +3,7 @@
  * fault, or be named in a table: hosts, instances, domains, quorums, services, then common causes and clusters.
  */
 
+import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
 
@@ -24,6 +25,11 @@ export class Parts {
     this.count = this.firstService + model.services.length;
     this.firstCommonCause = this.count;
     this.firstCluster = this.firstCommonCause + model.commonCauses.length;
+  }
+
+  /** The part that a failure process takes down. */
+  ownerOf({ owner, subject }: FailureProcess): number {
+    return this.of({ kind: owner, index: subject });
   }
 
   of(part: Part): number {

@@ -21,3 +21,16 @@ export class SourceNumbers {
     this.count = this.firstMistake + mistakes * hosts.length;
   }
 }
+
+/** By number: a name by which a source is found in another model that has it too. */
+export function sourceNames({ processes, commonCauses, clusters, hosts }: Model): string[] {
+  return [
+    ...processes.map(({ name }) => `process ${name}`),
+    ...commonCauses.map(({ name }) => `common cause ${name}`),
+    ...processes.map(({ name }) => `disks with ${name}`),
+    ...clusters.map(({ name }) => `patch of ${name}`),
+    ...clusters.flatMap(({ name, maintenance }) =>
+      maintenance.mistakes.flatMap((_, i) => hosts.map((host) => `mistake ${i} in ${name} at ${host.name}`)),
+    ),
+  ];
+}

@@ -77,7 +77,7 @@ const COMPLETED: [line: string, word: string][] = [
 /** Bash completes files by itself. */
 const COMPLETED_FILES: [line: string, word: string][] = [
   ["quorate run --quiet site.yaml si", "site.yaml"],
-  ["quorate draw run --out si", "site.yaml"],
+  ["quorate play run --out si", "site.yaml"],
   ["quorate run site.yaml --out ru", "run/"],
 ];
 

@@ -37,5 +37,6 @@ test("the packed package runs when installed elsewhere and called through a link
   const args = ["run", file, "-n", "3", "--json", "-q"];
   const { metrics, replications } = JSON.parse(run(...args));
   expect(replications).toEqual({ asked: 3, finished: 3 });
+  expect(run("play", file, "-o", "site.html")).toContain("site.html");
   expect(metrics.length).toBeGreaterThan(0);
 });

@@ -12,6 +12,7 @@ const FOLDERS = [
   "engine/branches",
   "engine/mechanisms/storage",
   "experiment/compare",
+  "experiment/live",
   "notebooks",
   "properties",
   "report/site",
@@ -28,6 +29,8 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** Each needs the machine for itself. */
+const FRAMES = "test/prove/browser/frames.test.ts";
 const SPEED = "test/prove/speed.test.ts";
 
 /** A sample (sample.ts) leaves out what `npm test` has looked at already, and files whose first test alone takes minutes. */
@@ -62,9 +65,10 @@ export default defineConfig({
         "right",
         1,
         (IS_SAMPLE ? ["prove", "notebooks"] : FOLDERS).map((folder) => `test/${folder}/**/*.test.ts`),
-        IS_SAMPLE ? [SPEED, LONG] : [SPEED],
+        IS_SAMPLE ? [SPEED, FRAMES, LONG] : [SPEED, FRAMES],
       ),
       project("fast", 2, [SPEED], []),
+      project("smooth", 3, [FRAMES], []),
     ],
     sequence: { sequencer: LongestFirst },
     reporters: ["default", "test/prove/findings.ts"],

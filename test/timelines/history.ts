@@ -39,7 +39,7 @@ export class History {
 
   constructor(story: Part) {
     this.model = modelOf(story);
-    this.simulation = new Simulation(this.model, { checked: true });
+    this.simulation = new Simulation(this.model, { checked: true, conditions: true });
     this.#listen();
   }
 

@@ -1,6 +1,7 @@
 /** The state of everything at moments of a scripted history. Clocks of the platform as in host-failure.test.ts. */
 import { describe, expect, it } from "vitest";
-import type { Moment } from "../../src/engine/state/moment.ts";
+import { conditionOf } from "../../src/model/moment.ts";
+import { partNames } from "../../src/model/parts.ts";
 import { DAY, History } from "./history.ts";
 import { type Part, vms, vsphere } from "./story.ts";
 
@@ -20,63 +21,33 @@ function story(script: readonly Part[]): History {
   });
 }
 
-const UP = { phase: "up", isReachable: true, isIsolated: false, hasStorage: true, isSlow: false };
-
-/** "vm-1 running on host-01, available": an instance in words. */
-function instances({ instances: all }: Moment): string[] {
-  return all.map(
-    ({ phase, host, isAvailable }, i) => `${i} ${phase} on ${host}${isAvailable ? ", available" : ""}`,
-  );
+/** At a time, s: the parts that are not simply up, and the hosts of the instances. */
+function at({ simulation, model }: History, time: number): string {
+  simulation.advance(time);
+  const moment = simulation.moment();
+  const names = partNames(model).map((name) => name.replace("prod/", ""));
+  const all = Array.from(moment.conditions, (_, part) => `${names[part]} ${conditionOf(moment, part)}`);
+  return [
+    ...all.filter((one) => !one.endsWith(" up")),
+    `on ${moment.hosts.filter((host) => host >= 0)}`,
+  ].join("; ");
 }
 
 describe("a moment", () => {
-  it("of the beginning: all is up where it was placed", () => {
-    const moment = story([]).runUntil(0).simulation.moment();
-    expect(moment).toEqual({
-      time: 0,
-      hosts: [UP, UP, UP],
-      instances: [0, 1, 2].map((host) => ({ phase: "running", host, isAvailable: true })),
-      domains: [true, true, true, true, true],
-      quorums: [true],
-      services: [true],
-    });
-  });
-
   it("while a rack is lost, and after it: hosts down, then booting; instances lost, starting elsewhere, running", () => {
-    const history = story([{ at: "3d", fail: "rack-1", for: "1h" }]).runUntil(T);
-    const lost = history.simulation.moment();
-    expect(lost.domains).toEqual([false, true, true, true, true]);
-    expect(lost.hosts.map(({ phase }) => phase)).toEqual(["down", "down", "up"]);
-    expect(instances(lost)).toEqual(["0 lost on 0", "1 lost on 1", "2 running on 2, available"]);
-    expect([lost.quorums, lost.services]).toEqual([[false], [false]]);
+    const history = story([{ at: "3d", fail: "rack-1", for: "1h" }]).runUntil(0);
+    const [hosts, rest] = ["host-01 down; host-02 down", "rack-1 down; etcd down; api down"];
+    expect(at(history, 0)).toBe("on 0,1,2");
+    expect(at(history, T)).toBe(`${hosts}; vm-1 lost; vm-2 lost; ${rest}; on 0,1,2`);
     // The primary is alive: dead after 18 s, prepared after 10 more, started in 60.
-    history.simulation.advance(T + 60);
-    expect(instances(history.simulation.moment())).toEqual([
-      "0 starting on 2",
-      "1 starting on 2",
-      "2 running on 2, available",
-    ]);
-    history.simulation.advance(T + 1800);
-    const restarted = history.simulation.moment();
-    expect(instances(restarted)).toEqual([
-      "0 running on 2, available",
-      "1 running on 2, available",
-      "2 running on 2, available",
-    ]);
-    expect([restarted.quorums, restarted.services, restarted.domains[0]]).toEqual([[true], [true], false]);
-    history.simulation.advance(T + 3660);
-    const back = history.simulation.moment();
-    expect(back.time).toBe(T + 3660);
-    expect(back.domains[0]).toBe(true);
-    expect(back.hosts.map(({ phase }) => phase)).toEqual(["booting", "booting", "up"]);
+    expect(at(history, T + 60)).toBe(`${hosts}; vm-1 starting; vm-2 starting; ${rest}; on 2,2,2`);
+    expect(at(history, T + 1800)).toBe(`${hosts}; rack-1 down; on 2,2,2`);
+    expect(at(history, T + 3660)).toBe("host-01 booting; host-02 booting; on 2,2,2");
   });
 
-  it("while a host is cut off: it is up and out of reach, as is what runs on it", () => {
-    const history = story([{ at: "3d", fail: "net-3", for: "1h" }]).runUntil(T + 5);
-    const { hosts, instances: all, quorums } = history.simulation.moment();
-    expect(hosts).toEqual([UP, UP, { ...UP, isReachable: false, isIsolated: true }]);
-    expect(all[2]).toEqual({ phase: "running", host: 2, isAvailable: false });
-    expect(quorums).toEqual([true]);
+  it("while a host is cut off: it is out of reach, as is what runs on it", () => {
+    const history = story([{ at: "3d", fail: "net-3", for: "1h" }]).runUntil(0);
+    expect(at(history, T + 5)).toBe("host-03 cut-off; vm-3 cut-off; net-3 down; on 0,1,2");
   });
 
   it("does not change what follows", () => {

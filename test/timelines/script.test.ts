@@ -251,3 +251,27 @@ describe("scripted maintenance", () => {
     ]);
   });
 });
+
+describe("an instance that fails for a time", () => {
+  const services = { one: { needs: "prod/vm-1" } };
+  const broken = { at: "3d", fail: "prod/vm-1", for: "1d" };
+
+  it("is down just so long, and the outage is its own", () => {
+    const { outages } = story([broken], { services }).tables();
+    expect(outages).toMatchObject([{ start_s: T, duration_s: DAY, cause: "script prod/vm-1", part: "vm-1" }]);
+  });
+
+  it("is not cured by a restart on another host, whose failure is not to blame", () => {
+    const history = story([broken, { at: "80h", fail: "prod/host-01" }], { services });
+    expect(history.since(T, /vm-1 (runs|available)/)).toEqual([
+      `${8 * 3600 + 88} vm-1 runs`,
+      `${DAY} vm-1 available`,
+    ]);
+    expect(history.tables().outages).toMatchObject([{ duration_s: DAY, part: "vm-1" }]);
+  });
+
+  it("stays down while it is lost besides", () => {
+    const history = story([broken, { at: `${4 * DAY - 8}s`, fail: "prod/host-01" }], { services });
+    expect(history.tables().outages).toMatchObject([{ duration_s: DAY + 80 }]);
+  });
+});

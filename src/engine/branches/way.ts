@@ -58,22 +58,23 @@ export function beginOnWay(
       path.weightChanged = () => {
         path.weight = 1;
       };
-      let next = 0;
-      const leave = () => {
-        const { source, repair } = departures[next++];
-        depart(context, departures.slice(0, next), seed, replication);
+      const next = engine.arrays.int32(1);
+      const leave = (index: number) => {
+        const { source, repair } = departures[index];
+        next[0] = index + 1;
+        depart(context, departures.slice(0, next[0]), seed, replication);
         sources.drawRepair(source, repair);
         sources.fail(source);
         engine.queue.incident = NONE;
       };
-      first = engine.timers.block(departures.length, leave);
+      first = engine.timers.troubles(departures.length, leave);
       // Where something could have gone wrong it does, right after the event in which it did not.
       let isDue = false;
       const sourceSpared = (source: number) => {
-        isDue ||= source === departures[next]?.source && engine.queue.now === departures[next].time;
+        isDue ||= source === departures[next[0]]?.source && engine.queue.now === departures[next[0]].time;
       };
       const afterEvent = () => {
-        if (isDue) leave();
+        if (isDue) leave(next[0]);
         isDue = false;
       };
       return { listeners: [{ sourceSpared }], afterEvent };

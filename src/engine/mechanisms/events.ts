@@ -172,18 +172,28 @@ const SILENT = new Events();
 
 export const EVENT_NAMES = Object.keys(SILENT) as EventName[];
 
-/**
- * Makes each event be heard by those of `listeners` that have a method for it, in their order. The calls are written out
- * as the text of a function for each event: so each has one target, which the JavaScript engine can inline. A chain of
- * closures instead made the machine-repair benchmark a fifth slower.
- */
+/** Outside of Node, code that is made from text is commonly forbidden. */
+const MAY_WRITE_CODE = "process" in globalThis;
+
+/** Makes each event be heard by those of `listeners` that have a method for it, in their order. */
 export function connect(events: Events, listeners: readonly Partial<Events>[]): void {
   for (const name of EVENT_NAMES) {
     const hearing = listeners.filter((listener) => listener[name] !== undefined);
-    const details = Array.from({ length: SILENT[name].length }, (_, index) => `detail${index}`).join(", ");
-    const parameters = hearing.map((_, index) => `listener${index}`);
-    const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
-    const create = new Function(...parameters, `return (${details}) => { ${calls} };`);
-    Object.assign(events, { [name]: create(...hearing) });
+    Object.assign(events, { [name]: MAY_WRITE_CODE ? writtenOut(name, hearing) : inTurn(name, hearing) });
   }
+}
+
+/** Each call has one target, which the JavaScript engine can inline: without that the machine-repair benchmark is a fifth slower. */
+function writtenOut(name: EventName, hearing: readonly Partial<Events>[]): unknown {
+  const details = Array.from({ length: SILENT[name].length }, (_, index) => `detail${index}`).join(", ");
+  const parameters = hearing.map((_, index) => `listener${index}`);
+  const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
+  return new Function(...parameters, `return (${details}) => { ${calls} };`)(...hearing);
+}
+
+function inTurn(name: EventName, hearing: readonly Partial<Events>[]): unknown {
+  const methods = hearing.map((listener) => listener[name] as (...details: unknown[]) => void);
+  return (...details: unknown[]) => {
+    for (let i = 0; i < methods.length; i++) methods[i].apply(hearing[i], details);
+  };
 }

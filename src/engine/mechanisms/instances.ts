@@ -1,6 +1,6 @@
 /**
  * The life of an instance: started at a host it takes its start time to do its work; lost with its host, or powered
- * off on purpose. It is available while it runs, can be reached, and has its storage.
+ * off on purpose. It is available while it runs, can be reached, has its storage, and is not broken itself.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -59,6 +59,12 @@ export class Instances {
     this.#context.events.instanceLost(instance);
   }
 
+  /** Something in the guest is broken that no restart cures, or is repaired. */
+  faultChanged(instance: number, isFailed: boolean): void {
+    this.#context.state.faults[instance] += isFailed ? 1 : -1;
+    this.refresh(instance);
+  }
+
   /** All that run or start on a host are lost. */
   loseAllOn(host: number): void {
     const { state } = this.#context;
@@ -89,6 +95,7 @@ export class Instances {
       isRunning &&
       !state.isCutOff(host) &&
       !hangs &&
+      state.faults[instance] === 0 &&
       state.isResuming[instance] === 0 &&
       state.paused[instance] === 0;
     if (isAvailable === (state.available[instance] === 1)) return;

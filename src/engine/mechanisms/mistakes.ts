@@ -4,6 +4,7 @@
  */
 import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
+import type { FailureProcess } from "../../model/failures.ts";
 import { flatten } from "../../model/lists.ts";
 import type { Mistake } from "../../model/policies/maintenance.ts";
 import { HOST_UP } from "../state/state.ts";
@@ -104,8 +105,7 @@ export class Mistakes {
     const mistake = this.#mistakes[Math.floor(at / model.hosts.length)];
     const process = this.#choose(mistake, at % model.hosts.length);
     if (process === NONE) return;
-    const { owner, subject } = model.processes[process];
-    events.incidentOpened(mistake.cause, owner === "host" ? subject : parts.firstDomain + subject);
+    events.incidentOpened(mistake.cause, parts.ownerOf(model.processes[process]));
     this.#failures.strike(process);
   }
 
@@ -128,7 +128,7 @@ export class Mistakes {
     return chosen;
   }
 
-  #isUp(owner: "host" | "domain", subject: number): boolean {
+  #isUp(owner: FailureProcess["owner"], subject: number): boolean {
     return owner === "host"
       ? this.#context.state.hostPhase[subject] === HOST_UP
       : this.#dependencies.isUp(subject);

@@ -10,7 +10,7 @@ import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
+import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 export class Counterfactual {
@@ -157,6 +157,7 @@ export class Counterfactual {
   #isInstanceUp(instance: number): boolean {
     const { instancePhase, instanceIncident, instanceHost, downIncident } = this.#reasons;
     const host = instanceHost[instance];
+    if (!this.#areProcessesBlamed(this.#reasons.processesOfInstance, instance)) return false;
     if (instancePhase[instance] <= MAINTENANCE && instanceIncident[instance] !== NONE) {
       const isItsHostBack = host === NONE || this.#isUp(host);
       if (this.#isBlamed(instanceIncident[instance]))
@@ -168,6 +169,7 @@ export class Counterfactual {
       return instancePhase[instance] === CAPACITY && this.#isThereMoreRoom(instance);
     }
     const by = this.#reasons.unavailableBy(instance);
+    if (by === BY_FAULT) return true;
     if (by === BY_HOST) return host !== NONE && this.#isUp(host);
     if (by === BY_STALL) return host !== NONE && this.#areReasonsGone(host, this.#reasons.stalledBy, STALLED);
     if (by === BY_VOLUME && this.#isVolumeNearer(instance)) return true;

@@ -49,7 +49,7 @@ export class Culprits {
     const host = reasons.instanceHost[instance];
     const phase = reasons.instancePhase[instance];
     const { store } = this.#state.groupOf(instance);
-    if (host === NONE || this.#isNested[host] === 1) return TANGLED;
+    if (host === NONE || this.#isNested[host] === 1 || reasons.isBroken(instance)) return TANGLED;
     if (phase === NOTHING) {
       const by = reasons.unavailableBy(instance);
       if (by === BY_HOST || by === BY_STALL) return this.#known(host);

@@ -10,7 +10,7 @@ import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
+import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 /** Parts in the chain from a service to a root cause; four more for each level of nesting. */
@@ -109,6 +109,7 @@ export class FaultTree {
     const { instancePhase, instanceIncident, instanceHost, downIncident } = this.#reasons;
     const part = this.#parts.firstInstance + instance;
     const host = instanceHost[instance];
+    this.#findFailed(this.#reasons.processesOfInstance, instance, depth);
     if (instanceIncident[instance] !== NONE && this.#isLost(instance)) {
       if (this.#reasons.waitsForItsHost(instance) && host !== NONE) this.#enterIfDown(host, depth);
       this.#findThrough(host, instanceIncident[instance], depth);
@@ -118,6 +119,7 @@ export class FaultTree {
       return;
     }
     const by = this.#reasons.unavailableBy(instance);
+    if (by === BY_FAULT) return;
     if (by !== BY_HOST && by !== BY_STALL) {
       if (by === BY_VOLUME) this.#enterVolume(instance, depth);
       this.#found(downIncident[part], depth);
@@ -184,11 +186,13 @@ export class FaultTree {
     for (const requirement of this.#reasons.felt(host)) {
       if (STALLED.has(requirement.effect)) this.#enterRequirement(requirement, depth + 1);
     }
-    const { start, items } = this.#reasons.stalledBy;
-    for (let i = start[host]; i < start[host + 1]; i++) {
-      const incident = this.#reasons.processIncident[items[i]];
-      if (incident !== NONE) this.#found(incident, depth + 1);
-    }
+    this.#findFailed(this.#reasons.stalledBy, host, depth + 1);
+  }
+
+  /** The incidents in which the failed processes of an owner failed. */
+  #findFailed({ start, items }: Lists, owner: number, depth: number): void {
+    for (let i = start[owner]; i < start[owner + 1]; i++)
+      this.#found(this.#reasons.processIncident[items[i]], depth);
   }
 
   #enterRequirement({ domains }: Requirement, depth: number): void {
@@ -196,11 +200,7 @@ export class FaultTree {
   }
 
   #enterDomain(domain: number, depth: number): void {
-    const { start, items } = this.#reasons.processesOfDomain;
-    for (let i = start[domain]; i < start[domain + 1]; i++) {
-      const incident = this.#reasons.processIncident[items[i]];
-      if (incident !== NONE) this.#found(incident, depth);
-    }
+    this.#findFailed(this.#reasons.processesOfDomain, domain, depth);
     for (const requirement of this.#reasons.felt(this.#parts.firstDomain + domain)) {
       this.#enterRequirement(requirement, depth);
     }

@@ -22,7 +22,7 @@ export class Incidents implements Partial<Events> {
   readonly #parts: Parts;
   readonly #path: Path;
   readonly #opened: Int32Array;
-  /** The host or domain (a part) of each failure process. */
+  /** The part of each failure process. */
   readonly #ownerOf: Int32Array;
   readonly #kept = new KeptRows(() => [...this.rows.arrays, this.#open]);
   /** Row of incident 0 of the replication under way; incidents are numbered from 0 in each replication. */
@@ -43,9 +43,7 @@ export class Incidents implements Partial<Events> {
     this.#parts = parts;
     this.#path = path;
     this.#opened = engine.arrays.int32(1);
-    this.#ownerOf = Int32Array.from(model.processes, ({ owner, subject }) =>
-      owner === "host" ? subject : parts.firstDomain + subject,
-    );
+    this.#ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.#processFailedBy = engine.arrays.int32(model.processes.length).fill(NONE);
     this.#hostLostBy = engine.arrays.int32(model.hosts.length).fill(NONE);
     this.#hostCutOffBy = engine.arrays.int32(model.hosts.length).fill(NONE);

@@ -21,8 +21,8 @@ export interface ObservedSnapshot {
 export class Observers {
   /** In the order in which they are to be told. */
   readonly listeners: readonly Partial<Events>[];
+  readonly reasons: Reasons;
   readonly #partTimes: PartTimes;
-  readonly #reasons: Reasons;
   readonly #incidents: Incidents;
   readonly #blame: Blame;
   readonly #availability: Availability;
@@ -40,7 +40,7 @@ export class Observers {
   constructor(context: Context, holders: Holders, withMigrations: boolean) {
     this.#partTimes = new PartTimes(context);
     const reasons = new Reasons(context, holders);
-    this.#reasons = reasons;
+    this.reasons = reasons;
     this.#incidents = new Incidents(context, this.#partTimes);
     this.#blame = new Blame(context, reasons, this.#incidents, this.#partTimes);
     this.#availability = new Availability(context, this.#incidents, this.#blame);
@@ -79,7 +79,7 @@ export class Observers {
   begin(replication: number): void {
     this.#replication = replication;
     this.#firstRows = this.#logs.map(({ length }) => length);
-    this.#reasons.changes.addAll();
+    this.reasons.changes.addAll();
     this.#incidents.begin();
     this.#violations.begin();
   }
@@ -92,7 +92,7 @@ export class Observers {
 
   /** The branch is over, whose outages and incidents stay; all else that is recorded is of the ordinary history only. */
   endBranch(): void {
-    this.#reasons.changes.addAll();
+    this.reasons.changes.addAll();
     this.#incidents.endBranch();
     const lengths = this.#marks.pop() ?? [];
     this.#ofOrdinary.forEach((log, index) => {
@@ -146,7 +146,7 @@ export class Observers {
       log.clear();
       log.addRows(logs[index], 0, logs[index][0].length);
     });
-    this.#reasons.changes.addAll();
+    this.reasons.changes.addAll();
     this.#incidents.restoreOpen(open);
   }
 }

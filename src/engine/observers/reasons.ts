@@ -8,6 +8,7 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
+import type { FailureProcess } from "../../model/failures.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
@@ -41,6 +42,8 @@ export const BY_HOST = 0;
 export const BY_STALL = 1;
 export const BY_VOLUME = 2;
 export const BY_PAUSE = 3;
+/** By a failure of its own, whatever else holds. */
+export const BY_FAULT = 4;
 
 /** Knows where volumes are kept. */
 export interface Holders {
@@ -77,19 +80,20 @@ export class Reasons implements Partial<Events> {
   /** By host and domain (parts): the number of its first requirement. By requirement that is felt late: 1 when it is. */
   readonly #firstRequirement: Int32Array;
   readonly #isFelt: Uint8Array;
-  /** Failure processes of each host and domain; and those of each host that make it unreachable, or take its storage. */
+  /** Failure processes of each host, domain and instance; and those of each host that make it unreachable, or take its storage. */
   readonly processesOfHost: Lists;
   readonly unreachableBy: Lists;
   readonly stalledBy: Lists;
   readonly processesOfDomain: Lists;
+  readonly processesOfInstance: Lists;
   /** Parts whose own reasons have changed; all, where that concerns a domain or a whole cluster. */
   readonly changes: Changes;
   /** Number of the moment that is being explained: what was worked out in another is not to be trusted. */
   moment = 0;
   /** What `holdersDown` said last. */
   #lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
-  /** By process: its host, or -1. By service: 1 if it manages a cluster. */
-  readonly #hostOf: Int32Array;
+  /** By process: its part. By service: 1 if it manages a cluster. */
+  readonly #ownerOf: Int32Array;
   readonly #isManagement: Uint8Array;
   /** By cluster: hosts that are up and have their storage. */
   readonly #serving: Int32Array;
@@ -142,10 +146,9 @@ export class Reasons implements Partial<Events> {
     this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE);
     this.stalledBy = processesOf(model, "host", model.hosts.length, STALLED);
     this.processesOfDomain = processesOf(model, "domain", model.domains.length);
+    this.processesOfInstance = processesOf(model, "instance", instances);
     this.changes = new Changes(parts.count);
-    this.#hostOf = Int32Array.from(model.processes, ({ owner, subject }) =>
-      owner === "host" ? subject : NONE,
-    );
+    this.#ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.#isManagement = new Uint8Array(model.services.length);
     for (const { management } of model.clusters) if (management >= 0) this.#isManagement[management] = 1;
     this.#serving = arrays.int32(model.clusters.length);
@@ -153,12 +156,17 @@ export class Reasons implements Partial<Events> {
 
   processFailed(process: number): void {
     this.processIncident[process] = this.#engine.queue.incident;
-    this.#changed(this.#hostOf[process]);
+    this.#changed(this.#ownerOf[process]);
   }
 
   processRepaired(process: number): void {
     this.processIncident[process] = NONE;
-    this.#changed(this.#hostOf[process]);
+    const part = this.#ownerOf[process];
+    this.#changed(part);
+    // A broken instance may have been moved since it became unavailable.
+    const instance = part - this.#parts.firstInstance;
+    if (instance >= 0 && part < this.#parts.firstDomain && this.instancePhase[instance] === NOTHING)
+      this.instanceHost[instance] = this.#state.hostOf[instance];
   }
 
   partChanged(part: number, up: boolean): void {
@@ -319,11 +327,17 @@ export class Reasons implements Partial<Events> {
 
   /** Why an instance that runs is unavailable: BY_HOST and so on. */
   unavailableBy(instance: number): number {
+    if (this.isBroken(instance)) return BY_FAULT;
     const host = this.instanceHost[instance];
     if (host !== NONE && this.up[host] === 0) return BY_HOST;
     if (host !== NONE && this.#isStalled[host] === 1 && this.#state.groupOf(instance).hangsWithHost)
       return BY_STALL;
     return this.#isPaused[instance] === 1 ? BY_PAUSE : BY_VOLUME;
+  }
+
+  /** Whether a failure process of an instance itself is failed, whatever else keeps it down. */
+  isBroken(instance: number): boolean {
+    return this.#isAnyFailed(this.processesOfInstance, instance);
   }
 
   /** Whether a host's or domain's requirement is met. */
@@ -347,11 +361,15 @@ export class Reasons implements Partial<Events> {
 
   /** Whether a domain that is down has all it needs, and starts. */
   isStarting(domain: number): boolean {
-    const { start, items } = this.processesOfDomain;
-    for (let i = start[domain]; i < start[domain + 1]; i++) {
-      if (this.processIncident[items[i]] !== NONE) return false;
-    }
+    if (this.#isAnyFailed(this.processesOfDomain, domain)) return false;
     return this.felt(this.#parts.firstDomain + domain).length === 0;
+  }
+
+  #isAnyFailed({ start, items }: Lists, owner: number): boolean {
+    for (let i = start[owner]; i < start[owner + 1]; i++) {
+      if (this.processIncident[items[i]] !== NONE) return true;
+    }
+    return false;
   }
 
   /** Whether an instance that waits is waiting for its cluster's management to come back. */
@@ -388,10 +406,8 @@ export class Reasons implements Partial<Events> {
     return this.#state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
   }
 
-  /** -1 is some domain. */
   #changed(part: number): void {
-    if (part === NONE || (part >= this.#parts.firstDomain && part < this.#parts.firstQuorum))
-      this.changes.addAll();
+    if (part >= this.#parts.firstDomain && part < this.#parts.firstQuorum) this.changes.addAll();
     else this.changes.add(part);
   }
 
@@ -438,7 +454,7 @@ export class Reasons implements Partial<Events> {
 /** `effects`: only those with one of these. */
 function processesOf(
   model: Model,
-  owner: "host" | "domain",
+  owner: FailureProcess["owner"],
   count: number,
   effects?: ReadonlySet<Effect>,
 ): Lists {

@@ -80,8 +80,8 @@ const EVENT = Object.fromEntries(TIMELINE_EVENTS.map((name, index) => [name, ind
   number
 >;
 
-/** Why an instance that runs is not available: out of reach, storage of its host, its volume, its migration. */
-const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause"] as const;
+/** Why an instance that runs is not available: out of reach, storage of its host, its volume, its migration, itself. */
+const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
 export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
 
 /**
@@ -198,6 +198,17 @@ export class Timeline implements Partial<Events> {
     return this.#rows.take();
   }
 
+  /** What is not in the engine's arrays, for a snapshot. */
+  copy(): readonly number[] {
+    return this.#causes.slice();
+  }
+
+  /** Goes back, or forth, to a copy; rows that were not taken are forgotten. */
+  restore(causes: readonly number[]): void {
+    this.#causes = causes.slice();
+    this.#rows.clear();
+  }
+
   incidentOpened(cause: number, part: number): void {
     this.#causes[this.#engine.queue.incident] = cause;
     this.#add(EVENT["incident opened"], part);
@@ -248,7 +259,8 @@ export class Timeline implements Partial<Events> {
 
   /** Index of the reason for which a running instance is not available. */
   #whyUnavailable(instance: number): number {
-    const { hostOf, cutOff, partitioned, stalled, volumeDown } = this.#state;
+    const { hostOf, cutOff, partitioned, stalled, volumeDown, faults } = this.#state;
+    if (faults[instance] > 0) return REASONS_UNAVAILABLE.indexOf("fault");
     const host = hostOf[instance];
     if (cutOff[host] === 1 || partitioned[host] === 1) return REASONS_UNAVAILABLE.indexOf("network");
     if (stalled[host] === 1 && this.#state.groupOf(instance).hangsWithHost)
@@ -464,8 +476,7 @@ export class Timeline implements Partial<Events> {
   }
 
   #ownerOf(process: number): number {
-    const { owner, subject } = this.#model.processes[process];
-    return owner === "host" ? subject : this.#parts.firstDomain + subject;
+    return this.#parts.ownerOf(this.#model.processes[process]);
   }
 
   #effectOn(host: number, effect: Effect): number {

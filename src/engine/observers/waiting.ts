@@ -87,6 +87,7 @@ export class Waiting {
   }
 
   #phaseOfInstance(instance: number): Phase {
+    if (this.#reasons.isBroken(instance)) return REPAIR;
     const { instancePhase, instanceHost } = this.#reasons;
     const phase = instancePhase[instance];
     const host = instanceHost[instance];

@@ -87,6 +87,8 @@ export class ClusterState {
   readonly isResuming: Uint8Array;
   /** 1 while the guest is paused for so long that its clients notice. */
   readonly paused: Uint8Array;
+  /** How many failure processes of the instance itself are failed: it does no work then, wherever it runs. */
+  readonly faults: Int32Array;
   /** 1 when an instance is running, reachable, and has its storage. */
   readonly available: Uint8Array;
 
@@ -147,6 +149,7 @@ export class ClusterState {
     this.volumeDown = arrays.uint8(instances);
     this.hangs = arrays.uint8(instances);
     this.isResuming = arrays.uint8(instances);
+    this.faults = arrays.int32(instances);
     this.paused = arrays.uint8(instances);
     this.available = arrays.uint8(instances);
     this.firstOn = arrays.int32(hosts).fill(NONE);

@@ -17,8 +17,9 @@ import { RUN_FORMAT } from "../result/manifest.ts";
 import type { Result } from "../result/result.ts";
 import { simulatedBy } from "../run/method.ts";
 import type { RunOptions } from "../run/options.ts";
+import { planOf } from "../run/plan.ts";
 import { KNOWN_WELL, type Plan } from "../run/precision.ts";
-import { planOf, runPlanned } from "../run/run.ts";
+import { runPlanned } from "../run/run.ts";
 import type { Compiled, FinishedExperiment, PlannedRun } from "../run/under-way.ts";
 import { compareVariants, type Difference } from "./comparison.ts";
 

@@ -3,13 +3,17 @@ import { BranchingSimulation } from "../../engine/branches/branching-simulation.
 import { beginOnWay, type Way } from "../../engine/branches/way.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
+import { sourceNames } from "../../model/source-numbers.ts";
 import type { StoredRun } from "../run/stored-run.ts";
 
 export interface History {
   readonly seed: string;
   readonly replication: number;
   /** The way into the branch; without one it is the replication as it comes. */
-  readonly branch?: Way;
+  readonly branch?: Way & {
+    /** Names of what each departure makes fail: by them the way is gone in a changed model, as far as it has these. */
+    readonly sources: readonly string[];
+  };
 }
 
 /** A replication, or the branch of this number that left it by a plan; undefined when there is none. */
@@ -20,7 +24,13 @@ export function historyOf(
 ): History | undefined {
   if (number === undefined) return { seed, replication };
   const branch = plan && new BranchingSimulation(model).wayInto(number, seed, replication, plan);
-  return branch && { seed, replication, branch };
+  if (branch === undefined) return undefined;
+  const names = sourceNames(model);
+  return {
+    seed,
+    replication,
+    branch: { ...branch, sources: branch.departures.map(({ source }) => names[source]) },
+  };
 }
 
 /** When it ends, s: a branch when all is well again. */
@@ -34,7 +44,13 @@ export function begin(
   { seed, replication, branch }: History,
   options: SimulationOptions,
 ): Simulation {
-  if (branch !== undefined) return beginOnWay(model, seed, replication, branch, options);
+  if (branch !== undefined) {
+    const names = sourceNames(model);
+    const departures = branch.departures
+      .map((departure, i) => ({ ...departure, source: names.indexOf(branch.sources[i]) }))
+      .filter(({ source }) => source >= 0);
+    return beginOnWay(model, seed, replication, { ...branch, departures }, options);
+  }
   const simulation = new Simulation(model, options);
   simulation.begin(seed, replication);
   return simulation;

@@ -152,7 +152,8 @@ function simulate(
   return { events, batches: simulation.take() };
 }
 
-function eventOf(
+/** A row of the timeline in words; `names` are its dictionaries. */
+export function eventOf(
   columns: TimelineColumns,
   row: number,
   names: Readonly<Record<string, readonly string[]>>,

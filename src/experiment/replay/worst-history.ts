@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { REPLICATIONS } from "../../results/tables.ts";
+import type { StoredResult } from "../result/read.ts";
 import type { StoredRun } from "../run/stored-run.ts";
 import { eventFilter } from "./filter.ts";
 import { type History, historyOf } from "./history.ts";
@@ -49,6 +50,21 @@ type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "p
  */
 export async function worstHistory(run: ReplayedRun, service: string): Promise<WorstHistory | undefined> {
   return run.plan === undefined ? ofReplications(run, service) : ofOutages(run, service);
+}
+
+/** That of the service that matters most: of those that were ever down the first with an objective, or the first. */
+export async function worstOfRun({
+  folder,
+  model,
+  plan,
+  result,
+}: StoredResult): Promise<WorstHistory | undefined> {
+  const { seed, replications } = result.run;
+  const down = result.services.filter(({ metrics }) => metrics.availability.estimate < 1);
+  const watched = down.find(({ objective }) => objective !== undefined) ?? down[0];
+  return (
+    watched && worstHistory({ folder, model, seed, finished: replications.finished, plan }, watched.name)
+  );
 }
 
 async function ofReplications(

@@ -1,13 +1,11 @@
 import type { Model } from "../../model/model.ts";
 import { createRunFolder } from "../../results/run-folder.ts";
-import { HISTORIES } from "../histories.ts";
-import { recordedModel } from "../record/record.ts";
 import { withPool } from "../replicate/pool.ts";
 import type { Result } from "../result/result.ts";
-import { type Simulated, simulatedBy } from "./method.ts";
+import { simulatedBy } from "./method.ts";
 import type { RunOptions } from "./options.ts";
-import { planReplications, REPLICATIONS_MIN, replanned } from "./pilot.ts";
-import { KNOWN_WELL, type Plan, type PrecisionGoal } from "./precision.ts";
+import { replanned } from "./pilot.ts";
+import { planOf } from "./plan.ts";
 import type { RunScenario } from "./scenario.ts";
 import { type FinishedExperiment, type PlannedRun, RunUnderWay } from "./under-way.ts";
 
@@ -34,7 +32,7 @@ export async function runExperiment(
     const start = performance.now();
     const [simulated] = (await simulatedBy([pool.runner()], [model], options)) ?? [];
     const plan = simulated && (await planOf(simulated, model, options));
-    const pilot = secondsSince(start);
+    const pilot = (performance.now() - start) / 1000;
     const how = simulated ?? { runner: pool.runner() };
     const [{ result }] = await runPlanned([{ scenario, model, simulated: how, plan, pilot, options }]);
     return { result, replaced };
@@ -75,37 +73,4 @@ async function runStage(
     run.plan &&= replanned(run.plan, shares, one.options.confidence);
   }
   return true;
-}
-
-/** How many replications to run, found by a pilot if need be; undefined when it was stopped before that was known. */
-export async function planOf(
-  simulated: Simulated,
-  model: Model,
-  options: RunOptions,
-): Promise<Plan | undefined> {
-  const { seed, confidence, batchSize, signal, onProgress } = options;
-  const goal = goalOf(simulated, options);
-  if (typeof goal === "number") return { replications: goal, pilotReplications: 0, services: [] };
-  const started = performance.now();
-  return planReplications(simulated.runner, recordedModel(model), seed, goal, confidence, {
-    pilot: simulated.pilot,
-    batchSize,
-    signal,
-    onProgress: (done, of) => onProgress?.({ phase: "pilot", done, of, elapsed: secondsSince(started) }),
-  });
-}
-
-/** A number of replications, or what decides it: at most so many as the events allow. */
-function goalOf(
-  { events: ofEach }: Simulated,
-  { replications: goal = KNOWN_WELL }: RunOptions,
-): number | PrecisionGoal {
-  if (typeof goal === "number" || goal.events === undefined) return goal;
-  if (ofEach === undefined) return HISTORIES;
-  const most = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / ofEach));
-  return { ...goal, maximum: Math.min(goal.maximum, most) };
-}
-
-function secondsSince(start: number): number {
-  return (performance.now() - start) / 1000;
 }

@@ -10,11 +10,4 @@ export type { ChartWords, Range, StepCurve, StepPoint } from "./chart.ts";
 export { drawIntervals, type IntervalChart, type IntervalRow } from "./interval-chart.ts";
 export { drawShares, type ShareRow, type SharesChart } from "./shares-chart.ts";
 export { drawSurvival, type SurvivalChart } from "./survival-chart.ts";
-export {
-  drawTimeline,
-  type TimelineChart,
-  type TimelineRow,
-  type TimelineSpan,
-  type TimelineState,
-} from "./timeline-chart.ts";
 export { drawYears, type YearsChart, type YearsOfVariant } from "./years-chart.ts";

@@ -12,10 +12,10 @@ import {
 import type { IntervalRow } from "../charts/index.ts";
 import { drawIntervals } from "../charts/index.ts";
 import { type Conclusion, conclusionsOfRuns } from "../conclusion.ts";
+import { grouped } from "../grouped.ts";
 import type { RunData } from "../read/run-data.ts";
 import { availabilityFigure } from "./availability.ts";
 import { badge, sign, type Tone } from "./badge.ts";
-import { grouped } from "./grouped.ts";
 import { type Html, html } from "./html.ts";
 import { metricCells, metricColumns } from "./metric-cells.ts";
 import {

@@ -1,6 +1,7 @@
 /** The whole page: its head, where its sections are, and what nothing in it can do. */
 
 import type { Difference } from "../../experiment/compare/comparison.ts";
+import { built } from "../built.ts";
 import { THEME } from "../charts/theme.ts";
 import type { ShellCommand, ToldRun } from "../read/run-data.ts";
 import { conclusionSection, differencesSection, sideBySideSection } from "./differences.ts";
@@ -68,6 +69,7 @@ function page(title: string, version: string, content: Content): string {
 <style>
 ${drawn(THEME)}
 ${drawn(STYLE)}
+${drawn(built("drawings.css"))}
 </style>
 </head>
 <body>

@@ -7,7 +7,7 @@ import { assumptionsSection } from "./assumptions.ts";
 import { costSection } from "./cost.ts";
 import { downtimeSection } from "./downtime.ts";
 import { durationsSection } from "./durations.ts";
-import { historySection } from "./history.ts";
+import { historySection } from "./history.tsx";
 import { type Html, html } from "./html.ts";
 import { importanceSection } from "./importance.ts";
 import type { Place } from "./pieces.ts";
@@ -15,7 +15,7 @@ import { section } from "./pieces.ts";
 import { platformSection, rulesSection } from "./platform.ts";
 import { reproduceSection } from "./reproduce.ts";
 import { servicesSection } from "./services.ts";
-import { siteSection } from "./site.ts";
+import { siteSection } from "./site.tsx";
 import { yearsSection } from "./years.ts";
 
 /** Of another variant than the `first` of a comparison, what is the same in both is left out where that is long. */

@@ -1,6 +1,6 @@
 /**
  * How the page looks: its colours are those of the theme, on screen light or dark and on paper. Without "<" and "&".
- * What scrolls sideways (.scroll, .site) has a shadow at each edge beyond which there is more: covers in the colour of the
+ * What scrolls sideways (.scroll) has a shadow at each edge beyond which there is more: covers in the colour of the
  * paper, which move with the content, hide it at the ends.
  */
 export const STYLE = `
@@ -44,8 +44,7 @@ a{color:var(--accent);text-underline-offset:.15em}
 .skip{position:absolute;left:-100vw}
 .skip:focus{left:1rem;top:.5rem;padding:.35rem .75rem;background:var(--paper)}
 .scroll{margin:.75rem 0 1.25rem}
-.scroll,.site{--shade:color-mix(in srgb,var(--quiet) 55%,transparent);overflow-x:auto;background:linear-gradient(90deg,var(--paper) 40%,transparent) 0 0/3rem 100% no-repeat local,linear-gradient(270deg,var(--paper) 40%,transparent) 100% 0/3rem 100% no-repeat local,linear-gradient(90deg,var(--shade),transparent) 0 0/.8rem 100% no-repeat scroll,linear-gradient(270deg,var(--shade),transparent) 100% 0/.8rem 100% no-repeat scroll}
-.site .quorate-site .paper{fill:none}
+.scroll{--shade:color-mix(in srgb,var(--quiet) 55%,transparent);overflow-x:auto;background:linear-gradient(90deg,var(--paper) 40%,transparent) 0 0/3rem 100% no-repeat local,linear-gradient(270deg,var(--paper) 40%,transparent) 100% 0/3rem 100% no-repeat local,linear-gradient(90deg,var(--shade),transparent) 0 0/.8rem 100% no-repeat scroll,linear-gradient(270deg,var(--shade),transparent) 100% 0/.8rem 100% no-repeat scroll}
 table{border-collapse:collapse;width:100%;font-size:.9375rem;line-height:1.4;font-variant-numeric:tabular-nums}
 caption{text-align:left;font-weight:600;padding-bottom:.35rem}
 .unseen{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
@@ -61,7 +60,6 @@ td.n{white-space:nowrap}
 .interval{display:block;color:var(--quiet);font-size:.8125rem;white-space:nowrap}
 figure{margin:1rem 0 1.75rem}
 figcaption{font-weight:600;font-size:.9375rem;margin-bottom:.35rem}
-.site svg{min-width:44rem}
 details{margin:.5rem 0;border-left:2px solid var(--line);padding-left:.9rem}
 summary{cursor:pointer;color:var(--accent);font-size:.9375rem;padding:.2rem 0}
 pre{margin:.4rem 0 1rem;padding:.75rem .9rem;background:var(--wash);border-radius:4px;overflow-x:auto;font-size:.8125rem;line-height:1.5}
@@ -104,9 +102,8 @@ h1,h2,h3,h4,figcaption,caption{break-after:avoid}
 figure,tr,.answer,dl div{break-inside:avoid}
 article{break-before:page}
 article:has(>details:not(.printed,[open])){break-before:auto}
-.scroll,.site,pre{overflow:visible}
-.scroll,.site{background:none}
-.site svg{min-width:0}
+.scroll,pre{overflow:visible}
+.scroll{background:none}
 pre{white-space:pre-wrap;overflow-wrap:anywhere}
 table,caption,pre{font-size:8.5pt}
 thead th,.interval,.badge{font-size:7.5pt}

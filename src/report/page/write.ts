@@ -1,12 +1,12 @@
 /** The page of a run or a comparison: reads its folder, simulates its worst history again, and writes report.html. */
 import { basename, dirname, join } from "node:path";
-import { initialHosts } from "../../experiment/replay/initial-hosts.ts";
-import { type WorstHistory, worstHistory } from "../../experiment/replay/worst-history.ts";
+import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { REPORT_FILE, writeText } from "../../results/run-folder.ts";
+import { foldedLines } from "../account/event-text.ts";
 import { readResults, type SeveralRuns } from "../read/results.ts";
 import type { Retold, RunData, ShellCommand, StoryLine, ToldRun } from "../read/run-data.ts";
-import { foldedLines } from "../terminal/replay/event-text.ts";
+import { stillOf } from "../site/still.ts";
 import { commandsForRun, commandsForSeveral, commandsForVariant } from "./commands.ts";
 import { comparisonPage, runPage, type ToldComparison } from "./page.ts";
 
@@ -50,15 +50,10 @@ async function told(run: RunData, commands: readonly ShellCommand[]): Promise<To
 }
 
 /** What has to be simulated for the page. */
-async function retell({ folder, model, plan, result }: RunData): Promise<Retold> {
-  const { seed, replications } = result.run;
-  const hostOf = initialHosts(model, seed);
-  const down = result.services.filter(({ metrics }) => metrics.availability.estimate < 1);
-  const watched = down.find(({ objective }) => objective !== undefined) ?? down[0];
-  if (watched === undefined) return { hostOf, history: undefined, story: [] };
-  const run = { folder, model, seed, finished: replications.finished, plan };
-  const history = await worstHistory(run, watched.name);
-  return { hostOf, history, story: history === undefined ? [] : storyOf(history) };
+async function retell(run: RunData): Promise<Retold> {
+  const still = stillOf(run.model, { seed: run.result.run.seed, replication: 0 }, 0);
+  const history = await worstOfRun(run);
+  return { still, history, story: history === undefined ? [] : storyOf(history) };
 }
 
 /** What happened around the longest outage, from shortly before it on. */

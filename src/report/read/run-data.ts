@@ -4,6 +4,7 @@ import type { StoredResult } from "../../experiment/result/read.ts";
 import type { ServiceResult } from "../../experiment/result/result.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
 import type { StepPoint } from "../charts/index.ts";
+import type { Still } from "../site/still.ts";
 
 export interface RunData extends StoredResult {
   readonly assumptions: readonly ExplainedValue[];
@@ -28,8 +29,8 @@ export interface ShownService extends ServiceResult {
 
 /** What is simulated again for the page. */
 export interface Retold {
-  /** Index of the host of each instance at the beginning, -1: none. */
-  readonly hostOf: readonly number[];
+  /** The site at the beginning. */
+  readonly still: Still;
   /** Undefined when no service was ever down, or another version of quorate made the run. */
   readonly history: WorstHistory | undefined;
   /** What happened in it around its longest outage, in words. */

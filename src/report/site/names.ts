@@ -1,4 +1,5 @@
-/** Names as a picture writes them: without the cluster where that is clear, and many in a row as a range. */
+/** Names as a picture writes them: without the cluster where that is clear, and as a few letters. */
+import { formatCount } from "../../format/format.ts";
 
 /** What follows the cluster in `prod/host-01`, unless a name of another cluster ends like one of that cluster. */
 export function shortNames(names: readonly string[]): string[] {
@@ -23,48 +24,29 @@ function clusterOf(name: string): string {
   return name.slice(0, Math.max(0, name.indexOf("/")));
 }
 
-/** Runs of names that count up become ranges: "rack-1 … rack-3", "rack-7". */
-export function ranges(names: readonly string[]): string[] {
-  const runs: string[][] = [];
-  for (const name of names) {
-    const run = runs.at(-1);
-    if (run !== undefined && isNext(run[run.length - 1], name)) run.push(name);
-    else runs.push([name]);
-  }
-  return runs.flatMap((run) => (run.length < 3 ? run : [`${run[0]} … ${run[run.length - 1]}`]));
+/** What stands for each name, a different one for each: "K" of kubernetes-api, "T3" of tenant-3. */
+export function lettersFor(names: readonly string[]): string[] {
+  const taken = new Set<string>();
+  return names.map((name, index) => {
+    const number = /-0*(\d+)$/.exec(name)?.[1] ?? "";
+    const initials = name.match(/(?<!\p{L})\p{L}/gu) ?? [];
+    const wanted = [...initials, ...(name.match(/\p{L}/gu) ?? [])].map(
+      (letter) => letter.toUpperCase() + number,
+    );
+    const letter = wanted.find((one) => !taken.has(one)) ?? String(index + 1);
+    taken.add(letter);
+    return letter;
+  });
 }
 
-/** Whether one number in the name is larger by one, and all else is the same. */
-function isNext(before: string, name: string): boolean {
-  const a = before.split(/(\d+)/);
-  const b = name.split(/(\d+)/);
-  const different = a.flatMap((part, i) => (part === b[i] ? [] : [i]));
-  const [at] = different;
-  // Every second part is a number.
-  return (
-    a.length === b.length && different.length === 1 && at % 2 === 1 && Number(a[at]) + 1 === Number(b[at])
-  );
-}
-
-/** "a", "a and b", "a, b and c"; of more than `most` the rest is counted. */
-export function listed(items: readonly string[], most = Number.POSITIVE_INFINITY): string {
-  const shown =
-    items.length <= most ? items : [...items.slice(0, most - 1), `${items.length - most + 1} more`];
-  if (shown.length < 2) return shown.join("");
-  return `${shown.slice(0, -1).join(", ")} and ${shown[shown.length - 1]}`;
-}
-
-/** The first and the last of many: "host-02 … host-40". */
-export function span(names: readonly string[]): string {
-  return names.length === 1 ? names[0] : `${names[0]} … ${names[names.length - 1]}`;
+/** "cp2" of `prod/control-plane-2`, "vc1" of `prod/vcenter-1`. */
+export function abbreviated(name: string): string {
+  const words = endOf(name).match(/\p{L}+/gu) ?? [];
+  const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
+  return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
 }
 
 /** "1 host", "2,500 hosts". */
 export function counted(count: number, word: string): string {
-  return `${grouped(count)} ${word}${count === 1 ? "" : "s"}`;
-}
-
-/** A whole number with thousands separated. */
-export function grouped(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
+  return `${formatCount(count)} ${word}${count === 1 ? "" : "s"}`;
 }

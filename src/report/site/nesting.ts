@@ -1,11 +1,10 @@
 /**
  * Which box is in which. A host or domain is drawn inside the domain whose loss takes it down, and that inside the next.
  * A picture can show one such chain; what else a host or domain needs (one of two feeds, a switch, storage, a hardware
- * batch across racks) becomes a badge on it.
+ * batch across racks) becomes a bar: see bars.ts.
  */
 
 import type { Requirement } from "../../model/domains.ts";
-import type { Host } from "../../model/hosts.ts";
 import type { Model } from "../../model/model.ts";
 
 /** Stands for the site itself, which is in no domain. */
@@ -16,11 +15,6 @@ export interface Nesting {
   readonly parentOfDomain: readonly number[];
   /** By host: the domain it is in, or SITE. Hosts that are instances are inside those instead. */
   readonly domainOfHost: readonly number[];
-  /** By domain: drawn as a box; if not, as a badge on what hangs on it. */
-  readonly isBox: readonly boolean[];
-  /** What is needed and not shown by the boxes around, by domain and by host. */
-  readonly badgesOfDomain: readonly (readonly Requirement[])[];
-  readonly badgesOfHost: readonly (readonly Requirement[])[];
 }
 
 /** Levels that are places, the outermost first: where something stands is drawn rather than what it is fed from. */
@@ -31,42 +25,10 @@ export function nest(model: Model): Nesting {
   const ancestors = ancestorsOf(model);
   const parentOfDomain = domains.map(({ requirements }) => chosen(model, ancestors, requirements));
   const domainOfHost = hosts.map((host) =>
-    instanceOf(host) >= 0 ? SITE : chosen(model, ancestors, host.requirements),
+    host.nestedIn !== undefined ? SITE : chosen(model, ancestors, host.requirements),
   );
   encloseRoots(model, parentOfDomain, domainOfHost);
-
-  const isNeeded = new Set(
-    [...domains, ...hosts].flatMap(({ requirements }) => requirements.flatMap((r) => r.domains)),
-  );
-  const holds = new Set([...parentOfDomain, ...domainOfHost]);
-  const isBox = domains.map(
-    ({ effect }, domain) => holds.has(domain) || (effect === "down" && !isNeeded.has(domain)),
-  );
-  const around = (inner: number) => chainOf(inner, parentOfDomain);
-  return {
-    parentOfDomain,
-    domainOfHost,
-    isBox,
-    badgesOfDomain: domains.map(({ requirements }, domain) =>
-      unshown(requirements, around(parentOfDomain[domain])),
-    ),
-    badgesOfHost: hosts.map(({ requirements }, host) => unshown(requirements, around(domainOfHost[host]))),
-  };
-}
-
-/** The instance a host is, or -1: a host of its own. */
-export function instanceOf(host: Host): number {
-  return host.nestedIn ?? -1;
-}
-
-/** By instance: hosts of inner clusters that it is. */
-export function nestedHosts({ hosts }: Model): ReadonlyMap<number, readonly number[]> {
-  const found = new Map<number, number[]>();
-  hosts.forEach((host, index) => {
-    const instance = instanceOf(host);
-    if (instance >= 0) found.set(instance, [...(found.get(instance) ?? []), index]);
-  });
-  return found;
+  return { parentOfDomain, domainOfHost };
 }
 
 /** A domain and all it is drawn in, from the inside out. */
@@ -161,25 +123,4 @@ const UNKNOWN = -1;
 /** Larger is further inside; UNKNOWN for what is no place. */
 function placeRank(level: string): number {
   return PLACES.indexOf(level.toLowerCase());
-}
-
-/** Requirements that the boxes around do not show, each once. */
-function unshown(requirements: readonly Requirement[], around: readonly number[]): Requirement[] {
-  const left = new Map<string, Requirement>();
-  for (const requirement of requirements) {
-    const { effect, need, domains } = requirement;
-    const isSimple = effect === "down" && need === domains.length;
-    const parts = isSimple
-      ? domains
-          .filter((domain) => !around.includes(domain))
-          .map((domain) => ({ effect, need: 1, domains: [domain] }))
-      : [requirement];
-    for (const part of parts) left.set(keyOf(part), part);
-  }
-  return [...left.values()];
-}
-
-/** Equal for requirements that say the same. */
-export function keyOf({ effect, need, domains }: Requirement): string {
-  return `${effect} ${need} ${domains.join(" ")}`;
 }

@@ -1,7 +1,6 @@
 /** The script: what is made to happen at which time, with a failure process for each part that a line makes fail. */
 import { fixed } from "../../kernel/distributions.ts";
-import type { Domain } from "../../model/domains.ts";
-import type { Host } from "../../model/hosts.ts";
+import type { FailureProcess } from "../../model/failures.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
 import type { Name } from "../language/reference.ts";
 import type { ScriptLine } from "../language/script.ts";
@@ -15,7 +14,7 @@ const NAMES_IN_CAUSE = 3;
 
 /** Compiles the script; what it makes fail must be complete. */
 export function compileScript(compilation: Compilation): ScriptedEvent[] {
-  const { names, domains, hosts } = compilation;
+  const { names, domains, hosts, instances } = compilation;
   const { script, horizon } = compilation.scenario;
   return (script?.lines ?? []).flatMap((line, i): ScriptedEvent[] => {
     const path = ["script", i];
@@ -43,7 +42,8 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     ];
     const cause = causeOf(compilation, things);
     const [{ kind, indices: named, cluster }] = found;
-    const process = (owner: "domain" | "host", all: readonly (Domain | Host)[]) =>
+    const crashes = line.for === undefined;
+    const process = (owner: FailureProcess["owner"], all: readonly { readonly name: string }[]) =>
       indices(owner).map((subject) =>
         compilation.addProcess([...path, "fail"], {
           name: `${all[subject].name} script ${i + 1}`,
@@ -61,8 +61,14 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
         at,
         cause,
         part: cluster === undefined ? { kind, index: named[0] } : { kind: "cluster", index: cluster },
-        processes: isFailure ? [...process("domain", domains), ...process("host", hosts)] : [],
-        instances: isFailure ? indices("instance") : [],
+        processes: isFailure
+          ? [
+              ...process("domain", domains),
+              ...process("host", hosts),
+              ...(crashes ? [] : process("instance", instances)),
+            ]
+          : [],
+        instances: isFailure && crashes ? indices("instance") : [],
         maintenance: isFailure ? [] : indices("host"),
       },
     ];
@@ -71,15 +77,12 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 
 /** Fields that mean nothing for what is named. */
 function checkFields(compilation: Compilation, path: Path, line: ScriptLine, found: readonly Found[]): void {
-  const has = (kind: PartKind) => found.some((one) => one.kind === kind);
-  for (const key of ["for", "effect"] as const) {
-    if (line[key] !== undefined && (line.maintain !== undefined || has("instance")))
-      compilation.report(
-        [...path, key],
-        `"${key}" is for domains and hosts that fail: work takes the time its change says, and a crashed guest is started again`,
-        true,
-      );
-  }
+  const refuse = (key: "for" | "effect", why: string) => {
+    if (line[key] !== undefined) compilation.report([...path, key], `"${key}" is for ${why}`, true);
+  };
+  if (line.maintain !== undefined) refuse("for", "what fails: work takes the time its change says");
+  if (line.maintain !== undefined || found.some(({ kind }) => kind === "instance"))
+    refuse("effect", "domains and hosts that fail");
 }
 
 function causeOf(compilation: Compilation, things: readonly Name[]): number {

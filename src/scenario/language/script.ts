@@ -11,15 +11,15 @@ import { list, map, named, optional, required, shown, type Type, text, type Valu
 /** A line of the script. */
 export const line = map({
   at: required(duration, "when it happens"),
-  fail: optional(
-    names,
-    "what fails: domains, hosts (prod/esx-03), groups of hosts, clusters; or instances, which are started again",
-  ),
+  fail: optional(names, "what fails: domains, hosts (prod/esx-03), groups of hosts, clusters, instances"),
   maintain: optional(
     names,
     "hosts, groups of hosts or clusters that are emptied and taken out of service, once",
   ),
-  for: optional(positiveDuration, "how long it stays failed; to the end unless given"),
+  for: optional(
+    positiveDuration,
+    "how long it stays failed, whatever is restarted; unless given to the end, but an instance only crashes",
+  ),
   effect: optional(effect, "what becomes of hosts that fail, or are in what fails; down unless given"),
 });
 

@@ -1,7 +1,4 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
-import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
 import { LineCounter, type Node, parseDocument, visit } from "yaml";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
 import { managementOf } from "../language/management.ts";
@@ -9,7 +6,7 @@ import { type Scenario, scenario as scenarioType } from "../language/scenario.ts
 import { isMap, type RawMap } from "../paths.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
-import { allRight, errorAt, ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
+import { errorAt, ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
 import { strangersIn } from "./strangers.ts";
 import { takeVariants, writtenInVariant } from "./variants.ts";
 
@@ -21,6 +18,8 @@ export interface Resolved {
   /** That of its file, or of the variant it is. */
   readonly name: string;
   readonly scenario: Scenario;
+  /** What a person wrote of it, with the changes of its variant and from outside. */
+  readonly written: RawMap;
   /** What is in force, in the words of the language, defaults filled in. */
   readonly raw: RawMap;
   /** Every value with where it comes from. */
@@ -38,26 +37,28 @@ export interface Resolved {
   readonly overrides: Readonly<Record<string, unknown>>;
 }
 
-/** Reads a scenario file. ScenarioError when its content is wrong, a system error when it cannot be read. */
-export function loadScenario(path: string): Resolved {
-  return parseScenario(readFileSync(path, "utf8"), path);
+/** All that says what a scenario is, as plain data. */
+export interface Written {
+  readonly text: string;
+  /** For messages; and what it is called, unless it is a variant. */
+  readonly fileName: string;
+  readonly ownName: string;
+  /** Values by path (`clusters.prod.hosts.esx.count`: 16; null takes a key away), over those of the variant; and perhaps a `name`. */
+  readonly overrides: Readonly<Record<string, unknown>>;
+  /** Files that it names. */
+  readonly files: FileTexts;
+  readonly variant?: string;
 }
 
 /**
- * Reads a scenario, or one of its variants. `fileName` names it, is in messages, and says where its CSV files are.
- * `overrides` are values by path (`clusters.prod.hosts.esx.count`: 16; null takes a key away), over those of the variant, and
- * perhaps a `name`; `fileTexts` stand for files it names. ScenarioError with all problems; RangeError for a variant that is
- * not among those in the scenario.
+ * Reads a scenario, or one of its variants; `textOf` is asked for files that are not among its own. ScenarioError with all problems;
+ * RangeError for a variant that is not among those in the scenario.
  */
-export function parseScenario(
-  text: string,
-  fileName: string,
-  overrides: Readonly<Record<string, unknown>> = {},
-  fileTexts: FileTexts = {},
-  variant?: string,
+export function readScenario(
+  { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
+  textOf = notAtHand,
 ): Resolved {
   const { file, data } = writtenIn(text, fileName);
-  const ownName = ownNameOf(fileName);
   const { base, variants, findings: wrongVariants } = takeVariants(data, ownName);
   const changes = variant === undefined ? {} : variants.get(variant);
   if (changes === undefined) throw new RangeError(`${fileName} has no variant ${JSON.stringify(variant)}`);
@@ -78,6 +79,7 @@ export function parseScenario(
   return {
     name: String(name),
     scenario,
+    written,
     raw: reading.raw,
     values: bySection(reading.values),
     source,
@@ -89,18 +91,9 @@ export function parseScenario(
   };
 }
 
-/** The text of a file that is named in a scenario and lies beside it. */
-function textOf(name: string, source: Source): string {
-  try {
-    return readFileSync(resolve(dirname(source.fileName), name), "utf8");
-  } catch (error) {
-    const message = `${JSON.stringify(name)} cannot be read (${(error as NodeJS.ErrnoException).code})`;
-    throw scenarioError(source, [{ path: ["script", "file"], message }]);
-  }
-}
-
-function ownNameOf(fileName: string): string {
-  return basename(fileName).replace(/\.ya?ml$/, "");
+function notAtHand(name: string, source: Source): string {
+  const message = `${JSON.stringify(name)} is not among the files that came with the scenario`;
+  throw scenarioError(source, [{ path: ["script", "file"], message }]);
 }
 
 /** What a file holds, in whatever words: maps, lists and scalars. ScenarioError when it is no YAML, or no map. */
@@ -129,25 +122,6 @@ function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
   if (old.length <= MOST_OLD) return new ScenarioError(problems, source.text);
   const message = `and more: this is the language of 0.1.0; "quorate convert ${source.fileName}" prints it as it is written now`;
   return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }], source.text);
-}
-
-/** A scenario as it is written, then each of its variants. ScenarioError with what is wrong in any of them. */
-export function parseVariants(
-  text: string,
-  fileName: string,
-  overrides: Readonly<Record<string, unknown>> = {},
-): Resolved[] {
-  const { name: _, ...changes } = overrides;
-  const { variants } = takeVariants(writtenIn(text, fileName).data, ownNameOf(fileName));
-  const readVariant = (name: string) => () => parseScenario(text, fileName, changes, {}, name);
-  return allRight([() => parseScenario(text, fileName, overrides), ...[...variants.keys()].map(readVariant)]);
-}
-
-/** SHA-256 of the text and of the files it names, in hex: names a scenario in results. */
-export function scenarioHash(text: string, files: FileTexts): string {
-  const hash = createHash("sha256").update(text);
-  for (const name of Object.keys(files).sort()) hash.update(JSON.stringify([name, files[name]]));
-  return hash.digest("hex");
 }
 
 /** Deepest nesting of maps and lists, which have a pair between them. */

@@ -28,6 +28,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
 function inside(parent: RawMap, key: string, next: string): unknown {
   if (!Object.hasOwn(parent, key) || parent[key] === null) parent[key] = {};
   if (typeof parent[key] === "number") parent[key] = { count: parent[key] };
+  if (key === "failures" && typeof parent[key] === "string") parent[key] = { from: parent[key] };
   if (parent[key] === next) parent[key] = { [next]: {} };
   return parent[key];
 }

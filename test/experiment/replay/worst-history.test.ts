@@ -1,7 +1,5 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { Simulation } from "../../../src/engine/simulation.ts";
-import { initialHosts } from "../../../src/experiment/replay/initial-hosts.ts";
 import { worstHistory } from "../../../src/experiment/replay/worst-history.ts";
 import { worstOutage } from "../../../src/experiment/replay/worst-outage.ts";
 import { readStoredRun } from "../../../src/experiment/run/stored-run.ts";
@@ -78,19 +76,3 @@ const RARELY_DOWN = `clusters:
   site: {platform: plain, hosts: {host: {count: 2, failures: {failure: {mtbf: 10y, mttr: 36h}}}}}
 services: {pair: {needs: 1 of host}}
 `;
-
-test("initialHosts says where instances are when a replication begins", () => {
-  const text = `clusters:
-  site:
-    platform: plain
-    hosts: {host: {count: 2, cpu: 8, memory: 64GiB}}
-    instances: {vm: {count: 2, apart: host}}
-services: {s: {needs: vm}}
-`;
-  const model = modelOf(text);
-  const hosts = initialHosts(model, "1");
-  expect([...hosts].sort()).toEqual([0, 1]);
-  const simulation = new Simulation(model);
-  simulation.begin("1", 0);
-  expect(simulation.moment().instances.map(({ host }) => host)).toEqual(hosts);
-});

@@ -3,6 +3,11 @@
  * of a browser.
  */
 
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+
+export const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
 /** Opens all that is folded. */
 export const OPEN_ALL = `for (const details of document.querySelectorAll("details")) details.open = true`;
 

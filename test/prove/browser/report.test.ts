@@ -1,6 +1,5 @@
 /** The page of a run and of a comparison, as it is in a real browser. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,9 +9,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { formatAvailability, formatDurationInterval, formatNines } from "../../../src/format/format.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
-import { chromiumIsMissing, startChromium, type Visit, visit } from "./chromium.ts";
+import { browserIsMissing, startBrowser, type Visit, visit } from "./browsers.ts";
+import { NAMES, scenario } from "./hostile.ts";
 import {
   ALL_TEXT,
+  AXE_SOURCE,
   axeViolations,
   CHARTS,
   FOCUS,
@@ -24,39 +25,9 @@ import {
   WIDTHS,
 } from "./in-page.ts";
 
-/** Names that would be markup, a script or an attribute if a page took them for it; "/" and "|" are not allowed in one. */
-const NAMES = {
-  title: `<script>document.title = "taken"</script> & <b>bold</b> "><img src=x onerror=alert(1)>`,
-  cluster: `"><img src=x onerror=alert(1)>`,
-  failure: `<svg onload=alert(2)>`,
-  service: `<script>alert("3")<\\script>`,
-  other: `it's \u202e 'any' &amp; \${x} {{y}} 😀 -->`,
-};
-
-/** Two of three hosts have to be up; hosts fail so often that there is something to see everywhere. */
-function scenario(mttr: string, names = NAMES): string {
-  const { title, cluster, failure, service, other } = names;
-  return JSON.stringify({
-    title,
-    horizon: "3y",
-    domains: { rack: { count: 3, failures: { power: { mtbf: "4000h", mttr: "3h" } } } },
-    clusters: {
-      [cluster]: {
-        platform: "plain",
-        hosts: { host: { count: 3, in: "rack", failures: { [failure]: { mtbf: "1000h", mttr } } } },
-      },
-    },
-    services: {
-      [service]: { needs: "2 of host", objective: "99.9%" },
-      [other]: { needs: "1 of host" },
-    },
-  });
-}
-
-const isMissing = chromiumIsMissing();
+const isMissing = browserIsMissing("chromium");
 const folder = mkdtempSync(join(tmpdir(), "quorate-browser-"));
 const PAGES = { run: join(folder, "run", "report.html"), comparison: join(folder, "both", "report.html") };
-const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const LIGHT: BrowserContextOptions = { colorScheme: "light", viewport: { width: 1280, height: 900 } };
 const DARK: BrowserContextOptions = { ...LIGHT, colorScheme: "dark" };
 const NARROW: BrowserContextOptions = { ...LIGHT, viewport: { width: 360, height: 740 } };
@@ -75,7 +46,7 @@ beforeAll(async () => {
     const { code, stderr } = await quorate([...args, "--replications", "60", "--quiet"], folder);
     if (code !== 0 && code !== 99) throw new Error(stderr);
   }
-  browser = await startChromium();
+  browser = await startBrowser("chromium");
 });
 
 afterAll(async () => {
@@ -137,8 +108,10 @@ describe.skipIf(isMissing).each(["run", "comparison"] as const)("the page of a %
       await withPage(path, options, async ({ page }) => {
         await page.evaluate(OPEN_ALL);
         const charts = await page.evaluate<ShownChart[]>(CHARTS);
-        // Of each run: by cause, by what was waited for, durations, years, the worst history twice; and the differences.
-        expect(charts.length).toBeGreaterThanOrEqual(kind === "run" ? 6 : 13);
+        // Of each run: by cause, by what was waited for, durations, years; and the differences.
+        expect(charts.length).toBeGreaterThanOrEqual(kind === "run" ? 4 : 9);
+        for (const drawing of [".picture", ".close-up"])
+          expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
         for (const { classes, width, height, leastText } of charts) {
           expect(classes).toEqual([size]);
           expect(width).toBeGreaterThan(250);

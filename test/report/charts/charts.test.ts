@@ -1,17 +1,11 @@
 /** What holds for every chart: clean text, the same bytes each time, nothing of a name ever becomes markup. */
 
 import { describe, expect, test } from "vitest";
-import {
-  drawIntervals,
-  drawShares,
-  drawSurvival,
-  drawTimeline,
-  drawYears,
-} from "../../../src/report/charts/index.ts";
+import { drawIntervals, drawShares, drawSurvival, drawYears } from "../../../src/report/charts/index.ts";
 import { DARK, LIGHT } from "../../../src/report/charts/theme.ts";
 import { widthOf } from "../../../src/report/svg/text.ts";
-import { allElements, parseXml, type XmlElement } from "../site/strict-xml.ts";
 import { HOSTILE, read } from "./read-chart.ts";
+import { allElements, parseXml, type XmlElement } from "./strict-xml.ts";
 
 /** Every chart with names in all places where names go. */
 function drawAll(names: readonly string[], id: string): Record<string, string> {
@@ -23,7 +17,6 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
     { x: 5, share: 0.5, lower: 0.4, upper: 0.6 },
     { x: 50, share: 0, lower: 0, upper: 0.1 },
   ];
-  const spans = [{ from: 5, to: 20, state: "down" } as const];
   const all = {
     intervals: drawIntervals({
       ...words,
@@ -45,14 +38,6 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
       id: `${id}-years`,
       budget: 60,
       variants: names.map((name) => ({ label: name, downtimes: [0, 5, 400] })),
-    }),
-    timeline: drawTimeline({
-      ...words,
-      id: `${id}-timeline`,
-      axis: c,
-      from: 0,
-      to: 30,
-      rows: names.map((name) => ({ label: name, group: name, value: name, spans })),
     }),
   };
   return all as Record<string, string>;
@@ -147,9 +132,9 @@ test("the same bytes each time, whatever was drawn before", () => {
 test("ids of two sets of charts on a page are all different, and begin with the chart's", () => {
   const page = [...plain, ...Object.entries(drawAll(["one"], "b"))].map(([, chart]) => chart).join("");
   const ids = [...page.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
-  expect(ids).toHaveLength(2 * 5 * 2 * 2);
+  expect(ids).toHaveLength(2 * 4 * 2 * 2);
   expect(new Set(ids).size).toBe(ids.length);
-  expect(ids.every((id) => /^[ab]-(intervals|shares|survival|years|timeline)-/.test(id))).toBe(true);
+  expect(ids.every((id) => /^[ab]-(intervals|shares|survival|years)-/.test(id))).toBe(true);
 });
 
 test("both themes have all colours", () => {

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import type { IntervalChart } from "../../../src/report/charts/index.ts";
 import { drawIntervals } from "../../../src/report/charts/index.ts";
 import { widthOf } from "../../../src/report/svg/text.ts";
-import { allElements, type XmlElement } from "../site/strict-xml.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
+import { allElements, type XmlElement } from "./strict-xml.ts";
 
 const WORDS = { id: "chart", title: "A title", description: "A description." };
 const PLAIN: Omit<IntervalChart, "rows"> = {

@@ -1,5 +1,5 @@
 /** A chart read back from its SVG: what stands where. */
-import { allElements, parseXml, textOf, type XmlElement } from "../site/strict-xml.ts";
+import { allElements, parseXml, textOf, type XmlElement } from "./strict-xml.ts";
 
 export interface Point {
   readonly x: number;

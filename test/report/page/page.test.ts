@@ -104,7 +104,7 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
       const widths = [...table.querySelectorAll("tr:not(.group)")].map(({ children }) => children.length);
       expect(new Set(widths).size).toBe(1);
     }
-    for (const figure of document.querySelectorAll("figure")) {
+    for (const figure of document.querySelectorAll("figure:has(.chart)")) {
       expect(figure.querySelectorAll("svg[role=img]").length).toBeGreaterThan(0);
       expect(figure.querySelectorAll("table")).toHaveLength(1);
     }

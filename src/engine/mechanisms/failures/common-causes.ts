@@ -57,7 +57,7 @@ export class CommonCauses {
     const { model, engine } = context;
     const { timers, arrays } = engine;
     const causes = model.commonCauses;
-    this.#clockTimer = timers.block(causes.length, (cause) => {
+    this.#clockTimer = timers.troubles(causes.length, (cause) => {
       context.events.sourceFailing(context.sources.firstCommonCause + cause);
       this.occur(cause);
     });

@@ -1,6 +1,6 @@
 /**
  * Failure processes: each alternates between working for a lifetime and being failed until it is repaired, on a clock
- * of its own that nothing else in the model stops. Its owner (a host or a domain) is down while any of its processes
+ * of its own that nothing else in the model stops. Its owner (a host, an instance or a domain) is down while any of its processes
  * is failed; a process of a host may have another effect. Lifetimes and repair times come from streams of the process,
  * so a process fails at the same moments in every variant that contains it.
  *
@@ -34,6 +34,8 @@ export class Failures {
   readonly #repair: readonly Distribution[];
   readonly #crew: Int32Array;
   readonly #subject: Int32Array;
+  /** As a part. */
+  readonly #owner: Int32Array;
   readonly #isOfHost: Uint8Array;
   readonly #lifetimeStream: Int32Array;
   readonly #repairStream: Int32Array;
@@ -59,12 +61,12 @@ export class Failures {
     const { timers } = engine;
     const count = model.processes.length;
     this.#crews = new RepairCrews(model, engine);
-    this.#failTimer = engine.timers.block(count, (process) => {
+    this.#failTimer = engine.timers.troubles(count, (process) => {
       context.events.sourceFailing(process);
       this.#fail(process);
     });
     this.#repairTimer = engine.timers.block(count, (process) => this.#repaired(process));
-    this.#warningTimer = engine.timers.block(count, (process) => this.#warn(process));
+    this.#warningTimer = engine.timers.troubles(count, (process) => this.#warn(process));
     this.#lifetime = model.processes.map(({ lifetime }) => lifetime);
     this.#age = Float64Array.from(model.processes, ({ owner, subject, age = Number.NaN }) =>
       owner === "host" ? age - (model.hosts[subject].joins ?? 0) : age,
@@ -72,6 +74,7 @@ export class Failures {
     this.#repair = model.processes.map(({ repair }) => repair);
     this.#crew = Int32Array.from(model.processes, ({ crew }) => crew);
     this.#subject = Int32Array.from(model.processes, ({ subject }) => subject);
+    this.#owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
     this.#isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string) =>
       Int32Array.from(model.processes, (process) => engine.stream(`${process.name}|${purpose}`));
@@ -144,8 +147,9 @@ export class Failures {
     return hazard(this.#lifetime[process], Number.isNaN(age) ? now - this.#livesSince[process] : age + now);
   }
 
-  /** Fails a process that is not failed as if its clock had run out; its repair takes so long, s, or is drawn if that is NaN. */
+  /** Fails a process, unless it is failed, as if its clock had run out; its repair takes so long, s, or is drawn if that is NaN. */
   failNow(process: number, repair: number): void {
+    if (this.#isFailed[process] === 1) return;
     const { queue } = this.#context.engine;
     queue.cancel(this.#failTimer + process);
     this.#givenRepair[process] = repair;
@@ -171,7 +175,17 @@ export class Failures {
     if (this.#isFailed[process] === 1 && end <= this.#givenEnd[process]) return;
     this.#givenEnd[process] = end;
     this.strike(process);
+    this.#repairAt(process, end);
+  }
+
+  /** Ends at this instant what `strikeFor` began. */
+  mend(process: number): void {
+    this.#repairAt(process, this.#context.engine.queue.now);
+  }
+
+  #repairAt(process: number, end: number): void {
     if (this.#isFailed[process] === 0) return;
+    const { queue } = this.#context.engine;
     const { incident } = queue;
     queue.incident = this.#incident[process];
     queue.schedule(this.#repairTimer + process, end);
@@ -231,10 +245,8 @@ export class Failures {
   }
 
   #fail(process: number): void {
-    const { model, parts, events } = this.#context;
-    const subject = this.#subject[process];
-    const part = this.#isOfHost[process] === 1 ? subject : parts.firstDomain + subject;
-    events.incidentOpened(model.processes[process].cause, part);
+    const { model, events } = this.#context;
+    events.incidentOpened(model.processes[process].cause, this.#owner[process]);
     this.#break(process);
   }
 

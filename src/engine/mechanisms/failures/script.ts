@@ -19,7 +19,7 @@ export class Script {
     this.#failures = failures;
     this.#maintenance = maintenance;
     const { model, engine } = context;
-    this.#timer = engine.timers.block(model.script.length, (event) => this.happen(event));
+    this.#timer = engine.timers.troubles(model.script.length, (event) => this.happen(event));
   }
 
   start(): void {

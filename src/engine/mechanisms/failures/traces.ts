@@ -25,7 +25,7 @@ export class Traces {
     this.#failures = failures;
     const { model, engine } = context;
     const count = model.traces.length;
-    this.#outageTimer = engine.timers.block(count, (trace) => this.#strike(trace));
+    this.#outageTimer = engine.timers.troubles(count, (trace) => this.#strike(trace));
     this.#blockTimer = engine.timers.block(count, (trace) => this.#beginBlock(trace));
     this.#streams = Int32Array.from(model.traces, ({ name }) => engine.stream(`${name}|trace`));
     this.#next = engine.arrays.int32(count);
@@ -77,8 +77,7 @@ export class Traces {
   #strike(trace: number): void {
     const { model, parts, events } = this.#context;
     const { cause, starts, durations, processes } = model.traces[trace];
-    const { owner, subject } = model.processes[processes[this.#next[trace]]];
-    events.incidentOpened(cause, owner === "host" ? subject : parts.firstDomain + subject);
+    events.incidentOpened(cause, parts.ownerOf(model.processes[processes[this.#next[trace]]]));
     const start = starts[this.#next[trace]];
     while (this.#next[trace] < starts.length && starts[this.#next[trace]] === start) {
       const outage = this.#next[trace]++;

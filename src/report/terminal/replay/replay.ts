@@ -5,9 +5,9 @@ import { formatDayMinute, formatDayTime } from "../../../format/day-time.ts";
 import { formatCount, formatDuration } from "../../../format/format.ts";
 import { formatSpan } from "../../../format/span.ts";
 import { YEAR } from "../../../text/units.ts";
+import { everyLine, foldedLines, type Line, type Tone } from "../../account/event-text.ts";
 import type { Appearance, Colors } from "../appearance.ts";
 import { wrap } from "../wrap.ts";
-import { everyLine, foldedLines, type Line, type Tone } from "./event-text.ts";
 import type { Told } from "./told.ts";
 
 /** Incidents listed with their outages. */

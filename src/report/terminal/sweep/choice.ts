@@ -10,8 +10,8 @@ import {
   formatDurationInterval,
   formatExactPercent,
 } from "../../../format/format.ts";
+import { nameList } from "../../account/name-list.ts";
 import type { Appearance } from "../appearance.ts";
-import { nameList } from "../name-list.ts";
 import { wrap } from "../wrap.ts";
 import { costsDiffer, designText, priceOf, shortNames } from "./names.ts";
 

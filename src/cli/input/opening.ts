@@ -1,0 +1,67 @@
+/** What the page of `quorate play` opens with, from a scenario file or a run's folder. */
+import { basename } from "node:path";
+import { firstWithOutage } from "../../experiment/replay/first-with-outage.ts";
+import { replaySource } from "../../experiment/replay/source.ts";
+import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
+import { readResult } from "../../experiment/result/read.ts";
+import { readManifest } from "../../experiment/result/read-manifest.ts";
+import { formatDuration } from "../../format/format.ts";
+import type { Model } from "../../model/model.ts";
+import type { Opening } from "../../play/contents.ts";
+import { howSeldom } from "../../report/how-seldom.ts";
+import { LEAD } from "../../report/time/film.ts";
+import { SCENARIO_FILE } from "../../results/run-folder.ts";
+import { compile, ownNameOf } from "../../scenario/index.ts";
+import { UsageError } from "../../usage-error.ts";
+import { parseVariant } from "./variant.ts";
+
+export interface OpeningOptions {
+  /** s */
+  readonly at?: number;
+  readonly replication?: number;
+  readonly seed?: string;
+  readonly variant?: string;
+}
+
+/** Rejects as `replaySource` throws, and with a UsageError for options that do not fit what was read. */
+export async function readOpening(
+  path: string,
+  options: OpeningOptions,
+): Promise<{ model: Model; opening: Opening }> {
+  const { scenario, seed, run } = replaySource(path, options.seed);
+  if (run !== undefined && options.variant !== undefined)
+    throw new UsageError(`${path} is a run of one design; --variant is for scenario files`);
+  const resolved = run?.resolved ?? parseVariant(scenario.text, path, options.variant);
+  const model = run?.model ?? compile(resolved);
+  if (options.at !== undefined && options.at > model.horizon) {
+    throw new UsageError(
+      `--at is ${formatDuration(options.at)} after the beginning of a history, which ends after ${formatDuration(model.horizon)}`,
+    );
+  }
+  const worst = run !== undefined && options.replication === undefined ? await worstIn(path) : undefined;
+  const isFree = run === undefined && options.at === undefined;
+  const replication =
+    options.replication ?? (isFree ? firstWithOutage(model, seed) : worst?.replication) ?? 0;
+  const { overrides, files, variant } = resolved;
+  // The page is sent around: it does not say where the file was.
+  const fileName = run === undefined ? basename(path) : SCENARIO_FILE;
+  const opening = {
+    name: model.name,
+    written: { text: scenario.text, fileName, ownName: ownNameOf(fileName), overrides, files, variant },
+    history: { seed, replication, branch: worst?.branch },
+    at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - LEAD),
+    why: worst && whyWorst(worst),
+  };
+  return { model, opening };
+}
+
+async function worstIn(folder: string): Promise<WorstHistory | undefined> {
+  const manifest = readManifest(folder);
+  return manifest.kind === "run" ? worstOfRun(await readResult(folder, manifest.run)) : undefined;
+}
+
+function whyWorst({ service, longest, apart, of }: WorstHistory): string {
+  return apart === undefined
+    ? `Of ${of} histories, ${service} was down longest in this one.`
+    : howSeldom(service, longest.duration, apart);
+}

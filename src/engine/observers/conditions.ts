@@ -1,0 +1,167 @@
+/** What each part is doing, in a word, for whoever shows a history: all of them at a moment, or those that have changed. */
+import { NONE } from "../../kernel/none.ts";
+import { CONDITIONS, type Condition, type Moment, type MomentChanges } from "../../model/moment.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventName, Events } from "../mechanisms/events.ts";
+import { HOST_UP, LOST, OFF, STARTING } from "../state/state.ts";
+import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
+import type { Reasons } from "./reasons.ts";
+
+/** By the phases of state.ts. */
+const OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
+
+/** Events after which the host or instance that they name first may be in another condition. */
+const OF_HOST = [
+  "effectBegan",
+  "effectEnded",
+  "hostSlowed",
+  "hostJoined",
+  "hostLost",
+  "hostReturned",
+  "hostBooting",
+  "hostStaysDown",
+  "maintenanceBegan",
+  "maintenanceEnded",
+  "hostTakenOut",
+  "hostDegraded",
+] satisfies EventName[];
+const OF_INSTANCE = [
+  "instanceLost",
+  "instanceWaiting",
+  "instanceStranded",
+  "operatorCalled",
+  "instanceStarting",
+  "instanceRunning",
+  "instanceMoved",
+] satisfies EventName[];
+
+export class Conditions {
+  readonly listener: Partial<Events>;
+  readonly #context: Context;
+  readonly #reasons: Reasons;
+  /** As far as it has been recorded. */
+  readonly #known: Moment;
+  /** By instance: 1 from the start of a migration, which may have waited for its turn, to its end. */
+  readonly #isMigrating: Uint8Array;
+  readonly #touched = new Set<number>();
+  #rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
+
+  /** To be called before the engine is sealed. */
+  constructor(context: Context, reasons: Reasons) {
+    this.#context = context;
+    this.#reasons = reasons;
+    const { model, engine, parts, state } = context;
+    this.#known = {
+      conditions: engine.arrays.uint8(parts.count),
+      hosts: engine.arrays.int32(parts.count).fill(NONE),
+    };
+    const touch = (part: number) => void this.#touched.add(part);
+    const touchInstance = (instance: number) => touch(parts.firstInstance + instance);
+    const touchOwner = (process: number) => touch(parts.ownerOf(model.processes[process]));
+    const touchHost = (host: number) => {
+      touch(host);
+      for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
+        touchInstance(instance);
+    };
+    this.#isMigrating = engine.arrays.uint8(model.instances.length);
+    const migrates = (flag: number) => (instance: number) => {
+      this.#isMigrating[instance] = flag;
+      touchInstance(instance);
+    };
+    this.listener = {
+      ...Object.fromEntries(OF_HOST.map((name) => [name, touchHost])),
+      ...Object.fromEntries(OF_INSTANCE.map((name) => [name, touchInstance])),
+      migrationStarted: migrates(1),
+      migrationEnded: migrates(0),
+      partChanged: touch,
+      processFailed: touchOwner,
+      processRepaired: touchOwner,
+    };
+  }
+
+  /** A replication has been brought up: changes are those from here on. */
+  begin(): void {
+    const { conditions, hosts } = this.moment();
+    this.#known.conditions.set(conditions);
+    this.#known.hosts.set(hosts);
+    this.take();
+  }
+
+  /** Looks at every part. */
+  moment(): Moment {
+    const { conditions, hosts } = this.#known;
+    return {
+      conditions: conditions.map((_, part) => CONDITIONS.indexOf(this.#of(part))),
+      hosts: hosts.map((_, part) => this.#hostOf(part)),
+    };
+  }
+
+  /** Notes what an event has changed, once all that follows from it at once has happened. */
+  record(): void {
+    if (this.#touched.size === 0) return;
+    const { conditions, hosts } = this.#known;
+    for (const part of this.#touched) {
+      const condition = CONDITIONS.indexOf(this.#of(part));
+      const host = this.#hostOf(part);
+      if (condition === conditions[part] && host === hosts[part]) continue;
+      conditions[part] = condition;
+      hosts[part] = host;
+      this.#rows.push([this.#context.engine.queue.now, part, condition, host]);
+    }
+    this.#touched.clear();
+  }
+
+  /** The changes since the last call. */
+  take(): MomentChanges {
+    const rows = this.#rows;
+    this.#rows = [];
+    const column = (index: number) => rows.map((row) => row[index]);
+    return {
+      times: new Float64Array(column(0)),
+      parts: new Int32Array(column(1)),
+      conditions: new Uint8Array(column(2)),
+      hosts: new Int32Array(column(3)),
+    };
+  }
+
+  #hostOf(part: number): number {
+    const { state, parts } = this.#context;
+    if (part < parts.firstInstance || part >= parts.firstDomain) return NONE;
+    const host = state.hostOf[part - parts.firstInstance];
+    return host === NONE ? this.#known.hosts[part] : host;
+  }
+
+  #of(part: number): Condition {
+    const { firstInstance, firstDomain } = this.#context.parts;
+    if (part < firstInstance) return this.#ofHost(part);
+    if (part < firstDomain) return this.#ofInstance(part - firstInstance);
+    return this.#reasons.up[part] === 1 ? "up" : "down";
+  }
+
+  #ofHost(host: number): Condition {
+    const { state } = this.#context;
+    if (state.hostPhase[host] !== HOST_UP) return OF_HOST_PHASE[state.hostPhase[host]];
+    if (state.isCutOff(host)) return "cut-off";
+    if (state.stalled[host] === 1) return "stalled";
+    if (state.isolated[host] > 0 || state.isAgentDead[host] === 1) return "isolated";
+    if (state.draining[host] > 0) return "emptying";
+    return state.networkShare[host] < 1 || state.cpuShare[host] < 1 ? "slow" : "up";
+  }
+
+  #ofInstance(instance: number): Condition {
+    const { state } = this.#context;
+    if (state.phase[instance] === OFF) return "off";
+    if (state.phase[instance] === STARTING) return "starting";
+    if (state.phase[instance] === LOST) return this.#ofLost(instance);
+    if (state.available[instance] === 1) return this.#isMigrating[instance] === 0 ? "up" : "migrating";
+    if (state.faults[instance] > 0) return "down";
+    return state.isCutOff(state.hostOf[instance]) ? "cut-off" : "stalled";
+  }
+
+  #ofLost(instance: number): Condition {
+    const phase = this.#reasons.instancePhase[instance];
+    if (phase === DETECTION) return "lost";
+    if (phase === OPERATOR) return "needs-people";
+    return phase === RESTART ? "queued" : "stranded";
+  }
+}

@@ -1,0 +1,58 @@
+/** The answer of `quorate run`, told while it sharpens: the same histories, stages and intervals, without tables. */
+import type { ReplicationRunner } from "../../../workers/task.ts";
+import type { Model } from "../../model/model.ts";
+import type { Interval } from "../../statistics/interval.ts";
+import { unavailabilities } from "../metrics/service/unavailability.ts";
+import { ExperimentRecord, recordedModel } from "../record/record.ts";
+import { replicate } from "../replicate/replicate.ts";
+import { simulatedBy } from "../run/method.ts";
+import { replanned } from "../run/pilot.ts";
+import { planOf } from "../run/plan.ts";
+
+export interface Answer {
+  /** By service: the share of the time in which it is down, at 95 % confidence. */
+  readonly unavailabilities: readonly Interval[];
+  readonly replications: number;
+  readonly isFinal: boolean;
+}
+
+const CONFIDENCE = 0.95;
+
+/** Intervals from fewer histories promise too much; one with branches tells what thousands of plain ones do. */
+const LEAST = { forced: 5, plain: 20 };
+
+/** Tells ever better answers, and the final one last. Rejects as the runner does. */
+export async function sharpen(
+  runner: ReplicationRunner,
+  model: Model,
+  seed: string,
+  tell: (answer: Answer) => void,
+): Promise<void> {
+  const [simulated] = (await simulatedBy([runner], [model], { seed })) ?? [];
+  const least = simulated.runner.plan === undefined ? LEAST.plain : LEAST.forced;
+  const record = new ExperimentRecord(recordedModel(model));
+  const answer = (isFinal: boolean): Answer => ({
+    unavailabilities: unavailabilities(
+      model.services,
+      [...model.services.keys()],
+      (service) => record.services[service],
+      CONFIDENCE,
+    ),
+    replications: record.replications,
+    isFinal,
+  });
+  let plan = await planOf(simulated, model, { seed, confidence: CONFIDENCE });
+  while (plan !== undefined && record.replications < plan.replications) {
+    const first = record.replications;
+    await replicate(simulated.runner, { seed, first, count: plan.replications - first }, ({ batches }) => {
+      record.add(batches);
+      if (record.replications >= least) tell(answer(false));
+    });
+    plan = replanned(
+      plan,
+      record.services.map(({ downtimeShares }) => downtimeShares.values()),
+      CONFIDENCE,
+    );
+  }
+  tell(answer(true));
+}

@@ -1,0 +1,40 @@
+/** How many replications a run begins with. */
+import type { Model } from "../../model/model.ts";
+import { HISTORIES } from "../histories.ts";
+import { recordedModel } from "../record/record.ts";
+import type { Simulated } from "./method.ts";
+import type { RunOptions } from "./options.ts";
+import { planReplications, REPLICATIONS_MIN } from "./pilot.ts";
+import { KNOWN_WELL, type Plan, type PrecisionGoal } from "./precision.ts";
+
+type PlanOptions = Omit<RunOptions, "workers" | "folder" | "migrations" | "version">;
+
+/** How many replications to run, found by a pilot if need be; undefined when it was stopped before that was known. */
+export async function planOf(
+  simulated: Simulated,
+  model: Model,
+  options: PlanOptions,
+): Promise<Plan | undefined> {
+  const { seed, confidence, batchSize, signal, onProgress } = options;
+  const goal = goalOf(simulated, options);
+  if (typeof goal === "number") return { replications: goal, pilotReplications: 0, services: [] };
+  const started = performance.now();
+  return planReplications(simulated.runner, recordedModel(model), seed, goal, confidence, {
+    pilot: simulated.pilot,
+    batchSize,
+    signal,
+    onProgress: (done, of) =>
+      onProgress?.({ phase: "pilot", done, of, elapsed: (performance.now() - started) / 1000 }),
+  });
+}
+
+/** A number of replications, or what decides it: at most so many as the events allow. */
+function goalOf(
+  { events: ofEach }: Simulated,
+  { replications: goal = KNOWN_WELL }: PlanOptions,
+): number | PrecisionGoal {
+  if (typeof goal === "number" || goal.events === undefined) return goal;
+  if (ofEach === undefined) return HISTORIES;
+  const most = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / ofEach));
+  return { ...goal, maximum: Math.min(goal.maximum, most) };
+}

@@ -1,0 +1,20 @@
+/** What the command puts into the page, as JSON. */
+import type { History } from "../experiment/replay/history.ts";
+import type { Written } from "../scenario/load/load.ts";
+
+/** A site, and where in which history it is first seen. */
+export interface Opening {
+  readonly name: string;
+  readonly written: Written;
+  readonly history: History;
+  /** s */
+  readonly at: number;
+  /** Why it is this history, if it is the worst of a run. */
+  readonly why?: string;
+}
+
+export interface Contents {
+  readonly openings: readonly Opening[];
+  /** The script of worker.ts. */
+  readonly worker: string;
+}

@@ -1,0 +1,72 @@
+/** The keyboard. */
+import { clock, session } from "./state/session.ts";
+
+export const KEYS_TOLD =
+  "Space plays, ← → go event by event, N and P to outages, U undoes. In the site, arrows move and Enter chooses.";
+
+export function toOutage(direction: 1 | -1): void {
+  const where =
+    direction < 0
+      ? "before this"
+      : clock.until.value < clock.horizon.value
+        ? "in what has been simulated ahead so far"
+        : "after this";
+  session.problem.value = clock.toOutage(direction) ? "" : `There is no outage ${where}.`;
+}
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  " ": () => clock.toggle(),
+  k: () => clock.toggle(),
+  arrowright: () => clock.step(1),
+  arrowleft: () => clock.step(-1),
+  n: () => toOutage(1),
+  p: () => toOutage(-1),
+  u: () => session.undo(),
+};
+
+/** Keys that mean something where the focus is are left to that. */
+export function onKey(event: KeyboardEvent): void {
+  const { key, ctrlKey, metaKey, altKey, defaultPrevented } = event;
+  const takers = [
+    "dialog, select, textarea, input[type=text]",
+    key === " " && "button, summary",
+    key.startsWith("Arrow") && "input",
+  ];
+  const isTaken = (event.target as Element).closest(takers.filter(Boolean).join()) !== null;
+  const action = KEYS[key.toLowerCase()];
+  if (action === undefined || isTaken || defaultPrevented || ctrlKey || metaKey || altKey) return;
+  event.preventDefault();
+  action();
+}
+
+const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+
+/** In the picture, which is one stop of the Tab key: an arrow moves the focus to the nearest button that way. */
+export function moveFocus(event: KeyboardEvent): void {
+  if (!Object.hasOwn(DIRECTIONS, event.key)) return;
+  event.preventDefault();
+  const [x, y] = DIRECTIONS[event.key];
+  const from = (event.target as Element).getBoundingClientRect();
+  const candidates = [...(event.currentTarget as Element).querySelectorAll("button")].map((button) => {
+    const to = button.getBoundingClientRect();
+    const [right, left, down, up] = [
+      to.left - from.right,
+      from.left - to.right,
+      to.top - from.bottom,
+      from.top - to.bottom,
+    ];
+    const ahead = x > 0 ? right : x < 0 ? left : y > 0 ? down : up;
+    const aside = x === 0 ? Math.max(0, right, left) : Math.max(0, down, up);
+    return { button, distance: ahead < -1 ? Infinity : ahead + 3 * aside };
+  });
+  const next =
+    event.target === event.currentTarget
+      ? candidates
+      : candidates.filter(({ distance }) => distance < Infinity).sort((a, b) => a.distance - b.distance);
+  next[0]?.button.focus();
+}

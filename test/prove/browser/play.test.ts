@@ -1,0 +1,197 @@
+/** The page of `quorate play`, used in real browsers and compared with the command line. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { ReplayedEvent } from "../../../src/experiment/replay/replay.ts";
+import { formatAvailability, formatDuration } from "../../../src/format/format.ts";
+import { loadScenario, run } from "../../../src/index.ts";
+import { Story } from "../../../src/report/account/story.ts";
+import { quorate } from "../../end-to-end/quorate.ts";
+import { found } from "../../found.ts";
+import { useTemporaryFolder } from "../../results/temporary-folder.ts";
+import { BROWSERS, browserIsMissing, startBrowser } from "./browsers.ts";
+import { NAMES, scenario } from "./hostile.ts";
+import { AXE_SOURCE, axeViolations, HANDLERS, WIDTHS } from "./in-page.ts";
+import { DESK, PHONE, player, scenarioFile } from "./player.ts";
+
+const inFolder = useTemporaryFolder();
+const REFERENCE = scenarioFile("opencenter-vsphere");
+
+/** From now on `heard` has the events of services that threads send: all digits, of which the page shows few. */
+const LISTEN = `{
+  window.heard = [];
+  const post = MessagePort.prototype.postMessage;
+  MessagePort.prototype.postMessage = function (...message) {
+    this.onmessage = ({ data }) => heard.push(...(data.value?.events?.filter?.(({ event }) => event.startsWith("service")) ?? []));
+    post.apply(this, message);
+  };
+} 0`;
+
+describe.each(BROWSERS)("in %s", (name) => {
+  if (browserIsMissing(name)) return void test.skip("there is none");
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await startBrowser(name);
+  });
+  afterAll(() => browser.close());
+  const open = (file: string, options?: Parameters<typeof player>[3]) =>
+    player(browser, inFolder(), [file, "-k", "0"], options);
+
+  test.each(["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])(
+    "%s: play, break a rack, read the outcome, and have the same from the script on the command line",
+    async (site) => {
+      const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
+      await press("Play");
+      await sees(".clock", /day [1-9]/);
+      await press("Pause");
+      await page.getByLabel("Time in the whole history").fill("0.01");
+      await sees(".whole", "The whole history");
+      await select("Speed", "10×");
+      await choose("rack-1");
+      await sees(".forecast", / down \d/);
+      const foreseen = await page.locator(".forecast li").allTextContents();
+      await page.evaluate(LISTEN);
+      await press("Break it");
+      await sees(".outcome", "down");
+      await watches();
+      const [longest] = (await textOf(".outcome")).split(", ");
+      expect(foreseen).toContain(longest);
+      await sees(".whole", "The whole history");
+      await press("Copy as script");
+      const script = page.getByLabel("Script", { exact: true });
+      await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
+      await press("Copy");
+      await sees("dialog [role=status]", /Copied|Selected/);
+      writeFileSync(
+        inFolder("played.yaml"),
+        readFileSync(scenarioFile(site), "utf8") + (await script.inputValue()),
+      );
+      const command = (await textOf("dialog pre")).split(" ").slice(1);
+      const { stdout } = await quorate([...command, "--from", "3.65d", "--json"], inFolder());
+      const told: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
+      const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
+      expect(
+        new Story(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
+      ).toEqual(told.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
+      found(`${told.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
+    },
+  );
+
+  test("vCenter is broken and mended, two hosts at once, one is maintained; all is undone", async () => {
+    const { page, press, choose, sees, select, watches } = await open(REFERENCE);
+    await select("History", "only what I break");
+    await select("Speed", "10×");
+    await page.locator('.cell[title="vcenter-1"]').click();
+    await press("until I mend it");
+    await press("Break it");
+    await watches();
+    await page.getByLabel("Time in the whole history").fill("0.002");
+    await sees(".service.down", "management-plane");
+    await press("Mend prod/vcenter-1");
+    await sees(".outcome", `management-plane down ${formatDuration(0.002 * 365 * 86_400)}`);
+    await watches();
+    await choose("host-01");
+    await page.getByLabel("How long").fill("5 GB");
+    await sees(".forecast", /duration|time/);
+    await page.getByLabel("How long").fill("90m");
+    await press("Break it, and choose another");
+    await choose("host-02");
+    await press("Break it");
+    await sees("article", /You broke prod\/host-01, -02.*\+1 h 30 min/);
+    await watches();
+    await choose("host-07");
+    await press("Maintain it");
+    await sees("article", /migrated.*back from maintenance/);
+    for (let i = 0; i < 5; i++) await page.keyboard.press("u");
+    await sees(".whole", "The whole history 0 failures; no outage");
+  });
+
+  test("the same rack costs vSphere minutes, and KubeVirt without fencing hours", async () => {
+    const { press, choose, sees, select } = await open(REFERENCE);
+    await select("Beside it", "on kubevirt");
+    await choose("rack-1");
+    await sees(".forecast", /vsphere.*api down \d min.*kubevirt.*api down \d h/);
+    await press("Break it");
+    await sees(".close-up", /vsphere.*api down \d min.*kubevirt.*api down \d h/);
+  });
+
+  test("a change gives the answer of a run of the changed scenario; a wrong one is told and changes nothing", async () => {
+    const { page, press, sees, textOf } = await open(REFERENCE);
+    await press("Change and see");
+    const type = async (text: string) => {
+      await page.getByLabel("array outage, every").selectText();
+      await page.keyboard.type(text);
+      await page.keyboard.press("Tab");
+    };
+    await type("5 GB");
+    await sees(".problem", /opencenter-vsphere.yaml:\d+:\d+/);
+    await type("5y");
+    writeFileSync(
+      inFolder("changed.yaml"),
+      readFileSync(REFERENCE, "utf8").replace("array: {}", "array: {failures: {outage: {mtbf: 5y}}}"),
+    );
+    const { services } = await run(loadScenario(inFolder("changed.yaml")));
+    await sees(".progress", /changed: \d+ histories, as quorate run says/);
+    const expected = services.map(({ metrics }) =>
+      Object.values(formatAvailability(metrics.availability)).join(" "),
+    );
+    expect(await textOf(".long-run")).toBe(expected.join("\n"));
+  });
+
+  test("with keys alone", async () => {
+    const { page, sees } = await open(REFERENCE);
+    const keys = async (...all: string[]) => {
+      for (const key of all) await page.keyboard.press(key);
+    };
+    await page.locator(".service").last().focus();
+    await keys("Tab", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter");
+    await sees("dialog h2", "rack-2");
+    await keys("Escape");
+    await sees(":focus", /^rack-2/);
+    await keys("Enter", "Tab", "Tab", "Tab", "Tab", "Enter");
+    await sees("article", /You broke rack-2.*declared dead/);
+    await keys("k", "p");
+    await sees(".clock", "day 0 00:00:00.0");
+    await sees(".pane > [role=status]", "Down: worker-capacity, management-plane");
+  });
+
+  test("names with markup are text, and the policy lets no other script run", async () => {
+    writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
+    const { page, press, sees, textOf } = await open("hostile.yaml");
+    await press("Change and see");
+    await sees(".whole", "The whole history");
+    await press("Next outage");
+    for (const text of Object.values(NAMES)) expect(await textOf("#page")).toContain(text);
+    expect(await page.locator("#page :is(script, img)").count()).toBe(0);
+    expect(await page.evaluate(HANDLERS)).toEqual([]);
+    expect(await page.locator("meta[http-equiv]").getAttribute("content")).toMatch(
+      /^default-src 'none'(?!.*unsafe)/,
+    );
+  });
+
+  test.each([
+    ["desk, light", "opencenter-vsphere", { ...DESK, colorScheme: "light" }],
+    ["desk, dark", "two-hundred-servers-openstack", { ...DESK, colorScheme: "dark" }],
+    ["phone, light", "nested-three-deep", { ...PHONE, colorScheme: "light" }],
+    ["phone, dark", "opencenter-vsphere", { ...PHONE, colorScheme: "dark" }],
+  ] as const)("%s, %s: axe finds nothing, and nothing scrolls sideways", async (_, site, options) => {
+    const { page, press, choose, sees, select } = await open(scenarioFile(site), options);
+    await page.evaluate(`${AXE_SOURCE}; 0`);
+    const expectClean = async () => {
+      // Colours take a moment to change.
+      await page.waitForTimeout(700);
+      expect(await page.evaluate(axeViolations())).toEqual([]);
+      const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
+      expect(content).toBeLessThanOrEqual(window);
+    };
+    await choose("rack-1");
+    await sees(".forecast", "down");
+    await expectClean();
+    await press("Break it, and choose another");
+    await sees(".service.down", "down");
+    await expectClean();
+    await select("Beside it", "on kubevirt");
+    await press("Change and see");
+    await expectClean();
+  });
+});
