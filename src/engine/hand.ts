@@ -47,13 +47,13 @@ export class Hand {
   }
 
   /**
-   * For each of the deeds, done now and alone: the services that it interrupts within so long, s, or until the horizon, if nothing
+   * For each of the deeds, done now and alone: the services that it interrupts within so long, s, also beyond the horizon, if nothing
    * else begins to fail meanwhile. Nothing remains of it; what was recorded and not taken before is lost.
    */
   lookAhead(deeds: readonly (() => void)[], within: number): Interruption[][] {
     const simulation = this.#simulation;
-    const { model, engine } = simulation.context;
-    const until = Math.min(engine.queue.now + within, model.horizon);
+    const { engine } = simulation.context;
+    const until = engine.queue.now + within;
     const before = simulation.snapshot();
     const anyway = this.#downtimes(() => {}, until);
     const outcomes = deeds.map((deed) =>

@@ -78,3 +78,10 @@ test("the scenario that is saved has the variant, the changes and the script", (
     2,
   ]);
 });
+
+test("a domain that is called like a group of hosts can stand in the script", () => {
+  const { scenario } = new Simulator(design("openshift-foundation")).asText([
+    { verb: "fail", part: "hall-1", at: 1 },
+  ]);
+  expect(compile(parseScenario(scenario, "t.yaml")).script.at(-1)?.part.kind).toBe("domain");
+});

@@ -27,7 +27,7 @@ export function stillOf(model: Model, history: History, time: number): Still {
 
 /** What a reader must know where a part without letters may not have been tried; otherwise empty. */
 export function untriedOf({ plan, fates }: Still): string {
-  return plan.scale === "folded"
-    ? `Of so large a site only the loss of ${counted(fates.size, "domain")} was tried.`
-    : "";
+  if (plan.scale !== "folded") return "";
+  if (fates.size === 0) return "Of so many hosts no loss was tried.";
+  return `Of so large a site only the loss of ${counted(fates.size, "domain")} was tried.`;
 }

@@ -31,7 +31,12 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const words = isFailure
       ? "domain, host, group of hosts, cluster or instance"
       : "host, group of hosts or cluster";
-    const found = things.flatMap((thing) => names.find(thing, kinds, words) ?? []);
+    // Hosts that are called like a domain can be told by their cluster; the domain has no other name.
+    const kindsOf = ({ name }: Name): PartKind[] =>
+      isFailure && names.has(name, ["domain"]) && !Object.hasOwn(compilation.scenario.clusters, name)
+        ? ["domain"]
+        : kinds;
+    const found = things.flatMap((thing) => names.find(thing, kindsOf(thing), words) ?? []);
     if (found.length < things.length) return [];
     checkFields(compilation, path, line, found);
     // An effect is one on hosts: of a domain, on those in it.

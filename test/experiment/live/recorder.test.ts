@@ -134,7 +134,7 @@ test("what is seen ahead is what then happens, if nothing else fails", () => {
   for (const part of ["rack-1", "tor-2", "array", "prod/vcenter-1"]) {
     const act = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
     recorder.setActs([]);
-    const [ahead] = recorder.lookAhead(secondsOf(act.at), [act], Infinity);
+    const [ahead] = recorder.lookAhead(secondsOf(act.at), [act], 4 * 86_400);
     recorder.setActs([act]);
     const { outages } = new Story(recorder.record(0, Infinity).events);
     expect(ahead.length).toBeGreaterThan(0);

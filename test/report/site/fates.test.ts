@@ -45,3 +45,8 @@ test("afterwards two voters share a host: all is up, and more fragile", () => {
     },
   ]);
 });
+
+test("a whole hour is looked at, also at the end of the history", () => {
+  const { plan, fates } = at(model.horizon - 2);
+  expect(fateSentences(plan, fates).map(({ lasts }) => lasts)).toEqual([true, false]);
+});

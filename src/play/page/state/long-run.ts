@@ -42,6 +42,14 @@ export class LongRun {
     await threads[0].sharpen(this.#seed, THREADS, proxy(run), proxy(tell));
   }
 
+  /** The scenario that it is the answer of. */
+  async text(): Promise<string> {
+    const asking = new AbortController();
+    const { scenario } = await (await startThread(this.#design, asking.signal)).asText([]);
+    asking.abort();
+    return scenario;
+  }
+
   /** What is known so far stays. */
   stop(): void {
     this.#work.abort();

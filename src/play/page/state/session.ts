@@ -15,7 +15,7 @@ export interface Choices {
   /** By path, as in a variant. */
   readonly changes: Readonly<Record<string, unknown>>;
   readonly history: History;
-  /** Nothing fails by chance. */
+  /** Nothing fails by chance, or by the script of the scenario. */
   readonly isQuiet: boolean;
   /** In what the site beside it differs. */
   readonly beside: Pick<Design, "platform" | "variant"> | undefined;
@@ -83,11 +83,18 @@ export class Session {
     );
   }
 
-  /** Does it now, on all sites, and plays what follows unless more is to be done first. What was done to the part later is forgotten. */
+  /** Does it now, on all sites, and plays what follows unless more is to be done first. What was done to the part within that time is forgotten. */
   do(deed: Deed, plays: boolean): void {
     const time = this.clock.time.value;
     const at = instantAfter(time, this.acts.value);
-    const kept = this.acts.value.filter((act) => act.part !== deed.part || secondsOf(act.at) <= time);
+    const end = endOfAct({ ...deed, at });
+    const kept = this.acts.value.filter(
+      (act) =>
+        act.part !== deed.part ||
+        deed.verb !== "fail" ||
+        secondsOf(act.at) <= time ||
+        secondsOf(act.at) > end,
+    );
     batch(() => {
       this.#change([...kept, { ...deed, at }]);
       this.clock.watch(secondsOf(at), secondsOf(at));
@@ -127,7 +134,7 @@ export class Session {
   async #open(design: Design, choices: Choices, ended: AbortSignal): Promise<Site> {
     const { history, isQuiet } = choices;
     const thread = await startThread(
-      isQuiet ? { ...design, overrides: { ...design.overrides, only: "script" } } : design,
+      isQuiet ? { ...design, overrides: { ...design.overrides, only: "script", script: null } } : design,
       ended,
     );
     const begun = await thread.begin(history);

@@ -77,11 +77,9 @@ function textsOf({ thread, plan }: Site) {
   return thread.asText(session.acts.value.filter(({ part }) => plan.fullNames.includes(part)));
 }
 
-export function Save({ site }: { readonly site: Site }) {
+export function Save({ text }: { readonly text: () => Promise<string> }) {
   const save = async () => {
-    const href = URL.createObjectURL(
-      new Blob([(await textsOf(site)).scenario], { type: "application/yaml" }),
-    );
+    const href = URL.createObjectURL(new Blob([await text()], { type: "application/yaml" }));
     Object.assign(document.createElement("a"), { href, download: FILE }).click();
   };
   return (
@@ -113,7 +111,7 @@ function Script({ site, onClose }: { readonly site: Site; readonly onClose: () =
         <button type="button" class="main" onClick={copy}>
           Copy
         </button>
-        <Save site={site} />
+        <Save text={async () => (await textsOf(site)).scenario} />
         <span role="status">{outcome}</span>
       </p>
       <p>The same outages on the command line:</p>

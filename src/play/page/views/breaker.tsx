@@ -105,7 +105,7 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
   const isWrong = typeof deed === "string";
   return (
     <>
-      <h3>If it fails now, for</h3>
+      <h3>If it fails now, and you and chance do nothing more, for</h3>
       <p class="buttons">
         {USUAL.map((text) => (
           <button
@@ -161,11 +161,11 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
 
 function Forecast({ site, deed }: { readonly site: Site; readonly deed: Deed }) {
   const { model, fullNames } = site.plan;
-  const within = Math.min(FURTHEST, (deed.lasts ?? 0) / 1000 + AFTERWARDS);
+  const within = Math.min(FURTHEST, model.horizon - clock.time.peek(), (deed.lasts ?? 0) / 1000 + AFTERWARDS);
   const [outcome] =
     useAnswer(() => site.thread.lookAhead(clock.time.peek(), [deed], within), JSON.stringify(deed)) ?? [];
   const nothing = fullNames.includes(deed.part)
-    ? `No service would go down by it within ${formatDuration(within)}.`
+    ? `It adds no downtime within ${formatDuration(within)}.`
     : "There is no such part.";
   return (
     <ul>

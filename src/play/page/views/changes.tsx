@@ -34,8 +34,11 @@ export function Changes() {
             aria-label="Text of the scenario"
             defaultValue={text}
           />
-          <button type="button" onClick={() => session.choose({ text: area.current?.value ?? text })}>
-            Use this text
+          <button
+            type="button"
+            onClick={() => session.choose({ text: area.current?.value ?? text, changes: {} })}
+          >
+            Use this text, instead of the fields
           </button>
         </details>
         <p class="buttons">
@@ -46,7 +49,7 @@ export function Changes() {
           >
             Back to as written
           </button>
-          <Save site={site} />
+          <Save text={() => site.longRun.text()} />
         </p>
       </div>
     </section>

@@ -78,6 +78,7 @@ function Pane({ site }: { readonly site: Site }) {
       {session.sites.value.length > 1 && (
         <h2>
           {nameOf(site)}{" "}
+          {Object.keys(session.choices.value.changes).length > 0 && <small>with your changes </small>}
           {begun.leftOut.length > 0 && <small>with its own defaults for {begun.leftOut.join(", ")}</small>}
         </h2>
       )}
