@@ -8,9 +8,9 @@
 # lost switches; here it is Longhorn's own software, after whose outages people reset one VM after the other.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99694 % (99.99688 to 99.99700 %)
-#   worker-capacity: available 99.99607 % (99.99602 to 99.99613 %)
-#   management-plane: available 99.9999880 % (99.9999868 to 99.9999888 %)
+#   kubernetes-api: available 99.99696 % (99.99675 to 99.99716 %)
+#   worker-capacity: available 99.99610 % (99.99587 to 99.99632 %)
+#   management-plane: available 99.9999886 % (99.9999871 to 99.9999897 %)
 title: Three years of twenty hosts on SUSE Harvester
 horizon: 3y
 domains:

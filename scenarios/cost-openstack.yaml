@@ -8,13 +8,13 @@
 # 1,610 kUSD, nearly all of it staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99702 % (99.99693 to 99.99710 %)
-#   worker-capacity: available 99.99306 % (99.99287 to 99.99323 %)
-#   keystone: available 99.9999628 % (99.9999614 to 99.9999643 %)
-#   nova: available 99.9999174 % (99.9999141 to 99.9999204 %)
-#   neutron: available 99.9999174 % (99.9999141 to 99.9999204 %)
-#   cinder: available 99.9999174 % (99.9999141 to 99.9999204 %)
-#   management-plane: available 99.9999174 % (99.9999141 to 99.9999204 %)
+#   kubernetes-api: available 99.99703 % (99.99690 to 99.99713 %)
+#   worker-capacity: available 99.99311 % (99.99297 to 99.99325 %)
+#   keystone: available 99.9999638 % (99.9999627 to 99.9999648 %)
+#   nova: available 99.9999166 % (99.9999140 to 99.9999191 %)
+#   neutron: available 99.9999166 % (99.9999140 to 99.9999191 %)
+#   cinder: available 99.9999166 % (99.9999140 to 99.9999191 %)
+#   management-plane: available 99.9999166 % (99.9999140 to 99.9999191 %)
 title: Three years of twenty hosts on OpenStack
 horizon: 3y
 domains:

@@ -7,9 +7,9 @@
 # 1,233 kUSD, most of it staff and licences; what the downtime costs is small beside them.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99636 % (99.99624 to 99.99646 %)
-#   worker-capacity: available 99.99271 % (99.99260 to 99.99282 %)
-#   management-plane: available 99.99550 % (99.99538 to 99.99561 %)
+#   kubernetes-api: available 99.99634 % (99.99628 to 99.99641 %)
+#   worker-capacity: available 99.99273 % (99.99264 to 99.99281 %)
+#   management-plane: available 99.99548 % (99.99539 to 99.99558 %)
 title: Three years of twenty hosts on VMware vSphere
 horizon: 3y
 domains:

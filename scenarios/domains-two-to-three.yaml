@@ -16,9 +16,9 @@
 #     the same with `warmUp: 183d` in the file                           (after)
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.99999233 % (99.99999216 to 99.99999250 %)
-#   hosted-control-plane: available 99.99999233 % (99.99999216 to 99.99999250 %)
-#   three-members: available 99.999716 % (99.999710 to 99.999722 %)
+#   foundation-management: available 99.99999225 % (99.99999208 to 99.99999243 %)
+#   hosted-control-plane: available 99.99999225 % (99.99999208 to 99.99999243 %)
+#   three-members: available 99.999716 % (99.999709 to 99.999722 %)
 title: A database over two failure domains, three from the middle of the year on
 # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
 domains:

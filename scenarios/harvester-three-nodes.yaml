@@ -6,11 +6,11 @@
 # three servers each crash makes all volumes hang for eight seconds, long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99997903 % (99.99997891 to 99.99997916 %)
-#   production-workers: available 99.9998231 % (99.9998217 to 99.9998244 %)
-#   staging-api: available 99.999739 % (99.999728 to 99.999748 %)
-#   dev-api: available 99.999744 % (99.999733 to 99.999754 %)
-#   management-plane: available 99.99999370 % (99.99999358 to 99.99999381 %)
+#   production-api: available 99.99997901 % (99.99997890 to 99.99997911 %)
+#   production-workers: available 99.9998227 % (99.9998214 to 99.9998239 %)
+#   staging-api: available 99.999743 % (99.999732 to 99.999752 %)
+#   dev-api: available 99.999744 % (99.999734 to 99.999753 %)
+#   management-plane: available 99.99999369 % (99.99999358 to 99.99999379 %)
 title: Harvester on three servers of 64 GB
 people:
   engineers: {}

@@ -8,11 +8,11 @@
 # Production API and management are down for some two and some three hours a year; on three servers it is seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.97946 % (99.97922 to 99.97989 %)
-#   production-workers: available 99.97998 % (99.97977 to 99.98039 %)
-#   staging-api: available 99.97705 % (99.97684 to 99.97751 %)
-#   dev-api: available 99.97993 % (99.97972 to 99.98035 %)
-#   management-plane: available 99.9624 % (99.9619 to 99.9633 %)
+#   production-api: available 99.97935 % (99.97914 to 99.97975 %)
+#   production-workers: available 99.97988 % (99.97969 to 99.98026 %)
+#   staging-api: available 99.97695 % (99.97676 to 99.97737 %)
+#   dev-api: available 99.97984 % (99.97966 to 99.98022 %)
+#   management-plane: available 99.9623 % (99.9617 to 99.9632 %)
 title: Harvester on two servers, the documented mistake
 people:
   engineers: {}

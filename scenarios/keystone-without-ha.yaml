@@ -8,12 +8,12 @@
 # notice; evacuations wait only when a compute dies meanwhile, which is rare.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999896 % (99.99999879 to 99.99999899 %)
-#   worker-capacity: available 99.9999995 % (99.9999985 to 99.9999996 %)
-#   every-worker: available 99.996324 % (99.996281 to 99.996365 %)
-#   keystone: available 99.97485 % (99.97475 to 99.97494 %)
-#   nova: available 99.97485 % (99.97475 to 99.97494 %)
-#   management-plane: available 99.97485 % (99.97475 to 99.97494 %)
+#   kubernetes-api: available 99.99999896 % (99.99999880 to 99.99999899 %)
+#   worker-capacity: available 99.99999954 % (99.99999943 to 99.99999961 %)
+#   every-worker: available 99.996318 % (99.996272 to 99.996363 %)
+#   keystone: available 99.97484 % (99.97473 to 99.97494 %)
+#   nova: available 99.97484 % (99.97473 to 99.97494 %)
+#   management-plane: available 99.97484 % (99.97473 to 99.97494 %)
 title: Keystone without high availability
 people:
   engineers: {count: 2}

@@ -13,9 +13,9 @@
 # `recovery: fence-agent` that takes minutes.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.996225 % (99.996187 to 99.996270 %)
-#   all-vms: available 99.99578 % (99.99573 to 99.99585 %)
-#   management-plane: available 99.99998803 % (99.99998775 to 99.99998825 %)
+#   half-the-vms: available 99.99624 % (99.99619 to 99.99630 %)
+#   all-vms: available 99.99582 % (99.99576 to 99.99589 %)
+#   management-plane: available 99.99998796 % (99.99998772 to 99.99998820 %)
 title: Kubermatic Virtualization, the least highly available installation
 domains:
   rack: {count: 3}

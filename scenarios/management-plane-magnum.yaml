@@ -9,16 +9,16 @@
 # Masakari restarts through Nova. So a cluster suffers from the controllers only where a server dies meanwhile.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.97458 % (99.97429 to 99.97488 %)
-#     infrastructure alone 99.9999210 % (99.9999195 to 99.9999225 %)
-#   magnum: available 99.97458 % (99.97429 to 99.97488 %)
-#     infrastructure alone 99.9999210 % (99.9999195 to 99.9999225 %)
-#   a-etcd: available 99.9999585 % (99.9999575 to 99.9999594 %)
-#   b-etcd: available 99.9999583 % (99.9999573 to 99.9999592 %)
-#   a-api: available 99.9999575 % (99.9999564 to 99.9999584 %)
-#   b-api: available 99.9999538 % (99.9999528 to 99.9999547 %)
-#   a-workload: available 99.999794 % (99.999784 to 99.999803 %)
-#   all-apis: available 99.9999503 % (99.9999492 to 99.9999513 %)
+#   nova: available 99.97436 % (99.97404 to 99.97468 %)
+#     infrastructure alone 99.9999218 % (99.9999204 to 99.9999232 %)
+#   magnum: available 99.97436 % (99.97404 to 99.97468 %)
+#     infrastructure alone 99.9999218 % (99.9999204 to 99.9999232 %)
+#   a-etcd: available 99.9999597 % (99.9999589 to 99.9999606 %)
+#   b-etcd: available 99.9999597 % (99.9999589 to 99.9999606 %)
+#   a-api: available 99.9999585 % (99.9999574 to 99.9999594 %)
+#   b-api: available 99.9999550 % (99.9999540 to 99.9999560 %)
+#   a-workload: available 99.999791 % (99.999781 to 99.999801 %)
+#   all-apis: available 99.9999514 % (99.9999503 to 99.9999523 %)
 title: Magnum over Kubernetes clusters on OpenStack
 domains:
   rack: {count: 3}

@@ -11,11 +11,11 @@
 # as long as one of three pods and two of three nodes are left.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.99999045 % (99.99999007 to 99.99999081 %)
-#   rancher-etcd: available 99.9999752 % (99.9999740 to 99.9999757 %)
-#   rancher: available 99.9999752 % (99.9999740 to 99.9999757 %)
-#   guest-api: available 99.9999807 % (99.9999797 to 99.9999813 %)
-#   guest-workload: available 99.999328 % (99.999320 to 99.999337 %)
+#   harvester-control-plane: available 99.99999061 % (99.99999035 to 99.99999086 %)
+#   rancher-etcd: available 99.9999752 % (99.9999745 to 99.9999756 %)
+#   rancher: available 99.9999752 % (99.9999745 to 99.9999756 %)
+#   guest-api: available 99.9999806 % (99.9999798 to 99.9999812 %)
+#   guest-workload: available 99.999322 % (99.999316 to 99.999329 %)
 title: Rancher in VMs on Harvester, which it manages
 domains:
   rack: {count: 3}

@@ -13,10 +13,10 @@
 # where the layer below was back after two.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.99999490 % (99.99999473 to 99.99999507 %)
-#   platform-etcd: available 99.99694 % (99.99680 to 99.99707 %)
-#   tenant-etcd: available 99.99684 % (99.99669 to 99.99698 %)
-#   application: available 99.99637 % (99.99622 to 99.99651 %)
+#   servers: available 99.99999485 % (99.99999462 to 99.99999506 %)
+#   platform-etcd: available 99.99700 % (99.99686 to 99.99713 %)
+#   tenant-etcd: available 99.99692 % (99.99677 to 99.99706 %)
+#   application: available 99.99646 % (99.99631 to 99.99660 %)
 title: Pods on VMs on VMs on servers
 domains:
   rack: {count: 3}

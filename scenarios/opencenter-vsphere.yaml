@@ -10,12 +10,12 @@
 # `quorate explain` tells for every number whether it is set here, a default of vSphere, or an assumption.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.9536 % (99.9517 to 99.9555 %)
-#     infrastructure alone 99.99781 % (99.99772 to 99.99792 %)
-#   worker-capacity: available 99.9482 % (99.9458 to 99.9506 %)
-#     infrastructure alone 99.99364 % (99.99350 to 99.99378 %)
-#   management-plane: available 99.99573 % (99.99557 to 99.99588 %)
-#     infrastructure alone 99.99693 % (99.99679 to 99.99706 %)
+#   kubernetes-api: available 99.9542 % (99.9530 to 99.9555 %)
+#     infrastructure alone 99.99785 % (99.99778 to 99.99791 %)
+#   worker-capacity: available 99.9496 % (99.9481 to 99.9510 %)
+#     infrastructure alone 99.99373 % (99.99365 to 99.99381 %)
+#   management-plane: available 99.99579 % (99.99570 to 99.99589 %)
+#     infrastructure alone 99.99700 % (99.99693 to 99.99708 %)
 title: openCenter reference architecture on vSphere
 # Some five years between feed failures, an hour to a working day to repair: an assumption to be replaced by the
 # site's own record.

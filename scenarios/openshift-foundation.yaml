@@ -10,10 +10,10 @@
 # set to that of pods.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999909 % (99.9999892 to 99.9999920 %)
-#   hosted-control-plane: available 99.9999923 % (99.9999912 to 99.9999932 %)
-#   database: available 99.999999931 % (99.999999924 to 99.999999937 %)
-#   application-capacity: available 99.9999978 % (99.9999966 to 99.9999985 %)
+#   foundation-management: available 99.9999914 % (99.9999900 to 99.9999925 %)
+#   hosted-control-plane: available 99.9999921 % (99.9999909 to 99.9999931 %)
+#   database: available 99.999999935 % (99.999999928 to 99.999999941 %)
+#   application-capacity: available 99.9999980 % (99.9999968 to 99.9999988 %)
 title: OpenShift Virtualization, foundation cluster and workloads over two domains
 # What a single point of failure is in that document: a hall with its power and network. Assumption.
 domains:

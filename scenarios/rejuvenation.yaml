@@ -8,13 +8,13 @@
 # fail a hundred times less often. Hardware and storage are left out, and restarts go by the calendar.
 #
 # Answer (95 % intervals of quorate run):
-#   guest: available 99.723 % (99.710 to 99.734 %)
-#     infrastructure alone 99.858 % (99.846 to 99.867 %)
-#   warm/guest: available 99.724 % (99.711 to 99.735 %)
-#     infrastructure alone 99.863 % (99.851 to 99.873 %)
-#   migrate/guest: available 99.743 % (99.731 to 99.755 %)
-#     infrastructure alone 99.883 % (99.871 to 99.892 %)
-#   guests-too-often/guest: available 99.534 % (99.514 to 99.552 %)
+#   guest: available 99.722 % (99.710 to 99.734 %)
+#     infrastructure alone 99.857 % (99.846 to 99.867 %)
+#   warm/guest: available 99.722 % (99.708 to 99.734 %)
+#     infrastructure alone 99.862 % (99.850 to 99.872 %)
+#   migrate/guest: available 99.745 % (99.733 to 99.757 %)
+#     infrastructure alone 99.882 % (99.870 to 99.892 %)
+#   guests-too-often/guest: available 99.534 % (99.513 to 99.552 %)
 #     infrastructure alone 99.851 % (99.833 to 99.867 %)
 #   never/guest: available 99.587 % (99.568 to 99.603 %)
 #     infrastructure alone 99.831 % (99.816 to 99.843 %)

@@ -10,15 +10,15 @@
 # volumes with a replica on it for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99615 % (99.99597 to 99.99624 %)
-#   staging-api: available 99.99647 % (99.99634 to 99.99653 %)
-#   prod-api: available 99.99683 % (99.99674 to 99.99689 %)
-#   ml-api: available 99.99639 % (99.99618 to 99.99645 %)
-#   data-api: available 99.99646 % (99.99631 to 99.99651 %)
-#   prod-workers: available 99.99665 % (99.99655 to 99.99671 %)
-#   ml-workers: available 99.99578 % (99.99536 to 99.99586 %)
-#   data-workers: available 99.99606 % (99.99568 to 99.99613 %)
-#   management-plane: available 99.9999883 % (99.9999871 to 99.9999888 %)
+#   dev-api: available 99.99627 % (99.99606 to 99.99642 %)
+#   staging-api: available 99.99655 % (99.99639 to 99.99669 %)
+#   prod-api: available 99.99689 % (99.99674 to 99.99703 %)
+#   ml-api: available 99.99647 % (99.99630 to 99.99662 %)
+#   data-api: available 99.99652 % (99.99636 to 99.99667 %)
+#   prod-workers: available 99.99668 % (99.99653 to 99.99682 %)
+#   ml-workers: available 99.99588 % (99.99566 to 99.99604 %)
+#   data-workers: available 99.99613 % (99.99593 to 99.99629 %)
+#   management-plane: available 99.99998845 % (99.99998816 to 99.99998875 %)
 title: Thirty servers, five clusters, on Harvester
 domains:
   feed: {count: 2}

@@ -9,19 +9,19 @@
 # start it elsewhere. That takes about an hour, and is rare: some half an hour a year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99209 % (99.99180 to 99.99237 %)
-#   staging-api: available 99.99721 % (99.99713 to 99.99729 %)
-#   prod-api: available 99.99709 % (99.99702 to 99.99716 %)
-#   ml-api: available 99.99719 % (99.99711 to 99.99727 %)
-#   data-api: available 99.99734 % (99.99727 to 99.99741 %)
-#   prod-workers: available 99.99623 % (99.99605 to 99.99637 %)
-#   ml-workers: available 99.99583 % (99.99571 to 99.99594 %)
-#   data-workers: available 99.99440 % (99.99429 to 99.99450 %)
-#   keystone: available 99.9999627 % (99.9999617 to 99.9999636 %)
-#   nova: available 99.9999191 % (99.9999169 to 99.9999211 %)
-#   neutron: available 99.9999191 % (99.9999169 to 99.9999211 %)
-#   cinder: available 99.9999191 % (99.9999169 to 99.9999211 %)
-#   management-plane: available 99.9999191 % (99.9999169 to 99.9999211 %)
+#   dev-api: available 99.99220 % (99.99195 to 99.99244 %)
+#   staging-api: available 99.99723 % (99.99716 to 99.99731 %)
+#   prod-api: available 99.99710 % (99.99703 to 99.99716 %)
+#   ml-api: available 99.99721 % (99.99712 to 99.99729 %)
+#   data-api: available 99.99728 % (99.99721 to 99.99735 %)
+#   prod-workers: available 99.99616 % (99.99600 to 99.99629 %)
+#   ml-workers: available 99.99575 % (99.99564 to 99.99585 %)
+#   data-workers: available 99.99444 % (99.99434 to 99.99455 %)
+#   keystone: available 99.9999635 % (99.9999625 to 99.9999644 %)
+#   nova: available 99.9999191 % (99.9999171 to 99.9999210 %)
+#   neutron: available 99.9999191 % (99.9999171 to 99.9999210 %)
+#   cinder: available 99.9999191 % (99.9999171 to 99.9999210 %)
+#   management-plane: available 99.9999191 % (99.9999171 to 99.9999210 %)
 title: Thirty servers, five clusters, on OpenStack
 domains:
   feed: {count: 2}

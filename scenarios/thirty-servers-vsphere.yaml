@@ -9,16 +9,16 @@
 # and balancing go on by themselves.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99526 % (99.99505 to 99.99542 %)
-#   staging-api: available 99.99563 % (99.99549 to 99.99577 %)
-#   prod-api: available 99.99603 % (99.99588 to 99.99617 %)
-#   ml-api: available 99.99554 % (99.99539 to 99.99569 %)
-#   data-api: available 99.99569 % (99.99554 to 99.99583 %)
-#   prod-workers: available 99.99493 % (99.99477 to 99.99509 %)
-#   ml-workers: available 99.99368 % (99.99352 to 99.99383 %)
-#   data-workers: available 99.99373 % (99.99356 to 99.99390 %)
-#   supervisor: available 99.99490 % (99.99468 to 99.99510 %)
-#   management-plane: available 99.99542 % (99.99520 to 99.99562 %)
+#   dev-api: available 99.99537 % (99.99523 to 99.99550 %)
+#   staging-api: available 99.99576 % (99.99565 to 99.99587 %)
+#   prod-api: available 99.99612 % (99.99599 to 99.99624 %)
+#   ml-api: available 99.99570 % (99.99557 to 99.99584 %)
+#   data-api: available 99.99574 % (99.99562 to 99.99587 %)
+#   prod-workers: available 99.99506 % (99.99494 to 99.99518 %)
+#   ml-workers: available 99.99365 % (99.99352 to 99.99378 %)
+#   data-workers: available 99.99388 % (99.99375 to 99.99400 %)
+#   supervisor: available 99.99511 % (99.99498 to 99.99524 %)
+#   management-plane: available 99.99560 % (99.99548 to 99.99571 %)
 title: Thirty servers, five clusters, on vSphere
 domains:
   feed: {count: 2}

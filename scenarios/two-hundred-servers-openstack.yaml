@@ -8,14 +8,14 @@
 # One API or all eight are away for minutes a year, mostly with their storage; the region's control plane for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.998892 % (99.998870 to 99.998910 %)
-#   every-kubernetes-api: available 99.998515 % (99.998480 to 99.998550 %)
-#   worker-capacity: available 99.998227 % (99.998194 to 99.998260 %)
-#   keystone: available 99.9999645 % (99.9999630 to 99.9999656 %)
-#   nova: available 99.9999217 % (99.9999195 to 99.9999237 %)
-#   neutron: available 99.9999217 % (99.9999195 to 99.9999237 %)
-#   cinder: available 99.9999217 % (99.9999195 to 99.9999237 %)
-#   management-plane: available 99.9999217 % (99.9999195 to 99.9999237 %)
+#   kubernetes-api: available 99.998890 % (99.998853 to 99.998927 %)
+#   every-kubernetes-api: available 99.99848 % (99.99842 to 99.99854 %)
+#   worker-capacity: available 99.99821 % (99.99816 to 99.99827 %)
+#   keystone: available 99.9999633 % (99.9999612 to 99.9999647 %)
+#   nova: available 99.9999195 % (99.9999167 to 99.9999220 %)
+#   neutron: available 99.9999195 % (99.9999167 to 99.9999220 %)
+#   cinder: available 99.9999195 % (99.9999167 to 99.9999220 %)
+#   management-plane: available 99.9999195 % (99.9999167 to 99.9999220 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

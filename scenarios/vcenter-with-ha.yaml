@@ -8,9 +8,9 @@
 # A failover costs some three minutes about every other year: nearly four hundred times less than without.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999039 % (99.999999028 to 99.999999050 %)
-#   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999997 %)
-#   management-plane: available 99.999767 % (99.999737 to 99.999792 %)
+#   kubernetes-api: available 99.999999026 % (99.999999015 to 99.999999037 %)
+#   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999996 %)
+#   management-plane: available 99.999771 % (99.999741 to 99.999797 %)
 title: vCenter with high availability
 people:
   engineers: {count: 2}

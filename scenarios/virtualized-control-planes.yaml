@@ -9,12 +9,12 @@
 # lets two control planes of one target share a rack: a rack outage is most of the downtime.
 #
 # Answer (95 % intervals of quorate run):
-#   api-a: available 99.998325 % (99.998302 to 99.998350 %)
-#   api-b: available 99.998359 % (99.998338 to 99.998383 %)
-#   api-c: available 99.998333 % (99.998313 to 99.998355 %)
-#   api-d: available 99.998358 % (99.998336 to 99.998379 %)
-#   all-apis: available 99.997666 % (99.997640 to 99.997694 %)
-#   hosting-management: available 99.99999050 % (99.99999025 to 99.99999076 %)
+#   api-a: available 99.998340 % (99.998318 to 99.998363 %)
+#   api-b: available 99.998371 % (99.998350 to 99.998391 %)
+#   api-c: available 99.998337 % (99.998320 to 99.998355 %)
+#   api-d: available 99.998339 % (99.998321 to 99.998357 %)
+#   all-apis: available 99.997676 % (99.997654 to 99.997698 %)
+#   hosting-management: available 99.99999046 % (99.99999023 to 99.99999069 %)
 title: Control-plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}

@@ -14,13 +14,12 @@ import { uniforms } from "../statistics/random.ts";
 
 const FILE = "scenarios/same-workload.yaml";
 const EVENTS = 6_000_000;
-const RUNS = 1000;
+/** The share of intervals that hold is known to 0.3 points by so many. */
+const RUNS = 10_000;
 
 /** By service and replication: share of the time in which it is down. */
-function sharesOf(variant: string, only: string | null): number[][] {
-  const model = compile(
-    parseScenario(loadScenario(FILE).source.text, FILE, only === null ? {} : { only }, {}, variant),
-  );
+function sharesOf(variant: string): number[][] {
+  const model = compile(parseScenario(loadScenario(FILE).source.text, FILE, {}, {}, variant));
   const { simulation, plan } = learned(model, "going on");
   const all: Float64Array[] = [];
   for (let events = 0; events < EVENTS; simulation.take()) {
@@ -44,8 +43,8 @@ function runOf(all: readonly number[][], uniform: () => number): Float64Array[] 
   }
 }
 
-function expectToHold(variant: string, only: string | null = null): void {
-  const all = sharesOf(variant, only);
+function expectToHold(variant: string): void {
+  const all = sharesOf(variant);
   const uniform = uniforms(variant);
   const runs = Array.from({ length: RUNS }, () =>
     runOf(all, uniform).map((own) => availabilityInterval(own, 0.95)),
@@ -61,9 +60,6 @@ function expectToHold(variant: string, only: string | null = null): void {
   expect(Math.max(...off.map(Math.abs))).toBeLessThan(0.01);
 }
 
-test.each(["openstack", "kubevirt", "nutanix", "bare-metal"])("%s", (variant) => expectToHold(variant));
-
-test("harvester, only infrastructure", () => expectToHold("harvester", "infrastructure"));
-
-// A known defect (docs/reading-the-numbers.md): 75 % of the intervals of its management plane, which has seven nines, hold the truth.
-test.fails("harvester", () => expectToHold("harvester"));
+test.each(["openstack", "kubevirt", "harvester", "nutanix", "bare-metal"])("%s", (variant) =>
+  expectToHold(variant),
+);

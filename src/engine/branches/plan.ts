@@ -7,7 +7,7 @@
  */
 import type { Model } from "../../model/model.ts";
 import type { Findings } from "./findings.ts";
-import { situationAfter, situationAmong, situationCount, UNDISTURBED } from "./situations.ts";
+import { IN_MAINTENANCE, situationAfter, situationAmong, situationCount, UNDISTURBED } from "./situations.ts";
 import type { SourceClass } from "./source-classes.ts";
 
 export interface BranchPlan {
@@ -102,7 +102,8 @@ const FOR_FIRST_FAILURES = 0.3;
 
 /**
  * What the findings so far make the best of so many events in the branches of a history. A part of them, `around`, is spent on
- * all alike, whatever was found.
+ * all alike, whatever was found. And a class has that part of its branches once more during maintenance: there a failure can do a
+ * hundred times the harm, but only while certain hosts are out, which a few branches would not find.
  */
 export function nextPlan(
   sources: readonly SourceClass[],
@@ -121,6 +122,10 @@ export function nextPlan(
   const best = evenly(expected, cost, values, (1 - around) * events).map((branches, cell) =>
     Math.max(branches, first[cell]),
   );
+  for (let one = 0; one < classes; one++) {
+    const cell = IN_MAINTENANCE * classes + one;
+    if (expected[cell] > 0) best[cell] = Math.max(best[cell], around * best[UNDISTURBED * classes + one]);
+  }
   const least = (around * events) / situationCount(classes) / classes;
   return planFor(
     sources,
