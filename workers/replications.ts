@@ -4,6 +4,10 @@
  */
 import { workerData } from "piscina";
 import { simulatorsOf } from "./simulators.ts";
+import type { WorkerSetup } from "./task.ts";
+
+const setup: WorkerSetup = workerData;
+const worlds = setup.models.some(({ unknowns }) => unknowns) ? await import("./worlds.ts") : undefined;
 
 /** Rows are copied, not transferred: once a thread has given a buffer away, V8 checks each use of any typed array, which costs 13 %. */
-export default simulatorsOf(workerData);
+export default simulatorsOf(setup, worlds?.WorldsSimulator);

@@ -3,10 +3,9 @@ import type { Command } from "commander";
 import type { CompareOutcome } from "../experiment/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { resultsFolder } from "../results/file-name.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
-import { checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
+import { type Choice, checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   missesObjective,
@@ -16,7 +15,10 @@ import {
   runOptionsOf,
   withRunOptions,
 } from "./options/run.ts";
+import { VARIANT_OPTION } from "./options/variant.ts";
+import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
 import { onInterrupt } from "./running/interrupt.ts";
+import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
 import { withProgress } from "./running/progress.ts";
 
@@ -24,7 +26,8 @@ export function register(program: Command): void {
   const command = program
     .command("compare")
     .description("say which of several scenarios is better, by how much, and how sure that is")
-    .argument("<file...>", "scenario files; or one that holds its variants");
+    .argument("<file...>", "scenario files; or one that holds its variants")
+    .option(VARIANT_OPTION[0], "only this variant, against the file as written");
   withRunOptions(command, OUT).addHelpText("after", HELP).action(compare);
 }
 
@@ -44,7 +47,7 @@ Examples:
 async function compare(files: string[], options: RunArguments): Promise<void> {
   checkRunOptions(options);
   const variants = await readVariants(files, options);
-  const folder = options.out ?? defaultFolder(variants, files.length > 1, options.seed);
+  const folder = options.out ?? defaultFolder(variants, files, options);
   const interrupt = onInterrupt();
   const { compareExperiment, hasResults } = await import("../experiment/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
@@ -55,20 +58,22 @@ async function compare(files: string[], options: RunArguments): Promise<void> {
       onProgress: (now, i) => show(now, `${variants[i].model.name} (${i + 1} of ${variants.length}): `),
     }),
   );
-  process.stdout.write(await printed(outcome, folder, options.json ?? false));
-  if (options.report && hasResults(outcome)) await writePages([folder], options.json ?? false);
+  process.stdout.write(await printed(variants, outcome, folder, options));
+  if (options.report && hasResults(outcome))
+    await writePages([folder], options.json ?? options.markdown ?? false);
   // No variant is left that an objective does not speak against.
-  const isMissed = outcome.runs.every(missesObjective);
+  const isMissed = outcome.runs.every((result) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
 }
 
 /** The scenarios of several files, or one file with its variants. */
 async function readVariants(files: readonly string[], options: RunArguments): Promise<ReadScenario[]> {
-  const variants = await readScenarios(
-    files,
-    overridesOf(options),
-    files.length === 1 ? "all" : { variant: undefined },
-  );
+  const { variant } = options;
+  const read = (choice: Choice) => readScenarios(files, overridesOf(options), choice);
+  if (variant !== undefined && files.length > 1)
+    throw new UsageError("--variant is of one file, which it is compared with");
+  const variants = await read(files.length === 1 && variant === undefined ? "all" : { variant: undefined });
+  if (variant !== undefined) variants.push(...(await read({ variant })));
   if (variants.length === 1) {
     throw new UsageError(
       `${files[0]} has no variants to compare; name another scenario file, or write them in it:\nvariants:\n  larger:\n    clusters.prod.hosts.esx.count: 16`,
@@ -92,17 +97,39 @@ function checkSharedServices(variants: readonly ReadScenario[]): void {
 }
 
 /** Named after the scenarios, or after the file that holds all of them. */
-function defaultFolder(variants: readonly ReadScenario[], areFiles: boolean, seed: string): string {
+function defaultFolder(
+  variants: readonly ReadScenario[],
+  files: readonly string[],
+  { seed, variant }: RunArguments,
+): string {
   const names = variants.map(({ model }) => model.name);
-  const name = areFiles ? names.join("-vs-") : `${names[0]}-variants`;
-  return resultsFolder(`${name}-${seed}`);
+  const name = files.length > 1 || variant !== undefined ? names.join("-vs-") : `${names[0]}-variants`;
+  return ownFolder(`${name}-${seed}`, files, variant);
 }
 
-async function printed(outcome: CompareOutcome, folder: string, isJson: boolean): Promise<string> {
-  if (isJson) {
+async function printed(
+  variants: readonly ReadScenario[],
+  outcome: CompareOutcome,
+  folder: string,
+  options: RunArguments,
+): Promise<string> {
+  if (options.json) {
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));
   }
   const { compareReport } = await import("../report/terminal/compare.ts");
-  return compareReport(outcome, folder, appearanceOf(process.stdout));
+  const { areScripts, comparisonBrief, headline } = await import("../report/brief/comparison.ts");
+  const { hasResults } = await import("../experiment/compare/compare.ts");
+  const { runs, differences, notRun } = outcome;
+  const notes = notesOn(variants, runs);
+  if ((options.full && !areScripts(runs)) || !hasResults(outcome))
+    return compareReport(outcome, folder, appearanceOf(process.stdout)) + notesText(notes);
+  const next = options.report ? [] : [`Tables in ${folder}`];
+  return answerText(
+    headline(runs, differences),
+    comparisonBrief(runs, differences),
+    [...notBegun(notRun), ...notes],
+    next,
+    options,
+  );
 }

@@ -6,12 +6,14 @@ import type { CandidateKind } from "../experiment/contingency/model.ts";
 import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { resultsFolder } from "../results/file-name.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { parseDayTime, parseDuration, parseSeed, parseSetSize, parseWorkers } from "./options/values.ts";
+import { VARIANT_OPTION } from "./options/variant.ts";
+import { MIDDLE_VALUES, notesText } from "./running/answer.ts";
 import { onInterrupt } from "./running/interrupt.ts";
+import { ownFolder } from "./running/own-folder.ts";
 import { withProgress } from "./running/progress.ts";
 
 const HOUR = 3600;
@@ -19,6 +21,7 @@ const DAY = 24 * HOUR;
 const KINDS: readonly CandidateKind[] = ["hosts", "domains", "instances"];
 
 interface ContingencyArguments {
+  readonly variant?: string;
   readonly size: number;
   readonly of: readonly CandidateKind[];
   readonly for: number;
@@ -36,6 +39,7 @@ export function register(program: Command): void {
     .command("contingency")
     .description("let every part, and every pair of parts, fail and say which services that takes down")
     .argument("<file>", "scenario file")
+    .option(...VARIANT_OPTION)
     .option("--size <number>", "most parts that fail together: 1 (n-1), 2 (n-2) or 3", parseSetSize, 2)
     .addOption(
       new Option("--of <kinds>", "what fails: hosts, domains (those something is in), instances")
@@ -74,8 +78,7 @@ Examples:
   quorate contingency my-scenario.yaml --sequential 1h --json`;
 
 async function contingency(file: string, options: ContingencyArguments): Promise<void> {
-  const [{ model, scenario }] = await readScenarios([file], {}, { variant: undefined });
-  const folder = options.out ?? resultsFolder(`${model.name}-contingency`);
+  const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });
   const { contingencyModel } = await import("../experiment/contingency/model.ts");
   const { runContingency, SETS_MAX, setsToTry } = await import("../experiment/contingency/contingency.ts");
   const times = { at: options.at, apart: options.sequential ?? 0, duration: options.for };
@@ -92,6 +95,7 @@ async function contingency(file: string, options: ContingencyArguments): Promise
       `${formatCount(sets)} sets of ${formatCount(candidates.length)} parts are too many: at most ${formatCount(SETS_MAX)}; give a smaller --size, or fewer kinds of parts with --of`,
     );
   }
+  const folder = options.out ?? ownFolder(`${model.name}-contingency`, [file], options.variant);
   const interrupt = onInterrupt();
   const outcome = await withProgress(options.quiet, (show) =>
     runContingency(scenario, model, {
@@ -107,6 +111,7 @@ async function contingency(file: string, options: ContingencyArguments): Promise
     }),
   );
   process.stdout.write(await printed(outcome, folder, options.json ?? false));
+  if (model.unknowns && !options.json) process.stdout.write(notesText([MIDDLE_VALUES]));
   process.exitCode = interrupt.exitCode;
 }
 

@@ -23,7 +23,7 @@ export function register(program: Command): void {
 async function explain(file: string, { json = false, variant }: ExplainArguments): Promise<void> {
   const { namesIn } = await import("../scenario/index.ts");
   const { readable } = await import("../scenario/readable.ts");
-  const { parseVariant } = await import("./input/variant.ts");
+  const { parseVariant } = await import("../scenario/load/one-variant.ts");
   const { explainReport } = await import("../report/terminal/explain.ts");
   const resolved = readable(file, () => parseVariant(readFileSync(file, "utf8"), file, variant));
   // What only shows when it is put together is wrong too.

@@ -1,6 +1,7 @@
 /** The program: commands, and what becomes of their errors. */
 import { Command, CommanderError } from "commander";
 import { version } from "../version.ts";
+import { printError } from "./running/print-error.ts";
 
 /** In the order of the help. */
 const COMMANDS = [
@@ -61,7 +62,7 @@ async function createProgram(): Promise<Command> {
 function failure(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : WRONG_INPUT;
   if (error instanceof Error && INPUT_ERRORS.includes(error.name)) {
-    process.stderr.write(`${error.message}\n`);
+    printError(error);
     return WRONG_INPUT;
   }
   const message = error instanceof Error ? error.message : String(error);

@@ -13,9 +13,11 @@ import { appearanceOf } from "../report/terminal/appearance.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
+import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
 interface ReplayArguments {
+  readonly variant?: string;
   readonly replication?: number;
   readonly branch?: number;
   readonly worst?: string;
@@ -36,6 +38,7 @@ export function register(program: Command): void {
     .command("replay")
     .description("tell what happened in one replication, and what led to its outages")
     .argument("<run|file>", "folder of a run, or scenario file")
+    .option(...VARIANT_OPTION)
     .option("-k, --replication <number>", "number of the replication, from 0", parseNumber)
     .option(
       "--branch <number>",
@@ -75,7 +78,7 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   checkOptions(options);
   const { replaySource } = await import("../experiment/replay/source.ts");
   const { FOR_MACHINES, FOR_PEOPLE, tell } = await import("../report/terminal/replay/told.ts");
-  const source = replaySource(path, options.seed);
+  const source = replaySource(path, options.seed, options.variant);
   const { history, why, within } = await find(source, options);
   const overview = await simulate(source, history, options.arrow);
   const service = options.service ?? options.worst;

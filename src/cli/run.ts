@@ -3,11 +3,10 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { shellWord } from "../report/shell-word.ts";
-import { appearanceOf, widthOf } from "../report/terminal/appearance.ts";
+import { appearanceOf } from "../report/terminal/appearance.ts";
 import type { FinishedRun } from "../report/terminal/run/side-by-side.ts";
-import { warningsText } from "../report/terminal/warnings.ts";
-import { wrap } from "../report/terminal/wrap.ts";
-import { fileName, resultsFolder } from "../results/file-name.ts";
+import { fileName } from "../results/file-name.ts";
+import { createRunFolder } from "../results/run-folder.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
 import {
@@ -20,7 +19,9 @@ import {
   withRunOptions,
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
+import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
 import { onInterrupt } from "./running/interrupt.ts";
+import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 
@@ -50,51 +51,21 @@ interface Planned extends ReadScenario {
   readonly folder: string;
 }
 
-async function run(files: string[], options: RunArguments & { readonly variant?: string }): Promise<void> {
+async function run(files: string[], options: RunArguments): Promise<void> {
   checkRunOptions(options);
   const planned = await plan(files, options);
   const interrupt = onInterrupt();
   const runs = await withProgress(options.quiet, (show) => runAll(planned, options, interrupt.signal, show));
-  const notRun = planned.slice(runs.length).map(({ model }) => model.name);
-  process.stdout.write(await printed(runs, notRun, files.length > 1, options.json ?? false));
-  if (!options.json) {
-    const warnings = planned.flatMap((one) => one.warnings);
-    process.stdout.write(
-      warningsText(warnings, widthOf(process.stdout)) + hintAtRates(planned, runs) + hintAtVariants(planned),
-    );
-  }
+  process.stdout.write(await printed(planned, runs, options));
   const withResults = runs.filter(({ result }) => result.run.replications.finished > 0);
   if (options.report) {
     await writePages(
       withResults.map(({ folder }) => folder),
-      options.json ?? false,
+      options.json ?? options.markdown ?? false,
     );
   }
-  const isMissed = runs.some(({ result }) => missesObjective(result));
+  const isMissed = runs.some(({ result }) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
-}
-
-/** What most downtime is from, where the scenario does not say how often that fails: a default decides then. */
-function hintAtRates(planned: readonly Planned[], runs: readonly FinishedRun[]): string {
-  return runs
-    .flatMap(({ result }, i) => {
-      const first = result.services.flatMap(({ shares }) => shares.downtime_share[0]?.of ?? []);
-      const rates = planned[i].unsaid.filter(({ cause }) => first.includes(cause));
-      if (rates.length === 0) return [];
-      const list = rates.map(({ cause, rate }) => `${cause} ${rate}`).join(", ");
-      const name = runs.length === 1 ? "" : `${planned[i].model.name}: `;
-      const text = `${name}decided by defaults: ${list}; quorate explain tells their sources`;
-      return wrap(text, widthOf(process.stdout) - 2).map((line, row) => `${row === 0 ? "!" : " "} ${line}\n`);
-    })
-    .join("");
-}
-
-/** Variants are for another command. */
-function hintAtVariants(planned: readonly Planned[]): string {
-  return planned
-    .filter(({ variants, scenario }) => variants.length > 0 && scenario.variant === undefined)
-    .map(({ label }) => `Its variants beside it: quorate compare ${shellWord(label)}\n`)
-    .join("");
 }
 
 /** One after the other; those that an interruption leaves out are missing at the end. */
@@ -122,44 +93,73 @@ async function runAll(
 }
 
 /** All scenarios, checked before the first one runs. */
-async function plan(
-  files: readonly string[],
-  options: RunArguments & { readonly variant?: string },
-): Promise<Planned[]> {
+async function plan(files: readonly string[], options: RunArguments): Promise<Planned[]> {
   const scenarios = await readScenarios(files, overridesOf(options), { variant: options.variant });
-  const areSeveral = scenarios.length > 1;
-  const planned = scenarios.map((one) => ({ ...one, folder: folderOf(one.model.name, options, areSeveral) }));
-  if (!areSeveral) return planned;
   checkNames(scenarios);
   checkSameCosts(scenarios);
-  const { createRunFolder } = await import("../results/run-folder.ts");
+  const { out, seed, variant } = options;
+  const planned = scenarios.map((one, i) => {
+    const { name } = one.model;
+    const told = out !== undefined && files.length > 1 ? join(out, fileName(name)) : out;
+    return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant) };
+  });
   for (const { folder } of planned) createRunFolder(folder);
   return planned;
 }
 
-function folderOf(name: string, { out, seed }: RunArguments, isOneOfSeveral: boolean): string {
-  if (out === undefined) return resultsFolder(`${name}-${seed}`);
-  return isOneOfSeveral ? join(out, fileName(name)) : out;
+function printed(
+  planned: readonly Planned[],
+  runs: readonly FinishedRun[],
+  options: RunArguments,
+): Promise<string> {
+  return planned.length === 1
+    ? printedAlone(planned[0], runs[0], options)
+    : printedTogether(planned, runs, options);
 }
 
-/** The full report of one scenario, or several side by side. */
-async function printed(
-  runs: readonly FinishedRun[],
-  notRun: readonly string[],
-  areSeveral: boolean,
-  isJson: boolean,
-): Promise<string> {
-  const [first] = runs;
-  if (isJson) {
+async function printedAlone(planned: Planned, run: FinishedRun, options: RunArguments): Promise<string> {
+  const { result, folder } = run;
+  if (options.json) {
     const { runJson } = await import("../report/json/run.ts");
+    return jsonText(runJson(result, folder));
+  }
+  const { runBrief } = await import("../report/brief/run.ts");
+  const { nextStep, runReport } = await import("../report/terminal/run/run.ts");
+  const notes = notesOn([planned], [result]);
+  if (options.full || result.run.replications.finished === 0)
+    return runReport(run, folder, appearanceOf(process.stdout)) + notesText(notes);
+  const hasVariants = planned.variants.length > 0 && options.variant === undefined;
+  const next = [
+    ...(hasVariants
+      ? [`Next: quorate compare ${shellWord(planned.label)}`]
+      : nextStep(result.services, folder)),
+    ...(options.report ? [] : [`Tables in ${folder}`]),
+  ];
+  return answerText(result.run.scenario.title, runBrief(result), notes, next, options);
+}
+
+async function printedTogether(
+  planned: readonly Planned[],
+  runs: readonly FinishedRun[],
+  options: RunArguments,
+): Promise<string> {
+  const notRun = planned.slice(runs.length).map(({ model }) => model.name);
+  if (options.json) {
     const { severalJson } = await import("../report/json/side-by-side.ts");
-    return jsonText(areSeveral ? severalJson(runs, notRun) : runJson(first.result, first.folder));
+    return jsonText(severalJson(runs, notRun));
   }
-  const look = appearanceOf(process.stdout);
-  if (areSeveral) {
-    const { sideBySide } = await import("../report/terminal/run/side-by-side.ts");
-    return sideBySide(runs, notRun, "scenario", look);
-  }
-  const { runReport } = await import("../report/terminal/run/run.ts");
-  return runReport(first, first.folder, look);
+  const { areScripts, comparisonBrief } = await import("../report/brief/comparison.ts");
+  const { sideBySide } = await import("../report/terminal/run/side-by-side.ts");
+  const results = runs.map(({ result }) => result);
+  const notes = notesOn(planned, results);
+  if (options.full && !areScripts(results))
+    return sideBySide(runs, notRun, "scenario", appearanceOf(process.stdout)) + notesText(notes);
+  const next = ["Next: quorate compare says which is better, and how sure that is."];
+  return answerText(
+    `${planned.length} scenarios side by side`,
+    comparisonBrief(results, []),
+    [...notBegun(notRun), ...notes],
+    next,
+    options,
+  );
 }

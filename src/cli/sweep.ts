@@ -6,17 +6,22 @@ import type { Method } from "../experiment/run/method.ts";
 import type { Plan } from "../experiment/sweep/design.ts";
 import type { SweepOutcome } from "../experiment/sweep/outcome.ts";
 import { formatCount } from "../format/format.ts";
+import type { Sentence } from "../report/brief/brief.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { resultsFolder } from "../results/file-name.ts";
+import type { Resolved } from "../scenario/index.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { OBJECTIVE_MISSED, overridesOf, withHistoryOptions } from "./options/run.ts";
 import { parseDesigns, parseDuration, parseReplications, parseSamples } from "./options/values.ts";
+import { VARIANT_OPTION } from "./options/variant.ts";
+import { MIDDLE_VALUES, notesText } from "./running/answer.ts";
 import { onInterrupt } from "./running/interrupt.ts";
+import { ownFolder } from "./running/own-folder.ts";
 import { withProgress } from "./running/progress.ts";
 
 interface SweepArguments {
+  readonly variant?: string;
   readonly set?: readonly string[];
   readonly latin?: number;
   readonly morris?: number;
@@ -40,6 +45,7 @@ export function register(program: Command): void {
     .command("sweep")
     .description("simulate many designs of one scenario: which parameters matter, and which design to take")
     .argument("<file>", "scenario file")
+    .option(...VARIANT_OPTION)
     .addOption(
       new Option(
         "--set <path=values>",
@@ -88,14 +94,14 @@ Examples:
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
   const { parseParameters } = await import("./options/parameters.ts");
-  const { parseScenario } = await import("../scenario/index.ts");
+  const { parseVariant } = await import("../scenario/load/one-variant.ts");
   const { readable } = await import("../scenario/readable.ts");
   const { planSweep } = await import("../experiment/sweep/plan.ts");
   const { runSweep } = await import("../experiment/sweep/run-sweep.ts");
   const { seed, select = false } = options;
   const parameters = parseParameters(options.set ?? []);
   const text = readable(file, () => readFileSync(file, "utf8"));
-  const base = parseScenario(text, file, overridesOf(options));
+  const base = parseVariant(text, file, options.variant, overridesOf(options));
   const sweep = planSweep(base, { parameters, plan: planOf(options), seed, selects: select });
   const label = `${formatCount(sweep.design.points.length)} designs: `;
   const interrupt = onInterrupt();
@@ -106,7 +112,7 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
       replications: options.replications,
       confidence: options.confidence,
       workers: options.workers ?? availableParallelism(),
-      folder: options.out ?? resultsFolder(`${sweep.scenario.name}-sweep-${seed}`),
+      folder: options.out ?? ownFolder(`${sweep.scenario.name}-sweep-${seed}`, [file], options.variant),
       version: version(),
       ...(select && { select: { indifference: options.indifference } }),
       signal: interrupt.signal,
@@ -114,7 +120,18 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
     }),
   );
   process.stdout.write(await printed(outcome, options.json ?? false));
+  if (!options.json) process.stdout.write(notesText(leftOutOf(base)));
   process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
+}
+
+/** What a sweep does not look at. */
+function leftOutOf({ ranges, scenario }: Resolved): Sentence[] {
+  const objectives = Object.values(scenario.services ?? {}).flatMap(({ objective = [] }) => objective);
+  const text = "Objectives with years are not judged here; run and compare do that.";
+  return [
+    ...(ranges.length > 0 ? [MIDDLE_VALUES] : []),
+    ...(objectives.some((one) => typeof one !== "number") ? [{ text, tone: "warn" } as const] : []),
+  ];
 }
 
 function checkOptions(options: SweepArguments): void {

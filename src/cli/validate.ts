@@ -4,18 +4,24 @@ import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { widthOf } from "../report/terminal/appearance.ts";
 import type { Problem } from "../scenario/index.ts";
+import { VARIANT_OPTION } from "./options/variant.ts";
+import { printError } from "./running/print-error.ts";
 
 export function register(program: Command): void {
   program
     .command("validate")
     .description("check scenario files and print what they hold")
     .argument("<file...>", "scenario files")
+    .option(...VARIANT_OPTION)
     .option("--json", "print JSON")
     .addHelpText("after", "\nExample:\n  quorate validate scenarios/opencenter-vsphere.yaml")
     .action(validate);
 }
 
-async function validate(files: string[], { json = false }: { json?: boolean }): Promise<void> {
+async function validate(
+  files: string[],
+  { json = false, variant }: { json?: boolean; variant?: string },
+): Promise<void> {
   const { ScenarioError } = await import("../scenario/index.ts");
   const { readable } = await import("../scenario/readable.ts");
   const { validText } = await import("../report/terminal/validate.ts");
@@ -23,13 +29,13 @@ async function validate(files: string[], { json = false }: { json?: boolean }): 
   for (const file of files) {
     try {
       const text = readable(file, () => readFileSync(file, "utf8"));
-      const contents = await contentsOf(file, text);
+      const contents = await contentsOf(file, text, variant);
       scenarios.push(contents);
       if (!json) process.stdout.write(validText(contents, widthOf(process.stdout)));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       scenarios.push({ file, valid: false, problems: error.problems });
-      if (!json) process.stderr.write(`${error.message}\n`);
+      if (!json) printError(error);
       process.exitCode = 2;
     }
   }
@@ -37,11 +43,14 @@ async function validate(files: string[], { json = false }: { json?: boolean }): 
 }
 
 /** What a scenario holds. ScenarioError when it, or one of its variants, is not right. */
-async function contentsOf(file: string, text: string) {
+async function contentsOf(file: string, text: string, only: string | undefined) {
   const { allRight, compile, notesOn, parseVariants, scenarioHash, unsaidRates } = await import(
     "../scenario/index.ts"
   );
-  const [resolved, ...variants] = parseVariants(text, file);
+  const { parseVariant } = await import("../scenario/load/one-variant.ts");
+  const { sharedFates } = await import("../warnings/shared-fates.ts");
+  const [resolved, ...variants] =
+    only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];
   const { capacityOf, largestLoss } = await import("../warnings/capacity.ts");
   const { warningsOn } = await import("../warnings/warnings.ts");
   const [model, ...models] = allRight([resolved, ...variants].map((one) => () => compile(one)));
@@ -70,6 +79,7 @@ async function contentsOf(file: string, text: string) {
     })),
     defaults: unsaidRates(resolved),
     notes: notesOn(resolved, variants),
+    shared_fates: sharedFates(model),
     warnings: [...warnings, ...ofVariants],
   };
 }

@@ -1,6 +1,8 @@
 /** Fitted distributions in the words of a scenario. */
+
+import { RATIO_MAX, WITHIN_RANGE } from "../scenario/unknowns/range.ts";
 import { normalQuantile } from "../statistics/distributions.ts";
-import type { Fit } from "../statistics/fit/fit.ts";
+import { type Fit, fitFamily } from "../statistics/fit/fit.ts";
 import type { Analysis } from "./analysis.ts";
 
 /** Digits of a parameter: enough that rounding is nothing beside the interval of any log of failures. */
@@ -32,16 +34,15 @@ const SHAPE_MAX = 1000;
 const DURATION_MAX = 5e17;
 
 /** A family with its parameters as a scenario takes them; undefined when they are beyond what it accepts. */
-export function scenarioDistribution({
-  family,
-  point,
-  mean: { estimate },
-}: Fit): ScenarioDistribution | undefined {
+export function scenarioDistribution(
+  { family, point, mean: { estimate } }: Fit,
+  text = durationText,
+): ScenarioDistribution | undefined {
   const spread = Math.exp(point.spread);
   const hasShape = family.name === "weibull" || family.name === "gamma";
   if (!(estimate < DURATION_MAX) || (hasShape && !(spread >= SHAPE_MIN && spread <= SHAPE_MAX)))
     return undefined;
-  const mean = durationText(estimate, DIGITS);
+  const mean = text(estimate, DIGITS);
   switch (family.name) {
     case "exponential":
       return { exponential: mean };
@@ -52,7 +53,7 @@ export function scenarioDistribution({
       const digits = spread < NARROW ? DIGITS_NARROW : DIGITS;
       const median = Math.exp(point.location);
       const p95 = Math.exp(point.location + normalQuantile(0.95) * spread);
-      return { median: durationText(median, digits), p95: durationText(p95, digits) };
+      return { median: text(median, digits), p95: text(p95, digits) };
     }
   }
 }
@@ -70,11 +71,30 @@ export function fragmentValue({ verdict, observed }: Analysis): string | undefin
   return distribution && flow(distribution);
 }
 
+/**
+ * The same with what the log leaves open of its mean, as a range that holds nine times in ten; its shape is taken as known. Undefined
+ * where the log leaves more open than a range can say.
+ */
+export function fragmentRange({ verdict, data }: Analysis): string | undefined {
+  if (!("take" in verdict) || data === undefined) return undefined;
+  const {
+    lower = 0,
+    upper = Infinity,
+    estimate = 1,
+  } = fitFamily(verdict.take.family, data, WITHIN_RANGE)?.mean ?? {};
+  if (!(upper / lower < RATIO_MAX)) return undefined;
+  const distribution = scenarioDistribution(verdict.take, (seconds, digits) => {
+    const [from, to] = [lower, upper].map((end) => durationText((seconds * end) / estimate, digits));
+    return from === to ? from : `{unknown: ${from}..${to}}`;
+  });
+  return distribution && flow(distribution);
+}
+
 /** Lines of YAML to paste into a failure process: `lifetime: {...}` and `repair: {...}`. */
 export function fragmentLines(analyses: readonly Analysis[]): string[] {
   return analyses.flatMap((analysis) => {
     const { key } = analysis.observed;
-    const value = fragmentValue(analysis);
+    const value = fragmentRange(analysis) ?? fragmentValue(analysis);
     if (analysis.verdict.kind === "nothing-ended")
       return [`# ${key}: nothing was seen to end, so nothing can be fitted`];
     if (value === undefined) return [`# ${key}: the fitted distribution is beyond what a scenario accepts`];

@@ -1,6 +1,15 @@
 /** How a service stands against its objective, as people read it. */
+
+import type { YearObjective } from "../model/services.ts";
 import { type Interval, scaleInterval } from "../statistics/interval.ts";
-import { type Formatted, formatCount, formatDurationInterval, formatNumber } from "./format.ts";
+import {
+  type Formatted,
+  formatCount,
+  formatDuration,
+  formatDurationInterval,
+  formatExactPercent,
+  formatNumber,
+} from "./format.ts";
 
 /** Downtime of a year picked by how bad it is, s: `4 h 10 min`, or none at all. */
 export function formatYearDowntime(downtime: Interval): Formatted {
@@ -20,4 +29,12 @@ export function formatShareLeft(share: Interval): Formatted {
 export function formatReplicationsToDecide({ estimate, observations }: Interval): string {
   if (Number.isFinite(estimate)) return `about ${formatCount(Number(estimate.toPrecision(2)))}`;
   return observations > 1 ? "no number will" : "";
+}
+
+/** What a year is to keep to: `99.9 % and no outage over 1 h`. */
+export function formatKept({ availability, longest }: Omit<YearObjective, "years">): string {
+  return [
+    ...(availability === undefined ? [] : [formatExactPercent(availability)]),
+    ...(longest === undefined ? [] : [`no outage over ${formatDuration(longest)}`]),
+  ].join(" and ");
 }

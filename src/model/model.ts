@@ -18,6 +18,7 @@ import type { ScriptedEvent } from "./script.ts";
 import type { Service } from "./services.ts";
 import type { Store } from "./stores.ts";
 import type { Trace } from "./traces.ts";
+import type { Unknowns } from "./unknowns.ts";
 
 export interface Model {
   readonly name: string;
@@ -46,4 +47,5 @@ export interface Model {
   readonly quorums: readonly Quorum[];
   readonly services: readonly Service[];
   readonly cost?: Cost;
+  readonly unknowns?: Unknowns;
 }

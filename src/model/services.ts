@@ -12,12 +12,23 @@ export interface Term {
   readonly parts: readonly Part[];
 }
 
-export interface Service {
+/** What a share of the `years`, 0..1, is to keep to: an availability of its own, no outage longer than so many s, or both. */
+export interface YearObjective {
+  readonly availability?: number;
+  readonly longest?: number;
+  readonly years: number;
+}
+
+export interface Promised {
+  /** Wanted availability in the long run, 0..1; NaN when none is stated. */
+  readonly objective: number;
+  readonly yearly?: readonly YearObjective[];
+}
+
+export interface Service extends Promised {
   readonly name: string;
   /** All of them must hold. */
   readonly terms: readonly Term[];
-  /** Wanted availability, 0..1; NaN when none is stated. */
-  readonly objective: number;
   /** It has failure processes of its own. */
   readonly failsItself?: true;
   /** Nobody sees that it is down until it is needed. */

@@ -1,5 +1,5 @@
 /** A model in which nothing fails by itself: what is scripted, recorded or struck from outside is all that happens. */
-import { fixed } from "../kernel/distributions.ts";
+import { fixed, isNever } from "../kernel/distributions.ts";
 import type { Model } from "./model.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
@@ -16,4 +16,18 @@ export function withoutRandomFaults(model: Model): Model {
     flaws: [],
     mistakes: [],
   };
+}
+
+export function hasRandomFaults({ processes, commonCauses, flaws, mistakes, traces }: Model): boolean {
+  return (
+    processes.some(({ lifetime }) => !isNever(lifetime)) ||
+    commonCauses.some(({ interval }) => !isNever(interval)) ||
+    traces.some(({ block }) => block < Infinity) ||
+    flaws.length + mistakes.length > 0
+  );
+}
+
+/** Whether a history is what a script or a record makes happen: that says nothing of how often it does. */
+export function isScriptAlone(model: Model): boolean {
+  return model.script.length + model.traces.length > 0 && !hasRandomFaults(model);
 }

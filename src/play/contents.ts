@@ -1,6 +1,6 @@
 /** What the command puts into the page, as JSON. */
 import type { History } from "../experiment/replay/history.ts";
-import type { Written } from "../scenario/load/load.ts";
+import type { Written } from "../model/unknowns.ts";
 
 /** A site, and where in which history it is first seen. */
 export interface Opening {

@@ -6,6 +6,7 @@ import {
   type ReplicationRunner,
   type ReplicationTask,
 } from "../../workers/task.ts";
+import { WorldsSimulator } from "../../workers/worlds.ts";
 import type { Act } from "../experiment/live/acts.ts";
 import { asText } from "../experiment/live/as-text.ts";
 import { knobsOf } from "../experiment/live/knobs.ts";
@@ -14,9 +15,10 @@ import { Recorder } from "../experiment/live/recorder.ts";
 import { type Answer, sharpen } from "../experiment/live/sharpen.ts";
 import type { History } from "../experiment/replay/history.ts";
 import type { Model } from "../model/model.ts";
+import type { Written } from "../model/unknowns.ts";
 import { PLATFORM_NAMES } from "../platforms/index.ts";
 import { compile } from "../scenario/compile/compile.ts";
-import { type Resolved, readScenario, type Written } from "../scenario/load/load.ts";
+import { type Resolved, readScenario } from "../scenario/load/load.ts";
 
 /** A scenario, perhaps on another platform than it says. */
 export interface Design extends Written {
@@ -37,7 +39,7 @@ export class Simulator {
     this.#leftOut = leftOut;
     this.#resolved = readScenario(written);
     this.#model = compile(this.#resolved);
-    this.#run = simulatorsOf({ models: [this.#model], migrations: false });
+    this.#run = simulatorsOf({ models: [this.#model], migrations: false }, WorldsSimulator);
   }
 
   /** Comes before the three that follow, which are those of `Recorder`. */

@@ -5,6 +5,7 @@
 import type { Difference } from "../experiment/compare/comparison.ts";
 import type { Result } from "../experiment/result/result.ts";
 import { type Estimate, formatCount, formatDuration, formatExactPercent } from "../format/format.ts";
+import { joined } from "../format/joined.ts";
 
 export interface Conclusion {
   readonly service: string;
@@ -47,7 +48,7 @@ export function conclusionsOf(differences: readonly Difference[], never: Readonl
 
 function neverDownConclusion(service: string, { variants, first }: Contest): Conclusion {
   const replications = formatCount(first.replications);
-  const sentence = `It was not down in any of ${replications} replications of ${listed(variants, "or")}.`;
+  const sentence = `It was not down in any of ${replications} replications of ${joined(variants, "or")}.`;
   return { service, kind: "none", sentences: [sentence] };
 }
 
@@ -122,7 +123,7 @@ function beatenSentence(contest: Contest, beaten: string, others: readonly strin
       `${formatDuration(estimate)} (${formatDuration(lower)} … ${formatDuration(upper)})`,
   );
   const confidence = `${formatExactPercent(contest.first.confidence)} confidence`;
-  return `${listed(better)} are better than ${beaten}: they are down ${listed(parts)} less a year (${confidence}).`;
+  return `${joined(better)} are better than ${beaten}: they are down ${joined(parts)} less a year (${confidence}).`;
 }
 
 /** "41 min less a year than two-rooms (12 min … 1 h 10 min, 95 % confidence)" */
@@ -139,11 +140,11 @@ function openSentences(contest: Contest, open: readonly string[]): string[] {
   const pairs = open.flatMap((a, i) => open.slice(i + 1).map((b) => contest.between(a, b)));
   if (pairs.every(({ verdict }) => verdict === "alike")) {
     const { replications } = contest.first;
-    return [`${listed(open)} came out alike in every one of ${formatCount(replications)} replications.`];
+    return [`${joined(open)} came out alike in every one of ${formatCount(replications)} replications.`];
   }
   const unlike = pairs.filter(({ verdict }) => verdict === "undecided");
   const shown = unlike.length === 1 ? rangeText(unlike[0]) : mostText(unlike);
-  return [`No difference is shown between ${listed(open)}${shown}.`, neededText(unlike)];
+  return [`No difference is shown between ${joined(open)}${shown}.`, neededText(unlike)];
 }
 
 /** ": three is down between 3 min more and 12 min less a year than two (95 % confidence)" */
@@ -170,14 +171,12 @@ function mostText(undecided: readonly Difference[]): string {
 const NEEDED_MAX = 1e7;
 
 function neededText(undecided: readonly Difference[]): string {
+  const [{ variant, than, chance_better: chance }] = undecided;
+  if (!Number.isNaN(chance))
+    return `${variant} is better than ${than} in ${Math.round(100 * chance)} of 100 cases of what may be true.`;
   const needed = undecided.map((one) => one.replications_needed).filter(Number.isFinite);
   const least = Math.min(...needed);
   if (least > NEEDED_MAX)
     return "If there is one, it is too small for these replications to foretell how many would show it.";
   return `About ${formatCount(Number(least.toPrecision(2)))} replications would probably show one, if it is as large as it seems.`;
-}
-
-/** "a and b", "a, b and c" */
-function listed(names: readonly string[], word = "and"): string {
-  return `${names.slice(0, -1).join(", ")} ${word} ${names[names.length - 1]}`;
 }

@@ -26,6 +26,8 @@ export const SCENARIO_FILE = "scenario.yaml";
 export const FILES_FILE = "files.json";
 /** The plan by which branches left the histories, where failures were forced: a JSON object. */
 export const BRANCHES_FILE = "branches.json";
+/** Which files the results are of, where nobody named the folder. */
+export const SOURCE_FILE = "source.txt";
 export const REPORT_FILE = "report.html";
 
 /** The points of a sweep; its columns depend on the parameters. */
@@ -49,7 +51,17 @@ export function createRunFolder(folder: string): boolean {
   );
 }
 
-/** The same for a comparison, whose variants have folders of their own in it. */
+/** Says in a folder, made if need be, which files its results are of, unless another process just has. ResultsError if it cannot be made. */
+export function claimFolder(folder: string, source: string): void {
+  createAndList(folder);
+  try {
+    writeFileSync(join(folder, SOURCE_FILE), source, { flag: "wx" });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+  }
+}
+
+/** As `createRunFolder` for a comparison, whose variants have folders of their own in it. */
 export function createComparisonFolder(folder: string, variants: readonly string[]): boolean {
   const entries = createAndList(folder);
   const isReplaced = entries.includes(RUN_FILE);
@@ -198,7 +210,7 @@ function makeFolder(folder: string): void {
 
 /** What a run that never finished can leave: tables and temporary files. A scenario.yaml may be someone's own. */
 function isLeftover(entry: string): boolean {
-  return TABLE_FILES.includes(entry) || isTemporary(entry);
+  return TABLE_FILES.includes(entry) || entry === SOURCE_FILE || isTemporary(entry);
 }
 
 function isTemporary(entry: string): boolean {

@@ -99,3 +99,18 @@ export function blankOf(column: Column): number {
   if (!column.nullable) return 0;
   return column.type === "float64" ? Number.NaN : -1;
 }
+
+/** The rows of one batch or more of a table, one after the other. */
+export function joinedBatches(batches: readonly ColumnBatch[]): ColumnBatch {
+  const rows = batches.reduce((sum, batch) => sum + batch.rows, 0);
+  const columns = batches[0].columns.map((first, column) => {
+    const all = new (first.constructor as new (length: number) => ColumnArray)(rows);
+    let filled = 0;
+    for (const batch of batches) {
+      all.set(batch.columns[column], filled);
+      filled += batch.rows;
+    }
+    return all;
+  });
+  return { ...batches[0], rows, columns };
+}

@@ -10,11 +10,13 @@ import { CUT_SETS } from "./tables/cut-sets.ts";
 import { DIFFERENCES } from "./tables/differences.ts";
 import { IMPORTANCE } from "./tables/importance.ts";
 import { INCIDENTS } from "./tables/incidents.ts";
+import { INPUTS } from "./tables/inputs.ts";
 import { METRICS } from "./tables/metrics.ts";
 import { MIGRATIONS } from "./tables/migrations.ts";
 import { OUTAGES } from "./tables/outages.ts";
 import { PARTS } from "./tables/parts.ts";
 import { REPLICATIONS } from "./tables/replications.ts";
+import { RISKS } from "./tables/risks.ts";
 import { SENSITIVITY } from "./tables/sensitivity.ts";
 import { TIMELINE } from "./tables/timeline.ts";
 import { VIOLATIONS } from "./tables/violations.ts";
@@ -27,11 +29,13 @@ export {
   DIFFERENCES,
   IMPORTANCE,
   INCIDENTS,
+  INPUTS,
   METRICS,
   MIGRATIONS,
   OUTAGES,
   PARTS,
   REPLICATIONS,
+  RISKS,
   SENSITIVITY,
   TIMELINE,
   VIOLATIONS,
@@ -40,8 +44,10 @@ export {
 /** All tables but that of the points of a sweep, in the order in which documentation lists them. */
 export const TABLES: readonly Table[] = [
   METRICS,
+  RISKS,
   DIFFERENCES,
   REPLICATIONS,
+  INPUTS,
   ACTIVITY,
   OUTAGES,
   CHAINS,

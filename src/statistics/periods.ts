@@ -6,6 +6,8 @@
  * Intervals: one more episode of size y in a period changes the share P(S <= x) by P(S + y <= x) - P(S <= x). The sum of that over
  * the episodes of a history, each as often as it counts, is what the history adds to the estimate; histories are independent.
  */
+
+import { unvaryingInterval } from "./availability.ts";
 import { CELLS, convolved, onGrid, sumsUpTo } from "./compound-poisson.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
@@ -37,6 +39,8 @@ interface Shares {
 /** Each grid that levels are looked for on is so many times finer than the one before. */
 const FINER = 4;
 
+const ROUNDING = 1e-12;
+
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
 
 export class Periods {
@@ -52,7 +56,11 @@ export class Periods {
 
   /** Share of periods with so much or less. */
   upTo(level: number, confidence: number): Interval {
-    const share = this.#shareAt(level);
+    const share = this.shareAt(level);
+    // All or none, but for rounding: so it was in the ordinary histories too.
+    const unseen = unvaryingInterval(0, this.#found.histories, confidence).upper;
+    if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
+    if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
     const reach = this.#reachAt(level, confidence);
     return this.#interval(share, moved(share, -reach), moved(share, reach), confidence);
   }
@@ -73,7 +81,7 @@ export class Periods {
 
   /** The lowest level up to which there is such a share of the periods. */
   levelOf(share: number): number {
-    if (share <= this.#shareAt(0)) return 0;
+    if (share <= this.shareAt(0)) return 0;
     for (let upTo = this.#highest; ; upTo /= FINER) {
       const { all } = this.#sharesUpTo(upTo);
       const cell = all.findIndex((value) => value >= share);
@@ -89,7 +97,16 @@ export class Periods {
     return { estimate, lower, upper, confidence, observations: this.#found.histories, method: METHOD };
   }
 
-  #shareAt(level: number): number {
+  /** The estimate of `upTo`, read off the grids of `levelOf`: for looking at many levels. */
+  shareNear(level: number): number {
+    if (level === 0) return this.shareAt(0);
+    let upTo = this.#highest;
+    while (upTo / FINER >= level) upTo /= FINER;
+    return at(this.#sharesUpTo(upTo).all, level / upTo);
+  }
+
+  /** The estimate of `upTo`. */
+  shareAt(level: number): number {
     return this.#sharesUpTo(level).all[CELLS];
   }
 

@@ -174,7 +174,7 @@ function wrongUnit(text: string, unit: string, dimension: Dimension): string {
   const alike = [unit, `${unit}B`, `${unit}bps`].map((one) => one.toLowerCase());
   const sameButForCase = [...units.keys()].find((known) => alike.includes(known.toLowerCase()));
   if (sameButForCase !== undefined) {
-    return `"${unit}" is not a unit; did you mean "${sameButForCase}"? (${name}: ${example})`;
+    return `"${unit}" is not a unit; did you mean ${text.trim().replace(unit, sameButForCase)}?`;
   }
   for (const [other, info] of Object.entries(DIMENSIONS)) {
     if (other !== dimension && info.units.has(unit)) {

@@ -5,7 +5,7 @@ import { calledControllers } from "../scenario/compile/controllers.ts";
 import { groupsOf } from "../scenario/compile/groups.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
 import type { Finding } from "../scenario/language/given.ts";
-import { parsePath, pathText } from "../scenario/paths.ts";
+import { type Path, parsePath, pathText } from "../scenario/paths.ts";
 import { capacityOf, homelessIn, hostsForInstances } from "./capacity.ts";
 
 /** Hosts that a platform takes for its control plane though nobody said which. */
@@ -34,11 +34,16 @@ function votersOf({ services, quorums }: Model, { management }: Cluster): number
     .flatMap(({ kind, index }) => (kind === "host" ? [index] : []));
 }
 
+/** By group of the model: where it is written. */
+export function pathsOfGroups(scenario: Scenario, { clusters }: Model): Path[] {
+  return clusters.flatMap(({ name }) =>
+    groupsOf(scenario, name).map(({ key }) => ["clusters", name, "instances", key]),
+  );
+}
+
 /** By what was written: how many instances find no host before anything has failed. */
 export function missingRoom(scenario: Scenario, model: Model): Finding[] {
-  const keys = model.clusters.flatMap(({ name }) =>
-    groupsOf(scenario, name).map(({ key }) => pathText(["clusters", name, "instances", key])),
-  );
+  const keys = pathsOfGroups(scenario, model).map(pathText);
   const homeless = new Set(homelessIn(model));
   const counts = new Map<string, { all: number; homeless: number }>();
   for (const [instance, { group }] of model.instances.entries()) {

@@ -7,8 +7,10 @@ import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
 import type { Finding } from "../scenario/language/given.ts";
 import { type Problem, scenarioError } from "../scenario/load/problems.ts";
+import { managementOnItself, memoryAfterALoss, rulesAfterALoss } from "./after-a-loss.ts";
 import { copiesTogether } from "./copies-together.ts";
 import { idleDomains } from "./idle.ts";
+import { mostlyBroken, noService, nothingShared } from "./implausible.ts";
 import { notReached } from "./not-reached.ts";
 import { pairsOfVoters } from "./pairs-of-voters.ts";
 import { missingMemory, missingRoom, takenHosts, uselessSpare } from "./room.ts";
@@ -22,6 +24,12 @@ export function warningsOn(resolved: Resolved, model: Model): readonly Problem[]
     ...takenHosts(resolved.scenario, model),
     ...missingRoom(resolved.scenario, model),
     ...missingMemory(resolved.scenario, model),
+    ...memoryAfterALoss(resolved.scenario, model),
+    ...rulesAfterALoss(resolved.scenario, model),
+    ...managementOnItself(model),
+    ...mostlyBroken(resolved.scenario),
+    ...noService(resolved),
+    ...nothingShared(model),
     ...uselessSpare(resolved, model),
     ...pairsOfVoters(resolved.scenario, model),
     ...idleDomains(resolved, model),

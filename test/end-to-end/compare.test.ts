@@ -28,7 +28,7 @@ const run = (...args: string[]) =>
 
 describe("quorate compare", () => {
   it("compares a scenario with its variants, and says which is better", async () => {
-    const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200");
+    const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
     expect(stdout).toMatch(/five is the best of 3: it is down .* less a year than small/s);
@@ -112,6 +112,7 @@ describe("quorate compare", () => {
       "out",
       "-n",
       "3",
+      "--full",
     );
     expect(code).toBe(0);
     expect(stdout).toContain("in place of an earlier one");

@@ -71,7 +71,7 @@ describe("quorate report", () => {
     expect(stderr).toBe("");
     expect(code).toBe(0);
     const { document } = parseHTML(readFileSync(inFolder("compared", "report.html"), "utf8"));
-    expect(document.querySelector("#answer")?.textContent).toBe("four is the better design for two-of-three");
+    expect(document.querySelector("#answer")?.textContent).toBe("four is down less for two-of-three");
     expect([...document.querySelectorAll("article h2 .name")].map((name) => name.textContent)).toEqual([
       "small",
       "four",

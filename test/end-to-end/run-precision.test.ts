@@ -27,6 +27,6 @@ test("--precision is for all services, --max-replications bounds it", async () =
 
 test("where something is broken most of the time histories are plain, and it says so", async () => {
   const file = writeScenario(inFolder("broken.yaml"), twoOfThree().replace("mttr: 20h", "mttr: 1000h"));
-  const { stdout } = await quorate(["run", file, "-n", "5", "--no-report", "-q"], inFolder());
+  const { stdout } = await quorate(["run", file, "-n", "5", "--full", "--no-report", "-q"], inFolder());
   expect(stdout).toContain("something is broken most of the time, so nothing was made to fail");
 });

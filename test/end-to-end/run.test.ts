@@ -44,6 +44,7 @@ describe("same input, same bytes", () => {
       "parts.arrow",
       "replications.arrow",
       "report.html",
+      "risks.arrow",
       "scenario.yaml",
       "violations.arrow",
     ]);
@@ -106,10 +107,10 @@ describe("exit codes", () => {
         inFolder(),
       );
     const missed = await run("99.99%");
-    expect(missed.stdout).toContain("objective 99.99 %: not met");
+    expect(missed.stdout).toContain("99.99 %: not met");
     expect(missed.code).toBe(99);
     const met = await run("99%");
-    expect(met.stdout).toContain("objective 99 %: met");
+    expect(met.stdout).toContain("99 %: met");
     expect(met.code).toBe(0);
     const { estimate } = JSON.parse(
       (
@@ -227,13 +228,7 @@ describe("output", () => {
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(stdout).not.toContain("\u001b");
-    for (const text of [
-      "availability",
-      "nines",
-      "downtime per year",
-      "outages per year",
-      "results/small-1",
-    ]) {
+    for (const text of ["available", "down a year", "1 in 100", "worst risks", "results/small-1"]) {
       expect(stdout).toContain(text);
     }
   });
@@ -268,7 +263,7 @@ describe("output", () => {
     const { stdout, code } = await quorate(args, inFolder());
     expect(code).toBe(0);
     expect(stdout).toContain("no outage seen");
-    expect(stdout).toMatch(/availability +no outage seen +above 98.5 %/);
+    expect(stdout).toMatch(/two-of-three +no outage seen \(above 98.5 %\)/);
     expect(runFile(inFolder("results", "small-1")).horizon_s).toBe(30 * 86_400);
   });
 
@@ -314,7 +309,7 @@ describe("several scenarios", () => {
       write("harvester", "300h", HARVESTER),
     ];
     const { code, stdout, stderr } = await quorate(
-      ["run", ...files, "-n", "200", "--method", "plain", "-q", "--no-report"],
+      ["run", ...files, "--full", "-n", "200", "--method", "plain", "-q", "--no-report"],
       inFolder(),
     );
     expect(stderr).toBe("");
@@ -365,7 +360,7 @@ describe("several scenarios", () => {
     );
     writeScenario(files[8], readFileSync(files[8], "utf8").replace("any:", "all-of-it:"));
     const { code, stdout } = await quorate(
-      ["run", ...files, "-n", "20", "--method", "plain", "-q", "--no-report"],
+      ["run", ...files, "--full", "-n", "20", "--method", "plain", "-q", "--no-report"],
       inFolder(),
     );
     expect([0, 99]).toContain(code);
@@ -474,7 +469,7 @@ describe("several scenarios", () => {
 test("the report of one scenario has its costs, item by item", async () => {
   const text = priced(twoOfThree(), "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}");
   const { stdout } = await quorate(
-    ["run", writeScenario(inFolder("small.yaml"), text), "--method", "plain", "-q"],
+    ["run", writeScenario(inFolder("small.yaml"), text), "--full", "--method", "plain", "-q"],
     inFolder(),
   );
   expect(stdout).toMatch(

@@ -83,7 +83,9 @@ describe("the fragment", () => {
     const none = analyse(observed([], [HOUR], "repair"), OPTIONS);
     const same = analyse(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
     expect(fragmentLines([lifetimes, none])).toEqual([
-      expect.stringMatching(/^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: [\d.]+d\}\}$/),
+      expect.stringMatching(
+        /^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: \{unknown: [\d.]+d\.\.[\d.]+d\}\}\}$/,
+      ),
       "renewed: repair",
       expect.stringMatching(/^# repair: nothing was seen to end/),
     ]);

@@ -63,8 +63,8 @@ test("of several scenarios what is finished is kept, the rest is named", async (
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);
-  expect(stdout).toMatch(/^two-of-three +quick +slow$/m);
-  expect(stdout).toMatch(/! slow: interrupted, [\d,]+ of 3,000 replications finished/);
+  expect(stdout).toMatch(/^two-of-three .*\nquick .*\nslow /m);
+  expect(stdout).toMatch(/! In slow: Interrupted: [\d,]+ of 3,000 replications finished/);
   expect(stdout).toContain("! never: interrupted before it began");
   expect(runFile("cut/quick")).toMatchObject({ interrupted: false });
   expect(runFile("cut/slow")).toMatchObject({ interrupted: true });
@@ -92,7 +92,7 @@ test("a comparison keeps what is finished", async () => {
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);
-  expect(stdout).toContain("interrupted");
+  expect(stdout).toMatch(/interrupted/i);
   const { interrupted, variants } = runFile("out");
   expect(interrupted).toBe(true);
   expect(variants[0].replications).toBeGreaterThan(0);

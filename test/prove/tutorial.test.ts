@@ -15,7 +15,7 @@ const BLOCK = /```console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
 const isTiming = (line: string) => /per second|simulated|^years\.$/.test(line);
 
 test("docs/tutorial.md shows what is printed", async () => {
-  copyFileSync(`${REPOSITORY}/examples/tutorial/two-rooms.yaml`, inFolder("two-rooms.yaml"));
+  copyFileSync(`${REPOSITORY}/examples/tutorial/rooms.yaml`, inFolder("rooms.yaml"));
   const text = readFileSync(PATH, "utf8");
   let shown = text;
   for (const [block, most, command] of text.matchAll(BLOCK)) {
@@ -34,7 +34,7 @@ test("docs/tutorial.md shows what is printed", async () => {
 });
 
 test("every part of the scenario that it shows is in its file", () => {
-  const scenario = readFileSync(`${REPOSITORY}/examples/tutorial/two-rooms.yaml`, "utf8");
+  const scenario = readFileSync(`${REPOSITORY}/examples/tutorial/rooms.yaml`, "utf8");
   const lines = new Set(scenario.split("\n"));
   const parts = [...readFileSync(PATH, "utf8").matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, part]) => part);
   expect(parts.length).toBeGreaterThan(3);

@@ -28,6 +28,7 @@ function difference(
     confidence: 0.95,
     comparisons: 1,
     verdict,
+    chance_better: Number.NaN,
     correlation: 0,
     variance_saved: 0,
     replications: 400,

@@ -8,7 +8,7 @@ import { COST_ITEMS, DOWNTIME_COST, PAID } from "../../src/experiment/metrics/co
 import type { Catalogue, Family } from "../../src/experiment/metrics/metric.ts";
 import { PLATFORM_METRICS } from "../../src/experiment/metrics/platform.ts";
 import { RULE_METRICS } from "../../src/experiment/metrics/rule.ts";
-import { SERVICE_METRICS } from "../../src/experiment/metrics/service/index.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../src/experiment/metrics/service/index.ts";
 import { DOWNTIME_SHARES } from "../../src/experiment/metrics/service/shares.ts";
 import { SET_METRICS } from "../../src/experiment/metrics/service-set.ts";
 import type { Column, Table } from "../../src/results/table.ts";
@@ -21,7 +21,7 @@ const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
 const generated = new Map([
   ["## Files", filesTable(DOCUMENTED)],
   ...DOCUMENTED.map((table) => [`## ${table.file}`, columnsTable(table)] as const),
-  ["### Metrics of a service", metricsTable(SERVICE_METRICS, DOWNTIME_SHARES)],
+  ["### Metrics of a service", metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARES, ...SERVICE_FAMILIES })],
   ["### Metrics of services alike", metricsTable(SET_METRICS)],
   ["### Metrics of the platform", metricsTable(PLATFORM_METRICS)],
   ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],

@@ -20,6 +20,7 @@ const KNOWN = {
   confidence: 0.95,
   comparisons: 1,
   verdict: "better",
+  chance_better: Number.NaN,
   correlation: 0.5,
   variance_saved: 0.25,
   replications: 10,

@@ -5,7 +5,8 @@ import { warningsOn } from "../../src/warnings/warnings.ts";
 
 const SITE = `
 people: {team: 1}
-clusters: {c: {platform: vsphere, management: none, hosts: {esx: {count: 3}}, instances: {vm: {count: 2}}}}
+domains: {room: {}}
+clusters: {c: {platform: vsphere, management: none, hosts: {esx: {count: 3, in: room}}, instances: {vm: {count: 2}}}}
 changes: {work: {to: c, every: 30d}}
 services: {shop: {needs: 1 of vm}}
 `;
@@ -47,7 +48,10 @@ test.each([
 });
 
 test.each([
-  [{ domains: { feed: {}, site: { needs: "feed" } }, "services.shop.needs": "site" }, "name a host in it"],
+  [
+    { domains: { room: {}, feed: {}, site: { needs: "feed" } }, "services.shop.needs": "site" },
+    "name a host in it",
+  ],
   [
     {
       "clusters.inner": { platform: "plain", hosts: { node: { instances: "c/vm" } } },

@@ -32,7 +32,7 @@ async function quorate(...words: string[]) {
 test("validate prints counts, and what instances can have", async () => {
   const { out, error, code } = await quorate("validate", REFERENCE);
   expect(out).toBe(
-    `${REFERENCE}: 11 domains, 20 hosts, 70 instances, 3 services: valid\n  prod (vsphere): 20 hosts with 640 cores and 11000 GB (10240 GiB) for\n    instances; these have 532 vCPUs and 2085 GB; all fit without host-01\n  by default fails: feed outage every 5y, rack outage every 25y, tor outage 5%\n    a year, array outage every 10y, host crash every 10y, host hardware 8% a\n    year\n`,
+    `${REFERENCE}: 11 domains, 20 hosts, 70 instances, 3 services: valid\n  prod (vsphere): 20 hosts with 640 cores and 11000 GB (10240 GiB) for\n    instances; these have 532 vCPUs and 2085 GB; all fit without host-01\n  by default fails: feed outage every 5y, rack outage every 25y, tor outage 5%\n    a year, array outage every 10y, host crash every 10y, host hardware 8% a\n    year\n! rack-1 holds 3 of 3 voters of etcd and 15 of 60 instances for worker-capacity.\n! rack-2 … -4 each hold 15 of 60 instances for worker-capacity.\n! Nothing stands in for array.\n`,
   );
   expect([error, code]).toEqual(["", 0]);
 });

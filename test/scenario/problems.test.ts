@@ -23,7 +23,7 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
   ["bare percentage", "objective: 99.9%", "objective: «0.999", /did you mean 99.9%\?/],
   ["bare number for a time", "repair: 10m", "repair: «600", /600 has no unit; did you mean 600s\?/],
   ["wrong dimension", "mtbf: 1y", "mtbf: «1GiB", /is a size, but a duration is needed/],
-  ["unit of Kubernetes", "memory: 128GiB", "memory: «128Gi", /did you mean "GiB"/],
+  ["unit of Kubernetes", "memory: 128GiB", "memory: «128Gi", /did you mean 128GiB/],
   ["a range for one number", "mtbf: 1y", "mtbf: «1y..2y", /is a range; one number is needed here/],
   ["percentage over 100", "50% of web", "«150% of web", /150% is not how many are needed/],
   ["negative", "mttr: 4h", "mttr: «-4h", /is negative/],

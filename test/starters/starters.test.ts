@@ -26,8 +26,11 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
 
   test("means what it says, as it is and changed", () => {
     const [variant] = parsed(text).variants;
+    // Nobody keeps a rack of bare metal empty.
     for (const resolved of [parsed(text), parsed(text, variant)])
-      expect(warningsOn(resolved, compile(resolved)).map(({ message }) => message)).toEqual([]);
+      expect(warningsOn(resolved, compile(resolved)).map(({ message }) => message)).toEqual(
+        platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : [],
+      );
   });
 
   test("has a variant that changes what is simulated", () => {

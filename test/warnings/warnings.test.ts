@@ -4,11 +4,14 @@ import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { capacityOf, largestLoss } from "../../src/warnings/capacity.ts";
 import { warningsOn } from "../../src/warnings/warnings.ts";
 
+/** These are in plausible.test.ts. */
+const OF_ANY_SMALL_SITE = /^there are no domains|of memory, and without/;
+
 function warningsIn(text: string, files: Readonly<Record<string, string>> = {}): string[] {
   const resolved = parseScenario(text, "s.yaml", {}, files);
-  return warningsOn(resolved, compile(resolved)).map(
-    ({ line, path, message }) => `${line} ${path}: ${message}`,
-  );
+  return warningsOn(resolved, compile(resolved))
+    .filter(({ message }) => !OF_ANY_SMALL_SITE.test(message))
+    .map(({ line, path, message }) => `${line} ${path}: ${message}`);
 }
 
 /** Hosts of 10 cores and 100 GB for so many VMs of 10 GB, and domains. */

@@ -12,8 +12,8 @@ import { howSeldom } from "../../report/how-seldom.ts";
 import { LEAD } from "../../report/time/film.ts";
 import { SCENARIO_FILE } from "../../results/run-folder.ts";
 import { compile, ownNameOf } from "../../scenario/index.ts";
+import { parseVariant } from "../../scenario/load/one-variant.ts";
 import { UsageError } from "../../usage-error.ts";
-import { parseVariant } from "./variant.ts";
 
 export interface OpeningOptions {
   /** s */

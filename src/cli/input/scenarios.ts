@@ -30,11 +30,11 @@ export async function readScenarios(
   overrides: Readonly<Record<string, unknown>>,
   choice: Choice,
 ): Promise<ReadScenario[]> {
-  const { parseVariants, ScenarioError } = await import("../../scenario/index.ts");
+  const { parseVariants, problemsText, ScenarioError } = await import("../../scenario/index.ts");
   const { readable } = await import("../../scenario/readable.ts");
-  const { parseVariant } = await import("./variant.ts");
+  const { parseVariant } = await import("../../scenario/load/one-variant.ts");
   const read: ReadScenario[] = [];
-  const problems: string[] = [];
+  const errors: InstanceType<typeof ScenarioError>[] = [];
   for (const file of files) {
     try {
       const text = readable(file, () => readFileSync(file, "utf8"));
@@ -46,10 +46,10 @@ export async function readScenarios(
       for (const resolved of all) read.push(await compiled(file, resolved));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      problems.push(error.message);
+      errors.push(error);
     }
   }
-  if (problems.length > 0) throw new UsageError(problems.join("\n"));
+  if (errors.length > 0) throw new UsageError(problemsText(errors));
   return read;
 }
 

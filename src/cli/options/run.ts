@@ -19,9 +19,9 @@ import {
 /** Exit code when an objective is not met, as k6 has it. */
 export const OBJECTIVE_MISSED = 99;
 
-/** True when the availability of some service is below its objective beyond doubt. */
-export function missesObjective({ run }: Result): boolean {
-  return run.objectives.some(({ verdict }) => verdict === "missed");
+/** True when some objective is missed beyond doubt; or, if that is asked for, not met beyond doubt. */
+export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, "failOn">): boolean {
+  return run.objectives.some(({ verdict }) => verdict === "missed" || verdict === failOn);
 }
 
 const METHOD = new Option(
@@ -42,6 +42,10 @@ export interface RunArguments {
   readonly workers?: number;
   readonly out?: string;
   readonly tables?: readonly string[];
+  readonly variant?: string;
+  readonly failOn: "missed" | "undecided";
+  readonly full?: boolean;
+  readonly markdown?: boolean;
   readonly report: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -50,6 +54,13 @@ export interface RunArguments {
 /** Adds the options to a command; `out` says where its results go. */
 export function withRunOptions(command: Command, out: string): Command {
   command
+    .addOption(new Option("--full", "print all figures, not one screen").conflicts(["json", "markdown"]))
+    .addOption(new Option("--markdown", "print the answer as pull requests show it").conflicts("json"))
+    .addOption(
+      new Option("--fail-on <verdict>", "exit with 99 from this verdict on an objective on")
+        .choices(["missed", "undecided"])
+        .default("missed"),
+    )
     .option(
       "-n, --replications <number>",
       "simulated histories (default: until all services are known well)",
@@ -57,7 +68,7 @@ export function withRunOptions(command: Command, out: string): Command {
     )
     .option(
       "-p, --precision <percentage>",
-      "run as many as it takes to know downtime to ± this",
+      "run as many as it takes until luck leaves ± this of the downtime open",
       parsePercentage,
     )
     .option(

@@ -8,7 +8,7 @@
 import type { Model } from "../../model/model.ts";
 import type { Findings } from "./findings.ts";
 import { IN_MAINTENANCE, situationAfter, situationAmong, situationCount, UNDISTURBED } from "./situations.ts";
-import type { SourceClass } from "./source-classes.ts";
+import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
 export interface BranchPlan {
   /** Names of the classes. */
@@ -82,6 +82,17 @@ export function sharedPlan(
     return known.length === 0 ? unknown : Math.max(...known);
   });
   return { ...atFirst, frequencies };
+}
+
+/** The plan of a model for one of its worlds. The names of classes have probabilities in them, so they are known by their members. */
+export function planInWorld(plan: BranchPlan, model: Model, world: Model): BranchPlan {
+  if (world === model) return plan;
+  const known = sourceClasses(model);
+  const sources = sourceClasses(world).map((one) => ({
+    ...one,
+    name: known.find(({ members }) => members.includes(one.members[0]))?.name ?? one.name,
+  }));
+  return sharedPlan([plan], sources, world.horizon);
 }
 
 /** With which there are so many branches in a history, by situation and class; `exposure` is the time for them, s. */

@@ -1,5 +1,6 @@
 /** `quorate compare`: variants run on the same histories, each into a folder of its own, and their differences. */
 import { join } from "node:path";
+import { doubtOf } from "../../model/unknowns.ts";
 import { fileName } from "../../results/file-name.ts";
 import {
   createComparisonFolder,
@@ -11,6 +12,7 @@ import {
 } from "../../results/run-folder.ts";
 import { DIFFERENCES } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
+import type { Doubt } from "../../statistics/doubt/doubt.ts";
 import { type ReplicationPool, withPool } from "../replicate/pool.ts";
 import type { Progress } from "../replicate/progress.ts";
 import { RUN_FORMAT } from "../result/manifest.ts";
@@ -57,7 +59,7 @@ export async function compareExperiment(
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
-      differences: differencesOf(finished, options.confidence),
+      differences: differencesOf(finished, options.confidence, doubtOf(options.seed, ...setup.models)),
       interrupted: options.signal?.aborted ?? false,
       replaced,
     };
@@ -118,9 +120,13 @@ function ofVariant({ model }: Compiled, index: number, options: CompareOptions):
   };
 }
 
-function differencesOf(finished: readonly FinishedExperiment[], confidence: number): Difference[] {
+function differencesOf(
+  finished: readonly FinishedExperiment[],
+  confidence: number,
+  doubt: Doubt,
+): Difference[] {
   const records = finished.map(({ record }) => record).filter(({ replications }) => replications > 0);
-  return compareVariants(records, confidence);
+  return compareVariants(records, confidence, doubt);
 }
 
 /** Replications that all variants have. */

@@ -1,6 +1,8 @@
 /** The same site on another platform. */
+
+import type { Written } from "../../model/unknowns.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { readScenario, type Written } from "../../scenario/load/load.ts";
+import { readScenario } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { parsePath, pathText } from "../../scenario/paths.ts";
 

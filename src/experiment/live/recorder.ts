@@ -9,6 +9,7 @@ import { withLevers } from "../../model/levers.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
 import { TIMELINE } from "../../results/tables.ts";
+import { modelIn } from "../../scenario/unknowns/worlds.ts";
 import { rowsOf } from "../record/columns.ts";
 import { begin, type History } from "../replay/history.ts";
 import { eventOf, type ReplayedEvent } from "../replay/replay.ts";
@@ -50,7 +51,7 @@ export class Recorder {
   #recent: Stop[] = [];
 
   constructor(model: Model, history: History) {
-    this.#model = withLevers(model);
+    this.#model = withLevers(modelIn(model, history.seed, history.replication));
     this.#simulation = begin(this.#model, history, { timeline: true, conditions: true });
     this.#hand = new Hand(this.#simulation);
     this.#names = timelineDictionaries(this.#model);

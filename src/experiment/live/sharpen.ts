@@ -1,8 +1,9 @@
 /** The answer of `quorate run`, told while it sharpens: the same histories, stages and intervals, without tables. */
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
+import { doubtOf } from "../../model/unknowns.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import { unavailabilitiesOf } from "../metrics/service/unavailability.ts";
+import { unavailabilitiesByLuck, unavailabilitiesOf } from "../metrics/service/unavailability.ts";
 import { ExperimentRecord, recordedModel } from "../record/record.ts";
 import { replicate } from "../replicate/replicate.ts";
 import { simulatedBy } from "../run/method.ts";
@@ -30,7 +31,7 @@ export async function sharpen(
 ): Promise<void> {
   const [simulated] = (await simulatedBy([runner], [model], { seed })) ?? [];
   const least = simulated.runner.plan === undefined ? LEAST.plain : LEAST.forced;
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new ExperimentRecord(recordedModel(model), doubtOf(seed, model));
   const answer = (isFinal: boolean): Answer => ({
     unavailabilities: unavailabilitiesOf(record, CONFIDENCE),
     replications: record.replications,
@@ -43,7 +44,7 @@ export async function sharpen(
       record.add(batches);
       if (record.replications >= least) tell(answer(false));
     });
-    plan = replanned(plan, unavailabilitiesOf(record, CONFIDENCE));
+    plan = replanned(plan, unavailabilitiesByLuck(record, CONFIDENCE));
   }
   tell(answer(true));
 }

@@ -1,9 +1,9 @@
 /** What a scenario costs over its period: what has to be paid, which is exact, and its downtime, which is estimated. */
 import { formatMoney, formatMoneyInterval } from "../../format/format.ts";
 import type { Cost, DowntimeCost } from "../../model/cost.ts";
-import { availabilityInterval } from "../../statistics/availability.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import type { ServiceRecord } from "../record/service-record.ts";
+import { type Sureness, shareOfTime } from "./estimators.ts";
 import { type Catalogue, exact, type Family } from "./metric.ts";
 
 /** The unit of all of them; metrics.arrow has the name of the currency. */
@@ -49,12 +49,11 @@ export const PAID = {
   },
 } satisfies Catalogue<Cost>;
 
-interface DowntimeSource {
+interface DowntimeSource extends Sureness {
   /** Of the services whose downtime is priced, by their numbers. */
   readonly records: readonly ServiceRecord[];
   readonly downtime: readonly DowntimeCost[];
   readonly period: number;
-  readonly confidence: number;
 }
 
 /** Of a service, and of all services together. */
@@ -81,14 +80,22 @@ function formatPaid({ estimate }: Interval, currency: string) {
  * Services that are down at the same time make the sum vary more than each alone, so its interval is that of the sum
  * in each replication: of the mean, weighted by cost, of the shares of time in which services are down.
  */
-function downtimeCost({ records, downtime, period, confidence }: DowntimeSource): Interval | undefined {
+function downtimeCost({ records, downtime, period, ...sure }: DowntimeSource): Interval | undefined {
   const rate = downtime.reduce((sum, { perSecond }) => sum + perSecond, 0);
   if (rate === 0) return undefined;
-  const weighted = new Float64Array(records[0].replications);
+  const weighted = costsPerSecond(records, downtime).map((cost) => cost / rate);
+  return scaleInterval(shareOfTime(weighted, sure), rate * period);
+}
+
+/** By replication: what the downtime of all services costs in a second of observed time. */
+export function costsPerSecond(
+  records: readonly ServiceRecord[],
+  downtime: readonly DowntimeCost[],
+): Float64Array {
+  const costs = new Float64Array(records[0].replications);
   for (const { service, perSecond } of downtime) {
     const shares = records[service].downtimeShares.values();
-    const weight = perSecond / rate;
-    for (let i = 0; i < weighted.length; i++) weighted[i] += weight * shares[i];
+    for (let i = 0; i < costs.length; i++) costs[i] += perSecond * shares[i];
   }
-  return scaleInterval(availabilityInterval(weighted, confidence), rate * period);
+  return costs;
 }

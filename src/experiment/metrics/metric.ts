@@ -116,3 +116,15 @@ export function toldMetrics<Metrics extends Catalogue<never>>(
     return label !== undefined && isTold ? [{ ...metric, name, label }] : [];
   });
 }
+
+/** The values of several families, each found by its name. */
+export function familiesBy<Families extends Readonly<Record<string, Family<never>>>>(
+  families: Families,
+  valuesFor: (name: keyof Families & string) => readonly ValueFor[],
+): ValuesOfEach<Families> {
+  return Object.fromEntries(
+    Object.keys(families).map((name) => [name, valuesFor(name)]),
+  ) as ValuesOfEach<Families>;
+}
+
+export type ValuesOfEach<Families> = { readonly [Name in keyof Families]: readonly ValueFor[] };

@@ -4,17 +4,14 @@
  */
 import { formatNumber, formatShare } from "../../format/format.ts";
 import { ACTIVITY } from "../../results/tables.ts";
-import { availabilityInterval } from "../../statistics/availability.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
-import { replicationRateInterval } from "../../statistics/rate.ts";
-import { shareInterval } from "../../statistics/share.ts";
 import { YEAR } from "../../text/units.ts";
 import type { ActivityKept, ExperimentRecord } from "../record/record.ts";
+import { partOf, type Sureness, shareOfTime, timesAYear } from "./estimators.ts";
 import type { Catalogue, Metric } from "./metric.ts";
 
-interface PlatformSource {
+interface PlatformSource extends Sureness {
   readonly record: ExperimentRecord;
-  readonly confidence: number;
 }
 
 export const PLATFORM_METRICS = {
@@ -39,13 +36,13 @@ export const PLATFORM_METRICS = {
     label: "instance-hours stranded",
     description: "Time that instances spend waiting for a host that can take them, summed over all.",
     tell: formatNumber,
-    estimate: ({ record: { model, activity }, confidence }) => {
+    estimate: ({ record: { model, activity }, ...sure }) => {
       if (model.instances === 0) return undefined;
       // As a share of all instance time it has an upper bound even when no instance was ever stranded.
       const instanceTime = model.instances * model.horizon;
       const stranded = activity.stranded_instance_s.values();
       const shares = stranded.map((seconds) => Math.min(1, seconds / instanceTime));
-      return scaleInterval(availabilityInterval(shares, confidence), (model.instances * YEAR) / 3600);
+      return scaleInterval(shareOfTime(shares, sure), (model.instances * YEAR) / 3600);
     },
   },
   unmet_cpu_share: {
@@ -54,10 +51,10 @@ export const PLATFORM_METRICS = {
     detail: "alone",
     description: "Share of the CPU demand that hosts could not serve.",
     tell: formatShare,
-    estimate: ({ record: { activity, replications }, confidence }) => {
+    estimate: ({ record: { activity, replications }, ...sure }) => {
       const demanded = activity.demanded_cpu_core_s.values();
       if (!demanded.some((coreSeconds) => coreSeconds > 0)) return undefined;
-      const share = shareInterval(activity.unmet_cpu_core_s.values(), demanded, confidence);
+      const share = partOf(activity.unmet_cpu_core_s.values(), demanded, sure);
       return { ...share, observations: replications };
     },
   },
@@ -72,7 +69,7 @@ function counted(column: ActivityKept, label?: string, detail?: "alone"): Metric
     label,
     detail,
     tell: formatNumber,
-    estimate: ({ record: { activity, model }, confidence }) =>
-      replicationRateInterval(activity[column].values(), model.horizon / YEAR, confidence),
+    estimate: ({ record: { activity, model }, ...sure }) =>
+      timesAYear(activity[column].values(), model.horizon, sure),
   };
 }

@@ -1,17 +1,15 @@
 /** Services alike, such as the APIs of many tenants: means over all of them. */
 import { formatAvailability, formatDurationInterval, formatNumber } from "../../format/format.ts";
-import { availabilityInterval } from "../../statistics/availability.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { replicationRateInterval } from "../../statistics/rate.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Numbers } from "../record/numbers.ts";
 import type { ServiceRecord } from "../record/service-record.ts";
+import { type Sureness, shareOfTime, timesAYear } from "./estimators.ts";
 import type { Catalogue } from "./metric.ts";
 
-interface SetSource {
+interface SetSource extends Sureness {
   readonly records: readonly ServiceRecord[];
-  readonly confidence: number;
 }
 
 /** They share hosts, so sums are taken replication by replication: those are independent. */
@@ -35,19 +33,19 @@ export const SET_METRICS = {
     label: "outages per year",
     description: "Mean of how often in a year each goes down.",
     tell: formatNumber,
-    estimate: ({ records, confidence }) => {
+    estimate: ({ records, ...sure }) => {
       const counts = sumsOf(records.map(({ outageCounts }) => outageCounts));
-      const outages = replicationRateInterval(counts, records[0].observed / YEAR, confidence);
+      const outages = timesAYear(counts, records[0].observed, sure);
       return scaleInterval(outages, 1 / records.length);
     },
   },
 } satisfies Catalogue<SetSource>;
 
-function unavailability({ records, confidence }: SetSource): Interval {
+function unavailability({ records, ...sure }: SetSource): Interval {
   const shares = sumsOf(records.map(({ downtimeShares }) => downtimeShares));
-  return availabilityInterval(
+  return shareOfTime(
     shares.map((sum) => sum / records.length),
-    confidence,
+    sure,
   );
 }
 

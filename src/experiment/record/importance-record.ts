@@ -1,6 +1,7 @@
 /** What is kept of the parts that failed, summed over replications as they come in: importance is estimated from it. */
 import type { ColumnsOf } from "../../results/table.ts";
 import type { PARTS } from "../../results/tables.ts";
+import { HALVES } from "../../statistics/doubt/worlds.ts";
 
 /**
  * Sums of one part and one service, s: time failed, critical downtime and what of it fell into that time (direct),
@@ -24,6 +25,8 @@ export interface PartSums {
   directFailed: number;
   directCritical: number;
   directDown: number;
+  /** Critical downtime by half of a world, if there are worlds. */
+  criticalByHalf?: Float64Array;
 }
 
 export interface DownSums {
@@ -36,8 +39,10 @@ export interface DownSums {
 export class ImportanceRecord {
   readonly services: readonly DownSums[];
   readonly #parts = new Map<number, PartSums[]>();
+  readonly #hasWorlds: boolean;
 
-  constructor(services: number) {
+  constructor(services: number, hasWorlds = false) {
+    this.#hasWorlds = hasWorlds;
     this.services = Array.from({ length: services }, () => ({ count: 0, down: 0, downSquares: 0 }));
   }
 
@@ -64,6 +69,9 @@ export class ImportanceRecord {
         const { contributing_s, critical_s, direct_s } = columns;
         const booked = [contributing_s[row], critical_s[row], direct_s[row]] as const;
         addDowntime(sums[service], failed, downtimes[service], ...booked);
+        if (!this.#hasWorlds) continue;
+        sums[service].criticalByHalf ??= new Float64Array(HALVES);
+        sums[service].criticalByHalf[columns.replication[row] % HALVES] += critical_s[row];
       }
     }
   }

@@ -9,9 +9,10 @@ import { softwareCauses } from "../../model/infrastructure.ts";
 import { type Levels, levelsOf } from "../../model/levels.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
-import type { Service } from "../../model/services.ts";
+import type { Promised, Service } from "../../model/services.ts";
 import type { ColumnBatch, ColumnsOf } from "../../results/table.ts";
 import { ACTIVITY, CHAINS, OUTAGES, PARTS, REPLICATIONS, VIOLATIONS } from "../../results/tables.ts";
+import { type Doubt, NO_DOUBT } from "../../statistics/doubt/doubt.ts";
 import { BookedDowntime } from "./booked-downtime.ts";
 import { type Rows, rowsByReplication, rowsOf } from "./columns.ts";
 import { CutSets } from "./cut-sets.ts";
@@ -34,12 +35,11 @@ export type ActivityKept = (typeof ACTIVITY_KEPT)[number];
 /** What the record needs to know of a model. */
 export interface RecordedModel {
   readonly name: string;
-  readonly services: readonly {
+  readonly services: readonly (Promised & {
     readonly name: string;
-    readonly objective: number;
     readonly oneOf?: string;
     readonly terms?: Service["terms"];
-  }[];
+  })[];
   readonly causes: readonly string[];
   /** Those of them that are not infrastructure. */
   readonly softwareCauses?: readonly number[];
@@ -86,6 +86,8 @@ export function recordedModel(model: Model): RecordedModel {
 /** About 150 bytes per replication, 16 more per service; per service at most 8 MB of years and 9.6 MB of outages. */
 export class ExperimentRecord {
   readonly model: RecordedModel;
+  /** About the inputs with which replications were played. */
+  readonly doubt: Doubt;
   /** By service, as are the next two. */
   readonly services: readonly ServiceRecord[];
   readonly booked: readonly BookedDowntime[];
@@ -97,13 +99,14 @@ export class ExperimentRecord {
   #replications = 0;
   #events = 0;
 
-  constructor(model: RecordedModel) {
+  constructor(model: RecordedModel, doubt = NO_DOUBT) {
+    this.doubt = doubt;
     this.model = model;
     this.#records = new ServiceRecords(model);
     this.services = model.services.map((_, number) => this.#records.of(number));
     this.booked = model.services.map(() => new BookedDowntime());
     this.cutSets = model.services.map(() => new CutSets());
-    this.importance = new ImportanceRecord(model.services.length);
+    this.importance = new ImportanceRecord(model.services.length, !doubt.isNone);
     this.rules = (model.rules?.list ?? []).map(() => new RuleRecord());
     const columns = ACTIVITY_KEPT.map((name) => [name, new Numbers()]);
     this.activity = Object.fromEntries(columns) as Record<ActivityKept, Numbers>;
@@ -151,9 +154,8 @@ export class ExperimentRecord {
       }
       for (let outage = first; outage < end; outage++) {
         const level = part[outage] < 0 ? -1 : model.levels.of[part[outage]];
-        const seconds = weight[outage] * duration_s[outage];
-        const phases = PHASES.map((phase) => weight[outage] * columns[`${phase}_s`][outage]);
-        booked[service[outage]].addOutage(seconds, cause[outage], level, phases);
+        const phases = PHASES.map((phase) => columns[`${phase}_s`][outage]);
+        booked[service[outage]].addOutage(duration_s[outage], cause[outage], level, phases, weight[outage]);
       }
     }
   }

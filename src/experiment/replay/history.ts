@@ -1,9 +1,11 @@
 /** What can be told again: a replication, or a branch off it, in which failures were made to happen. */
 import { BranchingSimulation } from "../../engine/branches/branching-simulation.ts";
+import { planInWorld } from "../../engine/branches/plan.ts";
 import { beginOnWay, type Way } from "../../engine/branches/way.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
+import { modelIn } from "../../scenario/unknowns/worlds.ts";
 import type { StoredRun } from "../run/stored-run.ts";
 
 export interface History {
@@ -23,9 +25,12 @@ export function historyOf(
   number?: number,
 ): History | undefined {
   if (number === undefined) return { seed, replication };
-  const branch = plan && new BranchingSimulation(model).wayInto(number, seed, replication, plan);
+  const world = modelIn(model, seed, replication);
+  const branch =
+    plan &&
+    new BranchingSimulation(world).wayInto(number, seed, replication, planInWorld(plan, model, world));
   if (branch === undefined) return undefined;
-  const names = sourceNames(model);
+  const names = sourceNames(world);
   return {
     seed,
     replication,
@@ -38,12 +43,13 @@ export function endOf({ horizon }: Model, { branch }: History): number {
   return branch?.end ?? horizon;
 }
 
-/** A simulation at its beginning. */
+/** A simulation at its beginning, in the world of its replication. */
 export function begin(
-  model: Model,
+  ofAll: Model,
   { seed, replication, branch }: History,
   options: SimulationOptions,
 ): Simulation {
+  const model = modelIn(ofAll, seed, replication);
   if (branch !== undefined) {
     const names = sourceNames(model);
     const departures = branch.departures

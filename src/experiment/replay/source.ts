@@ -2,8 +2,10 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
+import { fileName } from "../../results/file-name.ts";
 import { SCENARIO_FILE } from "../../results/run-folder.ts";
-import { compile, parseScenario } from "../../scenario/index.ts";
+import { compile } from "../../scenario/index.ts";
+import { parseVariant } from "../../scenario/load/one-variant.ts";
 import { readable } from "../../scenario/readable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { HISTORIES } from "../histories.ts";
@@ -24,20 +26,27 @@ export interface ReplaySource {
 const DEFAULT_SEED = "1";
 
 /**
- * Reads a run's folder or a scenario file. `seed` is for files. ScenarioError or ResultsError for what cannot be read or
+ * Reads a run's folder or a scenario file. `seed` is for files, `variant` for these and for comparisons. ScenarioError or ResultsError for what cannot be read or
  * is not right, UsageError for a seed beside a run.
  */
-export function replaySource(path: string, seed: string | undefined): ReplaySource {
-  return isFolder(path) ? fromRun(path, seed) : fromFile(path, seed ?? DEFAULT_SEED);
+export function replaySource(path: string, seed: string | undefined, variant?: string): ReplaySource {
+  if (!isFolder(path)) return fromFile(path, seed ?? DEFAULT_SEED, variant);
+  if (variant === undefined) return fromRun(path, seed);
+  const ofComparison = join(path, fileName(variant));
+  const source = fromRun(isFolder(ofComparison) ? ofComparison : path, seed);
+  if (source.model.name === variant) return source;
+  throw new UsageError(
+    `${path} is a run of ${source.model.name}; for a variant replay its scenario: ${join(path, SCENARIO_FILE)}`,
+  );
 }
 
 function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
 
-function fromFile(file: string, seed: string): ReplaySource {
+function fromFile(file: string, seed: string, variant: string | undefined): ReplaySource {
   const text = readable(file, () => readFileSync(file, "utf8"));
-  const resolved = parseScenario(text, file);
+  const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
   return { scenario: runScenario(resolved, model), model, replications: HISTORIES, seed, run: undefined };
 }

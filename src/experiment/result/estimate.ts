@@ -1,15 +1,19 @@
 /** What is estimated from the record of a run. */
+
+import type { Promised } from "../../model/services.ts";
+import { NO_DOUBT } from "../../statistics/doubt/doubt.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
 import { DOWNTIME_COST, PAID } from "../metrics/cost.ts";
-import { estimateAll } from "../metrics/metric.ts";
+import { estimateAll, familiesBy, known } from "../metrics/metric.ts";
 import { PLATFORM_METRICS } from "../metrics/platform.ts";
 import { RULE_METRICS } from "../metrics/rule.ts";
-import { SERVICE_METRICS } from "../metrics/service/index.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../metrics/service/index.ts";
 import { objectiveOf } from "../metrics/service/objective.ts";
-import { sharesBy } from "../metrics/service/shares.ts";
+import { DOWNTIME_SHARES } from "../metrics/service/shares.ts";
 import type { ServiceSource } from "../metrics/service/source.ts";
 import { yearsOf } from "../metrics/service/spans.ts";
+import { thresholdsOf } from "../metrics/service/thresholds.ts";
 import { unavailabilitiesOf, unavailabilityByInfrastructure } from "../metrics/service/unavailability.ts";
 import { SET_METRICS } from "../metrics/service-set.ts";
 import type { ExperimentRecord } from "../record/record.ts";
@@ -17,11 +21,13 @@ import type { ServiceRecord } from "../record/service-record.ts";
 import { cutSetsFor } from "./cut-sets.ts";
 import { importanceFor } from "./importance.ts";
 import type { Estimates, ServiceEstimates, ServiceResult, SetResult } from "./result.ts";
+import { risksOf } from "./risks.ts";
 import { setsOf } from "./sets.ts";
 
 export function estimate(record: ExperimentRecord, confidence: number): Estimates {
-  if (record.replications === 0) return { services: [], sets: [], platform: {}, rules: [], cost: {} };
-  const { model } = record;
+  if (record.replications === 0)
+    return { services: [], sets: [], risks: [], platform: {}, rules: [], cost: {} };
+  const { model, doubt } = record;
   const services = unavailabilitiesOf(record, confidence).map((unavailability, service) =>
     serviceResult(service, record, unavailability, confidence),
   );
@@ -29,31 +35,37 @@ export function estimate(record: ExperimentRecord, confidence: number): Estimate
   return {
     services,
     sets: estimateSets(record, services, confidence),
-    platform: estimateAll(PLATFORM_METRICS, { record, confidence }),
+    risks: risksOf(record, confidence),
+    platform: estimateAll(PLATFORM_METRICS, { record, confidence, doubt }),
     rules: rules.map(({ name, must }, rule) => {
-      const source = { record: record.rules[rule], observed, confidence };
+      const source = { record: record.rules[rule], observed, confidence, doubt };
       return { name, must, metrics: estimateAll(RULE_METRICS, source) };
     }),
     cost: estimateCost(record, confidence),
   };
 }
 
-/** From at least one replication. `objective` is the wanted availability, NaN when none is stated. */
+/** From at least one replication. */
 export function estimateService(
-  { name, objective }: { readonly name: string; readonly objective: number },
+  { name, objective, yearly }: Promised & { readonly name: string },
   record: ServiceRecord,
   unavailability: Interval,
   confidence: number,
-  more: Pick<ServiceSource, "byInfrastructure" | "hours"> = {},
+  { doubt = NO_DOUBT, ...more }: Partial<Pick<ServiceSource, "byInfrastructure" | "hours" | "doubt">> = {},
 ): ServiceEstimates {
-  const years = yearsOf(record, confidence);
-  const source = { record, years, unavailability, objective, confidence, ...more };
+  const years = yearsOf(record, confidence, doubt);
+  const source = { record, years, unavailability, objective, yearly, confidence, doubt, ...more };
   const metrics = estimateAll(SERVICE_METRICS, source);
+  const each = familiesBy(SERVICE_FAMILIES, (family) =>
+    SERVICE_FAMILIES[family].estimate(source).map(({ of, value }) => ({ of, value: known(value) })),
+  );
   return {
     name,
     observed: record.observed,
     objective: objectiveOf(objective, metrics.availability),
+    thresholds: thresholdsOf({ objective, yearly }, metrics.availability, each.years_keeping),
     metrics,
+    each,
   };
 }
 
@@ -63,15 +75,16 @@ function serviceResult(
   unavailability: Interval,
   confidence: number,
 ): ServiceResult {
-  const { model, services, booked } = record;
+  const { model, services, booked, doubt } = record;
   const replications = countNonZero(services[service].outageCounts.values());
-  const source = { booked: booked[service], replications, names: model, confidence };
+  const source = { booked: booked[service], replications, names: model, confidence, doubt };
   return {
     ...estimateService(model.services[service], services[service], unavailability, confidence, {
       byInfrastructure: unavailabilityByInfrastructure(record, service, unavailability),
       hours: model.hours,
+      doubt,
     }),
-    shares: sharesBy((_, family) => family.estimate(source)),
+    shares: familiesBy(DOWNTIME_SHARES, (family) => DOWNTIME_SHARES[family].estimate(source)),
     costOfDowntime: costOfDowntime(record, confidence, service),
     importance: importanceFor(service, record, confidence),
     cutSets: cutSetsFor(service, record),
@@ -85,7 +98,7 @@ function estimateSets(
 ): SetResult[] {
   return setsOf(record.model.services).map(({ name, members }) => {
     const records = members.map((member) => record.services[member]);
-    const metrics = estimateAll(SET_METRICS, { records, confidence });
+    const metrics = estimateAll(SET_METRICS, { records, confidence, doubt: record.doubt });
     return { name, services: members.map((member) => services[member]), metrics };
   });
 }
@@ -100,9 +113,9 @@ function estimateCost(record: ExperimentRecord, confidence: number): Estimates["
 }
 
 /** Of all services, or of one. */
-function costOfDowntime({ model, services }: ExperimentRecord, confidence: number, only?: number) {
+function costOfDowntime({ model, services, doubt }: ExperimentRecord, confidence: number, only?: number) {
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);
-  const source = { records: services, downtime: priced, period, confidence };
+  const source = { records: services, downtime: priced, period, confidence, doubt };
   return estimateAll(DOWNTIME_COST, source).cost_downtime_period;
 }

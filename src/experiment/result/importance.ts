@@ -17,6 +17,7 @@ import { rowOf } from "../../results/row.ts";
 import type { RowOf } from "../../results/table.ts";
 import { IMPORTANCE } from "../../results/tables.ts";
 import { studentQuantile } from "../../statistics/distributions.ts";
+import { meansOfHalves } from "../../statistics/doubt/worlds.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { type PairSums, shareOfSums } from "../../statistics/pair-sums.ts";
 import { YEAR } from "../../text/units.ts";
@@ -37,7 +38,10 @@ export function importanceFor(service: number, record: ExperimentRecord, confide
   for (const [part, all] of importance.parts()) {
     const sums = all[service];
     if (sums.contributing === 0) continue;
-    const saved = savedPerYear(sums, replications, observed, confidence);
+    const pooled = savedPerYear(sums, replications, observed, confidence);
+    const saved = sums.criticalByHalf
+      ? record.doubt.mean(pooled, meansOfHalves(sums.criticalByHalf, replications))
+      : pooled;
     const row = {
       variant,
       service: services[service].name,

@@ -69,11 +69,24 @@ export const RUN = z.object({
   objectives: z.array(
     z.object({
       service: z.string(),
-      availability: z.number(),
+      availability: z.number().optional(),
+      longest_s: z.number().optional(),
+      /** Share of the years that are to keep to these; without it the availability is that of the long run. */
+      years: z.number().optional(),
       verdict: z.enum(["met", "missed", "undecided"]),
     }),
   ),
   cost: COST.optional(),
+  /** Inputs of which only a range is known. */
+  unknowns: z.array(z.object({ name: z.string(), range: z.string(), middle: z.string() })).optional(),
+  /** What the loss of one part takes along, in sentences. */
+  shared_fates: z.array(z.string()).default([]),
+  /** Only where nothing fails but by a script: the first outages of the first replication. */
+  happened: z
+    .array(
+      z.object({ service: z.string(), start_s: z.number(), duration_s: z.number(), censored: z.boolean() }),
+    )
+    .optional(),
   /** What to know before relying on the numbers. */
   warnings: z.array(z.string()),
   /** Rows by file, in the order in which they were written. */

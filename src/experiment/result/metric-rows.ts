@@ -7,7 +7,7 @@ import { COST_ITEMS, CURRENCY, DOWNTIME_COST, PAID } from "../metrics/cost.ts";
 import type { Catalogue, ValueFor } from "../metrics/metric.ts";
 import { PLATFORM_METRICS } from "../metrics/platform.ts";
 import { RULE_METRICS } from "../metrics/rule.ts";
-import { SERVICE_METRICS } from "../metrics/service/index.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../metrics/service/index.ts";
 import { DOWNTIME_SHARES } from "../metrics/service/shares.ts";
 import { SET_METRICS } from "../metrics/service-set.ts";
 import type { Estimates } from "./result.ts";
@@ -46,10 +46,13 @@ export function metricRows(
   const each = (subject: string, name: string, unit: string, values: readonly ValueFor[]) =>
     values.map(({ of, value }) => row(subject, `${name}/${of}`, unit, value));
   return [
-    ...services.flatMap(({ name, metrics, shares }) => [
+    ...services.flatMap(({ name, metrics, shares, each: others }) => [
       ...rows(name, SERVICE_METRICS, metrics),
       ...Object.entries(DOWNTIME_SHARES).flatMap(([family, { unit }]) =>
         each(name, family, unit, shares[family as keyof typeof shares]),
+      ),
+      ...Object.entries(SERVICE_FAMILIES).flatMap(([family, { unit }]) =>
+        each(name, family, unit, others[family as keyof typeof others]),
       ),
     ]),
     ...sets.flatMap(({ name, metrics }) => rows(name, SET_METRICS, metrics)),

@@ -5,15 +5,16 @@ import type { Model } from "../../model/model.ts";
 import { readRows } from "../../results/read-rows.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import type { Table } from "../../results/table.ts";
-import { CUT_SETS, IMPORTANCE, METRICS } from "../../results/tables.ts";
+import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../results/tables.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { DOWNTIME_COST, PAID } from "../metrics/cost.ts";
-import { valuesBy } from "../metrics/metric.ts";
+import { familiesBy, valuesBy } from "../metrics/metric.ts";
 import { PLATFORM_METRICS } from "../metrics/platform.ts";
 import { RULE_METRICS } from "../metrics/rule.ts";
-import { SERVICE_METRICS } from "../metrics/service/index.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../metrics/service/index.ts";
 import { objectiveOf } from "../metrics/service/objective.ts";
-import { sharesBy } from "../metrics/service/shares.ts";
+import { DOWNTIME_SHARES } from "../metrics/service/shares.ts";
+import { thresholdsOf } from "../metrics/service/thresholds.ts";
 import { SET_METRICS } from "../metrics/service-set.ts";
 import { readStoredRun } from "../run/stored-run.ts";
 import type { RunManifest } from "./manifest.ts";
@@ -41,17 +42,20 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
   const metrics = new MetricLookup(await read(METRICS));
   const importance = byService(await read(IMPORTANCE));
   const cutSets = byService(await read(CUT_SETS));
-  const services = model.services.map(({ name, objective }): ServiceResult => {
+  const services = model.services.map(({ name, objective, yearly }): ServiceResult => {
     const own = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
     if (own.availability === undefined) {
       throw new ResultsError(`${join(folder, METRICS.file)} says nothing of the service ${name}`);
     }
+    const each = familiesBy(SERVICE_FAMILIES, (family) => metrics.each(name, family));
     return {
       name,
       observed: run.horizon_s - run.warm_up_s,
       objective: objectiveOf(objective, own.availability),
+      thresholds: thresholdsOf({ objective, yearly }, own.availability, each.years_keeping),
       metrics: own,
-      shares: sharesBy((family) => metrics.each(name, family)),
+      each,
+      shares: familiesBy(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
       costOfDowntime: metrics.find(name, "cost_downtime_period"),
       importance: importance.get(name) ?? [],
       cutSets: cutSets.get(name) ?? [],
@@ -66,6 +70,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       services: members.map((member) => services[member]),
       metrics: valuesBy(SET_METRICS, (metric) => metrics.find(name, metric)),
     })),
+    risks: RISKS.file in run.tables ? await read(RISKS) : [],
     platform: valuesBy(PLATFORM_METRICS, ofScenario),
     rules: model.rules.map(({ name, must }) => ({
       name,

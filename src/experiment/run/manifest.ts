@@ -1,7 +1,10 @@
 /** run.json of a run that is over. */
 import type { Cost } from "../../model/cost.ts";
 import type { Model } from "../../model/model.ts";
+import { isScriptAlone } from "../../model/without-random-faults.ts";
+import { sharedFates } from "../../warnings/shared-fates.ts";
 import { costTotals } from "../metrics/cost.ts";
+import type { ExperimentRecord } from "../record/record.ts";
 import { RUN_FORMAT, type RunManifest } from "../result/manifest.ts";
 import type { Estimates } from "../result/result.ts";
 import type { RunOptions } from "./options.ts";
@@ -10,6 +13,7 @@ import { type RunScenario, scenarioOf } from "./scenario.ts";
 
 /** What came of it besides the estimates. */
 interface Finished extends Pick<RunManifest, "replications" | "warnings" | "tables" | "timing"> {
+  readonly record: ExperimentRecord;
   readonly isForced: boolean;
   readonly plainBecause: string | undefined;
   /** Undefined when it was stopped before it was known how many replications to run. */
@@ -19,11 +23,12 @@ interface Finished extends Pick<RunManifest, "replications" | "warnings" | "tabl
 /** No absolute paths, and nothing but `timing` differs between two runs of the same. */
 export function runManifest(
   scenario: RunScenario,
-  { horizon, warmUp, cost }: Model,
+  model: Model,
   { seed, version, confidence, signal }: RunOptions,
   { services }: Estimates,
-  { isForced, plainBecause, plan, replications, warnings, tables, timing }: Finished,
+  { isForced, plainBecause, plan, replications, warnings, tables, timing, record }: Finished,
 ): RunManifest {
+  const { horizon, warmUp, cost, unknowns } = model;
   return {
     version: RUN_FORMAT,
     quorate: version,
@@ -38,16 +43,43 @@ export function runManifest(
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
     interrupted: signal?.aborted ?? false,
-    objectives: services.flatMap(({ name: service, objective }) =>
-      objective === undefined
-        ? []
-        : [{ service, availability: plain(objective.availability), verdict: objective.verdict }],
+    objectives: services.flatMap(({ name: service, thresholds }) =>
+      thresholds.map(({ availability, longest, years, verdict }) => ({
+        service,
+        ...(availability !== undefined && { availability: plain(availability) }),
+        ...(longest !== undefined && { longest_s: longest }),
+        ...(years !== undefined && { years: plain(years) }),
+        verdict,
+      })),
     ),
     ...(cost !== undefined && { cost: costOf(cost) }),
+    ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),
+    shared_fates: sharedFates(model),
+    ...(isScriptAlone(model) && { happened: firstOutages(record) }),
     warnings,
     tables,
     timing,
   };
+}
+
+/** The others are in outages.arrow. */
+const HAPPENED_MAX = 100;
+
+function firstOutages({ model, services }: ExperimentRecord): RunManifest["happened"] {
+  return services
+    .flatMap(({ outages: { histories, starts, durations, ended } }, service) =>
+      Array.from(
+        histories.values().filter((history) => history === 0),
+        (_, i) => ({
+          service: model.services[service].name,
+          start_s: model.warmUp + starts.values()[i],
+          duration_s: durations.values()[i],
+          censored: ended.values()[i] === 0,
+        }),
+      ),
+    )
+    .sort((a, b) => a.start_s - b.start_s)
+    .slice(0, HAPPENED_MAX);
 }
 
 /** What decided how many replications were run, and what came of it. */

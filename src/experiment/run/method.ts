@@ -1,6 +1,6 @@
 /** How histories are simulated: with branches in which what is rare is made to fail, or plain where these do not help. */
 import type { ReplicationRunner } from "../../../workers/task.ts";
-import { type BranchPlan, sharedPlan } from "../../engine/branches/plan.ts";
+import { type BranchPlan, scaled, sharedPlan } from "../../engine/branches/plan.ts";
 import { sourceClasses } from "../../engine/branches/source-classes.ts";
 import type { Model } from "../../model/model.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
@@ -77,11 +77,22 @@ export async function simulatedBy(
   const because = all.every(isBroken) ? MOSTLY_BROKEN : SEEN_OFTEN;
   if (all.every((learned, i) => isBroken(learned, i) || isPlainAsGood(pilots[i], learned)))
     return plain(because).map((one, i) => ({ ...one, events: all[i].ordinaryEvents }));
-  return all.map(({ events }, i) => ({
-    runner: withBranches(runners[i], shared(i)),
+  const part = models.some(({ unknowns }) => unknowns) ? partInWorlds(pilots) : 1;
+  return all.map(({ events, ordinaryEvents }, i) => ({
+    runner: withBranches(runners[i], scaled(shared(i), part)),
     pilot: pilots[i],
-    events,
+    events: events - (1 - part) * (events - ordinaryEvents),
   }));
+}
+
+/** Relative variance of a replication with which a world is known well enough; and the least part of the branches that it gets. */
+const IN_A_WORLD = 0.02;
+const PART_LEAST = 1 / 8;
+
+/** To play all worlds takes many replications, so each may tell less. */
+function partInWorlds(pilots: readonly ExperimentRecord[]): number {
+  const variances = pilots.flatMap(({ services }) => services.map(relativeVariance)).filter(Number.isFinite);
+  return Math.min(1, Math.max(PART_LEAST, ...variances.map((own) => own / IN_A_WORLD)));
 }
 
 function isAnyRare({ services }: ExperimentRecord): boolean {

@@ -90,7 +90,8 @@ export function replanned(former: Plan, shares: readonly Interval[]): Plan {
       ...(needed[i] <= Math.max(done, maximum) && { replications: Math.max(1, needed[i]) }),
     };
   });
-  const most = Math.min(Math.max(...needed), GROWTH * done, maximum);
+  const { step = 1 } = former;
+  const most = Math.min(step * Math.ceil(Math.max(...needed) / step), GROWTH * done, maximum);
   return { ...former, services, replications: Math.max(done, most) };
 }
 

@@ -1,5 +1,6 @@
 /** How many replications a run begins with. */
 import type { Model } from "../../model/model.ts";
+import { HALVES } from "../../statistics/doubt/worlds.ts";
 import { HISTORIES } from "../histories.ts";
 import { recordedModel } from "../record/record.ts";
 import type { Simulated } from "./method.ts";
@@ -18,6 +19,7 @@ export async function planOf(
   const { seed, confidence, batchSize, signal, onProgress } = options;
   const goal = goalOf(simulated, options);
   if (typeof goal === "number") return { replications: goal, pilotReplications: 0, services: [] };
+  if (model.unknowns !== undefined) return throughAllWorlds(goal, model);
   const started = performance.now();
   return planReplications(simulated.runner, recordedModel(model), seed, goal, confidence, {
     pilot: simulated.pilot,
@@ -37,4 +39,17 @@ function goalOf(
   if (ofEach === undefined) return HISTORIES;
   const most = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / ofEach));
   return { ...goal, maximum: Math.min(goal.maximum, most) };
+}
+
+/** All worlds are played equally often: once at least, whatever that takes, unless a person has set a limit. That is the pilot too. */
+function throughAllWorlds(goal: PrecisionGoal, { services }: Model): Plan {
+  const maximum =
+    goal.events === undefined ? goal.maximum : HALVES * Math.max(1, Math.floor(goal.maximum / HALVES));
+  return {
+    goal: { ...goal, maximum },
+    replications: Math.min(HALVES, maximum),
+    pilotReplications: 0,
+    step: HALVES,
+    services: services.map(({ name }) => ({ service: name, precision: goal.precision })),
+  };
 }

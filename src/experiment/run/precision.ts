@@ -29,6 +29,8 @@ export interface Plan {
   /** The most that any of the services needs. */
   readonly replications: number;
   readonly pilotReplications: number;
+  /** It goes on by so many at a time; by one unless given. */
+  readonly step?: number;
   /** Those that ask for a precision. */
   readonly services: readonly ServicePlan[];
 }
@@ -41,7 +43,7 @@ export function decidingService({ services }: Plan): ServicePlan | undefined {
 
 /** Undefined when nothing is known, as without any downtime. */
 export function precisionReached({ metrics }: ServiceEstimates): number | undefined {
-  return precisionOf(metrics.downtime_per_year);
+  return precisionOf(metrics.downtime_per_year_luck ?? metrics.downtime_per_year);
 }
 
 /** Half the width of an interval over its estimate; undefined where that is no number. */

@@ -1,6 +1,6 @@
 import type { Model } from "../../model/model.ts";
 import { createRunFolder } from "../../results/run-folder.ts";
-import { unavailabilitiesOf } from "../metrics/service/unavailability.ts";
+import { unavailabilitiesByLuck } from "../metrics/service/unavailability.ts";
 import { withPool } from "../replicate/pool.ts";
 import type { Result } from "../result/result.ts";
 import { simulatedBy } from "./method.ts";
@@ -70,7 +70,7 @@ async function runStage(
     const run = runs[i];
     await run.goOnTo(replications);
     if (one.options.signal?.aborted) return false;
-    run.plan &&= replanned(run.plan, unavailabilitiesOf(run.record, one.options.confidence));
+    run.plan &&= replanned(run.plan, unavailabilitiesByLuck(run.record, one.options.confidence));
   }
   return true;
 }

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { BranchPlan } from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
+import { doubtOf } from "../../model/unknowns.ts";
 import {
   BRANCHES_FILE,
   RUN_FILE,
@@ -10,14 +11,15 @@ import {
   writeScenario,
 } from "../../results/run-folder.ts";
 import type { Table } from "../../results/table.ts";
-import { CUT_SETS, IMPORTANCE, METRICS } from "../../results/tables.ts";
+import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
-import { availabilityInterval } from "../../statistics/availability.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import { YEAR } from "../../text/units.ts";
+import { shareOfTime } from "../metrics/estimators.ts";
 import { ExperimentRecord, recordedModel } from "../record/record.ts";
 import { replicate } from "../replicate/replicate.ts";
 import { estimate } from "../result/estimate.ts";
+import { inputRows } from "../result/inputs.ts";
 import type { RunManifest } from "../result/manifest.ts";
 import { metricRows } from "../result/metric-rows.ts";
 import type { Estimates, Result } from "../result/result.ts";
@@ -65,7 +67,7 @@ export class RunUnderWay {
     const { scenario, model, options } = run;
     this.#run = run;
     this.plan = run.plan;
-    this.record = new ExperimentRecord(recordedModel(model));
+    this.record = new ExperimentRecord(recordedModel(model), doubtOf(options.seed, model));
     this.#metadata = tableMetadata(scenario, model, options);
     if (options.folder !== undefined)
       this.#tables = new RunTables(options.folder, model, options.migrations, this.#metadata);
@@ -112,6 +114,7 @@ export class RunUnderWay {
     const written =
       folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#metadata);
     const run = runManifest(scenario, model, options, estimates, {
+      record,
       isForced: simulated.runner.plan !== undefined,
       plainBecause: simulated.plainBecause,
       plan,
@@ -148,10 +151,12 @@ async function writeEstimates(
   folder: string,
   metadata: Readonly<Record<string, string>>,
 ): Promise<Record<string, number>> {
-  const { services } = estimates;
+  const { services, risks } = estimates;
   const written: Record<string, number> = {};
   for (const [table, rows] of [
     [METRICS, metricRows(estimates, model)],
+    [RISKS, risks],
+    ...(model.unknowns ? [[INPUTS, inputRows(model, metadata.seed)] as const] : []),
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
   ] as const) {
@@ -167,7 +172,10 @@ function currentAvailability(record: ExperimentRecord, confidence: number) {
   const withObjective = services.findIndex(({ objective }) => !Number.isNaN(objective));
   const index = Math.max(0, withObjective);
   if (services.length === 0 || record.replications === 0) return undefined;
-  const unavailability = availabilityInterval(record.services[index].downtimeShares.values(), confidence);
+  const unavailability = shareOfTime(record.services[index].downtimeShares.values(), {
+    confidence,
+    doubt: record.doubt,
+  });
   return { service: services[index].name, availability: complementInterval(unavailability) };
 }
 

@@ -1,6 +1,6 @@
 /** The points of a sweep: their models, and what can be wrong with them. */
 import type { Model } from "../../model/model.ts";
-import { compile, parseScenario, type Resolved, ScenarioError } from "../../scenario/index.ts";
+import { compileAsRead, parseScenario, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -60,10 +60,10 @@ export function modelsOf(
   parameters: readonly Parameter[],
   { points }: Design,
 ): (point: number) => Model {
-  const { source, files, overrides } = base;
+  const { source, files, overrides, variant } = base;
   return (point) => {
     const changes = { ...overrides, ...overridesOfPoint(parameters, points[point]) };
-    return compile(parseScenario(source.text, source.fileName, changes, files));
+    return compileAsRead(parseScenario(source.text, source.fileName, changes, files, variant));
   };
 }
 

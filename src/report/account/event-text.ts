@@ -7,8 +7,8 @@
 import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline.ts";
 import type { ReplayedEvent } from "../../experiment/replay/replay.ts";
 import { formatCount, formatDuration } from "../../format/format.ts";
+import { nameList } from "../../format/name-list.ts";
 import type { Effect } from "../../model/effects.ts";
-import { nameList } from "./name-list.ts";
 
 /** How a line is meant: trouble for users, trouble below that, relief, or neither. */
 export type Tone = "bad" | "warning" | "good" | "plain";

@@ -1,9 +1,9 @@
 /** The events of a history sorted into chapters, one for each failure with all that followed from it. */
 import type { ReplayedEvent } from "../../experiment/replay/replay.ts";
 import { formatDuration } from "../../format/format.ts";
+import { grouped } from "../../format/grouped.ts";
+import { nameList } from "../../format/name-list.ts";
 import { BY_HAND } from "../../model/levers.ts";
-import { grouped } from "../grouped.ts";
-import { nameList } from "./name-list.ts";
 
 /** A time in which a service was down, or a part failed. */
 export interface Span {

@@ -1,10 +1,11 @@
 /** What is not as it should be at a moment, and who is doing what about it. */
+
+import { grouped } from "../../format/grouped.ts";
+import { nameList } from "../../format/name-list.ts";
 import { BY_HAND } from "../../model/levers.ts";
 import { CONDITIONS, type Condition, isInService, type Moment } from "../../model/moment.ts";
-import { grouped } from "../grouped.ts";
 import { counted } from "../site/names.ts";
 import type { SitePlan } from "../site/plan.ts";
-import { nameList } from "./name-list.ts";
 import type { Span } from "./story.ts";
 
 /** What matters most comes first. */

@@ -1,6 +1,7 @@
 /** Every value of the scenario with where it comes from: what is assumed first, then defaults, then what was set. */
+
+import { grouped } from "../../format/grouped.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
-import { grouped } from "../grouped.ts";
 import type { RunData } from "../read/run-data.ts";
 import { type Html, html } from "./html.ts";
 import {

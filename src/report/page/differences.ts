@@ -1,6 +1,6 @@
 /** A comparison: what it says, and the differences between variants with their intervals. */
 
-import type { Difference } from "../../experiment/compare/comparison.ts";
+import { type ComparedMetric, type Difference, ofServices } from "../../experiment/compare/comparison.ts";
 import { AVAILABILITY } from "../../experiment/metrics/service/availability.ts";
 import {
   formatCount,
@@ -9,13 +9,15 @@ import {
   formatNumberChange,
   formatWholePercent,
 } from "../../format/format.ts";
+import { grouped } from "../../format/grouped.ts";
+import { areScripts, comparisonBrief, headline } from "../brief/comparison.ts";
 import type { IntervalRow } from "../charts/index.ts";
 import { drawIntervals } from "../charts/index.ts";
-import { type Conclusion, conclusionsOfRuns } from "../conclusion.ts";
-import { grouped } from "../grouped.ts";
+import { conclusionsOfRuns } from "../conclusion.ts";
 import type { RunData } from "../read/run-data.ts";
 import { availabilityFigure } from "./availability.ts";
 import { badge, sign, type Tone } from "./badge.ts";
+import { briefHtml } from "./brief.ts";
 import { type Html, html } from "./html.ts";
 import { metricCells, metricColumns } from "./metric-cells.ts";
 import {
@@ -29,7 +31,6 @@ import {
   section,
   unbroken,
 } from "./pieces.ts";
-import { joined } from "./sentences.ts";
 
 /** What is shown for how sure a difference is. */
 const VERDICTS: Readonly<Record<Difference["verdict"], { text: string; tone: Tone | undefined }>> = {
@@ -45,19 +46,15 @@ export function conclusionSection(
   differences: readonly Difference[],
   place: Place,
 ): Html {
-  const conclusions = conclusionsOfRuns(
-    runs.map(({ result }) => result),
-    differences,
-  );
+  const results = runs.map(({ result }) => result);
+  const conclusions = areScripts(results) ? [] : conclusionsOfRuns(results, differences);
   return section(
     place,
     "answer",
-    headline(conclusions, runs),
+    headline(results, differences),
+    briefHtml(comparisonBrief(results, differences)),
     conclusions.map(
-      ({
-        service,
-        sentences,
-      }) => html`<p class="answer"><b>${service}:</b> ${sentences.map(unbroken).join(" ")}</p>
+      ({ service, sentences }) => html`<p><b>${service}:</b> ${sentences.map(unbroken).join(" ")}</p>
 `,
     ),
     note(sameRandomness(differences)),
@@ -73,23 +70,6 @@ function sameRandomness(differences: readonly Difference[]): string {
   return most < VARIANCE_SAVED_MIN
     ? `${text}.`
     : `${text}. That saved up to ${Math.round(100 * most)} % of the variance of a difference.`;
-}
-
-function headline(conclusions: readonly Conclusion[], runs: readonly RunData[]): string {
-  if (conclusions.length === 0) return "Nothing could be compared: fewer than two variants were run";
-  const won = conclusions.filter(({ best }) => best !== undefined);
-  const winners = new Set(won.map(({ best }) => best));
-  if (winners.size > 1) return "Which design is better depends on the service";
-  const [first] = won;
-  if (first !== undefined) {
-    const design = `${first.best} is the ${runs.length > 2 ? "best" : "better"} design`;
-    if (won.length === conclusions.length) return design;
-    return `${design} for ${joined(won.map(({ service }) => service))}`;
-  }
-  const some = conclusions.find(({ beaten }) => beaten !== undefined);
-  return some?.beaten !== undefined
-    ? `${joined(some.beaten)} ${some.beaten.length === 1 ? "is" : "are"} beaten; no single best of the others is shown`
-    : `No difference is shown between ${joined(runs.map(({ model }) => model.name))}`;
 }
 
 /** With more variants than this each is shown against the first one only. */
@@ -164,14 +144,14 @@ function differencesTable(differences: readonly Difference[]): Html {
       { title: "variance saved by pairing", isNumber: true },
       { title: "replications needed", isNumber: true },
     ],
-    grouped(differences, ({ service }) => service).map(([service, own]) => ({
+    grouped(ofServices(differences), ({ service }) => service).map(([service, own]) => ({
       title: service,
       rows: own.map(differenceRow),
     })),
   );
 }
 
-function differenceRow(difference: Difference): Row {
+function differenceRow(difference: Difference & { metric: ComparedMetric }): Row {
   const { metric, verdict, variance_saved: saved, replications_needed: needed } = difference;
   const { text, tone } = VERDICTS[verdict];
   return [

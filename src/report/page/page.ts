@@ -1,15 +1,17 @@
 /** The whole page: its head, where its sections are, and what nothing in it can do. */
 
 import type { Difference } from "../../experiment/compare/comparison.ts";
+import { joined } from "../../format/joined.ts";
+import { areScripts, comparisonBrief } from "../brief/comparison.ts";
 import { built } from "../built.ts";
 import { THEME } from "../charts/theme.ts";
 import type { ShellCommand, ToldRun } from "../read/run-data.ts";
+import { briefHtml } from "./brief.ts";
 import { conclusionSection, differencesSection, sideBySideSection } from "./differences.ts";
 import { type Content, drawn, type Html, html } from "./html.ts";
 import { note, type Place } from "./pieces.ts";
 import { commandsSection } from "./reproduce.ts";
 import { runSections } from "./run.ts";
-import { joined } from "./sentences.ts";
 import { STYLE } from "./style.ts";
 import { variantArticle } from "./variant.ts";
 import { yearsComparedSection } from "./years.ts";
@@ -37,11 +39,14 @@ export function comparisonPage({ runs: told, differences, commands }: ToldCompar
   const place: Place = { level: 2, prefix: "" };
   const contents = html`<nav aria-label="Variants"><ul>${runs.map(({ model }, i) => html`<li><a href="#v${i + 1}-title">${model.name}</a></li>`)}</ul></nav>
 `;
+  const results = runs.map(({ result }) => result);
   const content = [
-    differences && conclusionSection(runs, differences, place),
-    differences && differencesSection(differences, place),
-    sideBySideSection(runs, place),
-    yearsComparedSection(runs, place),
+    differences ? conclusionSection(runs, differences, place) : briefHtml(comparisonBrief(results, [])),
+    !areScripts(results) && [
+      differences && differencesSection(differences, place),
+      sideBySideSection(runs, place),
+      yearsComparedSection(runs, place),
+    ],
     commandsSection(runs, commands, place),
     contents,
     note("Each variant is to be opened; on paper are the first one and those that are open."),

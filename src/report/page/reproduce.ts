@@ -1,13 +1,13 @@
 /** What is needed to get the same numbers again, and to work with the tables. */
 
 import { formatCount, formatExactPercent } from "../../format/format.ts";
+import { joined } from "../../format/joined.ts";
 import { formatSpan } from "../../format/span.ts";
 import { FILES_FILE } from "../../results/run-folder.ts";
 import { TABLES } from "../../results/tables.ts";
 import type { RunData, ShellCommand } from "../read/run-data.ts";
 import { type Content, type Html, html, lines } from "./html.ts";
 import { folded, foldedOnScreen, type Place, paragraph, section, subheading, table } from "./pieces.ts";
-import { joined } from "./sentences.ts";
 
 const PYTHON = `import polars as pl
 outages = pl.read_ipc("outages.arrow")

@@ -2,7 +2,7 @@
 
 import type { Result } from "../../experiment/result/result.ts";
 import type { RunData, ToldRun } from "../read/run-data.ts";
-import { answerSection } from "./answer.ts";
+import { answerSection, wordsSection } from "./answer.ts";
 import { assumptionsSection } from "./assumptions.ts";
 import { costSection } from "./cost.ts";
 import { downtimeSection } from "./downtime.ts";
@@ -20,19 +20,21 @@ import { yearsSection } from "./years.ts";
 
 /** Of another variant than the `first` of a comparison, what is the same in both is left out where that is long. */
 export function runSections({ run, commands }: ToldRun, place: Place, first?: RunData): Html {
+  const hasRates = run.result.run.happened === undefined;
   return html`${answerSection(run.result, place)}
-${servicesSection(run.result, place)}
-${downtimeSection(run, place)}
+${hasRates && wordsSection(run.result, place)}
+${hasRates && servicesSection(run.result, place)}
+${hasRates && downtimeSection(run, place)}
 ${durationsSection(run, place)}
-${yearsSection(run, place)}
-${importanceSection(run, place)}
+${hasRates && yearsSection(run, place)}
+${hasRates && importanceSection(run, place)}
 ${historySection(run, place)}
 ${siteSection(run, place)}
 ${costSection(run.result, place)}
-${warningsSection(run.result, place)}
+${hasRates && warningsSection(run.result, place)}
 ${assumptionsSection(run, place, first)}
-${rulesSection(run.result, place)}
-${platformSection(run.result, place)}
+${hasRates && rulesSection(run.result, place)}
+${hasRates && platformSection(run.result, place)}
 ${reproduceSection(run, commands, place, first)}`;
 }
 

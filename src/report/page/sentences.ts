@@ -13,6 +13,7 @@ import {
   formatNumber,
   formatPart,
 } from "../../format/format.ts";
+import { joined } from "../../format/joined.ts";
 import { formatReplicationsToDecide } from "../../format/objective.ts";
 import { formatSpan } from "../../format/span.ts";
 import { type Content, type Html, html } from "./html.ts";
@@ -27,9 +28,9 @@ const CAUSE_MIN = 0.05;
 export function verdictOnObjectives(services: readonly ServiceEstimates[]): string {
   const [first] = services;
   if (first === undefined) return "No replication was finished";
-  const stated = services.filter(({ objective }) => objective !== undefined);
+  const stated = services.flatMap(({ thresholds }) => thresholds);
   if (stated.length === 0) return "How often it is down, and why";
-  const of = (verdict: string) => stated.filter(({ objective }) => objective?.verdict === verdict).length;
+  const of = (verdict: string) => stated.filter((one) => one.verdict === verdict).length;
   const [met, missed, open] = [of("met"), of("missed"), of("undecided")];
   if (stated.length === 1) {
     if (open === 1) return "Whether the objective is met is undecided";
@@ -170,10 +171,4 @@ function quantity(text: string): Html {
 
 function range(interval: string): Content {
   return interval !== "" && html` <span class="q range">(${interval})</span>`;
-}
-
-/** "a, b and c" */
-export function joined(items: readonly string[]): string {
-  if (items.length < 2) return items.join("");
-  return `${items.slice(0, -1).join(", ")} and ${items[items.length - 1]}`;
 }

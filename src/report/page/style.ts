@@ -75,7 +75,18 @@ ul{padding-left:1.2rem;max-width:44rem}
 .warnings{list-style:none;padding:0}
 .warnings li{border-left:3px solid var(--warn);padding:.1rem 0 .1rem .8rem;margin:.5rem 0}
 div.bad{font-weight:600}
+.brief .head{display:none}
+.brief .estimate{white-space:normal}
+[data-tone]{border-left:3px solid var(--warn);padding-left:.8rem}
+[data-tone=bad]{border-color:var(--bad)}
 @media (max-width:640px){
+.brief table,.brief caption,.brief tbody{display:block}
+.brief thead{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
+.brief tbody tr{display:flex;flex-wrap:wrap;gap:.2rem 1.25rem;padding:.5rem 0;border-top:1px solid var(--line)}
+.brief tbody th,.brief td{min-width:0;padding:0;border:0}
+.brief tbody th{width:100%;font-weight:600}
+.brief td:empty{position:absolute}
+.brief td .head{display:block;color:var(--quiet);font-size:.8125rem}
 header{padding-top:1.5rem}
 h1{font-size:1.5rem}
 #answer{font-size:1.3rem}

@@ -26,7 +26,8 @@ ${runSections(told, place, isFirst ? undefined : first)}
 /** Services that are told of on the line. */
 const TOLD_MAX = 3;
 
-function gist({ shown }: RunData): string {
+function gist({ shown, result }: RunData): string {
+  if (result.run.happened !== undefined) return "What the script does";
   const downtimes = shown.slice(0, TOLD_MAX).map((service) => `${service.name} ${downtimeOf(service)}`);
   const verdict = verdictOnObjectives(shown);
   return downtimes.length === 0 ? verdict : `${verdict}. Down in a year: ${downtimes.join(", ")}.`;

@@ -5,11 +5,12 @@ import type { ServiceRecord } from "../../experiment/record/service-record.ts";
 import { ServiceRecords } from "../../experiment/record/service-records.ts";
 import type { RunManifest } from "../../experiment/result/manifest.ts";
 import { readResult, type StoredResult } from "../../experiment/result/read.ts";
-import type { Result, ServiceResult } from "../../experiment/result/result.ts";
+import { doubtOf } from "../../model/unknowns.ts";
 import { readTable } from "../../results/read-table.ts";
 import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
+import { servicesToTell } from "../brief/services.ts";
 import type { StepPoint } from "../charts/index.ts";
 import type { RunData, ShownService } from "./run-data.ts";
 import { thinned } from "./thin.ts";
@@ -23,23 +24,9 @@ export async function readRun(folder: string, run: RunManifest): Promise<RunData
   return { ...stored, assumptions: stored.resolved.values, shown: await readShown(stored) };
 }
 
-/** All that stand alone, and of those alike the worst; of too many those with an objective first. */
-function chosen({ services, sets }: Result): ServiceResult[] {
-  const availability = ({ metrics }: ServiceResult) => metrics.availability.estimate;
-  const worst = new Set(
-    sets.map((set) => set.services.reduce((a, b) => (availability(b) < availability(a) ? b : a))),
-  );
-  const isAlike = (service: ServiceResult) => sets.some((set) => set.services.includes(service));
-  const all = services.filter((service) => worst.has(service) || !isAlike(service));
-  const stated = all.filter(({ objective }) => objective !== undefined);
-  const others = all.filter(({ objective }) => objective === undefined);
-  const kept = new Set([...stated, ...others].slice(0, SHOWN_MAX));
-  return all.filter((service) => kept.has(service));
-}
-
 /** Their outages and years, from the tables. */
 async function readShown({ folder, model, result }: StoredResult): Promise<ShownService[]> {
-  const services = chosen(result);
+  const services = servicesToTell(result, SHOWN_MAX);
   if (services.length === 0) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
   const records = new ServiceRecords(model, numbers);
@@ -58,7 +45,7 @@ async function readShown({ folder, model, result }: StoredResult): Promise<Shown
       survival: hasBranches ? weightedSurvival(record, confidence) : survivalOf(record, confidence),
       outages: outages.length,
       censored: outages.ended.values().filter((ended) => ended === 0).length,
-      years: yearsOf(record, confidence)?.downtimes() ?? new Float64Array(0),
+      years: yearsOf(record, confidence, doubtOf(result.run.seed, model))?.downtimes() ?? new Float64Array(0),
     };
   });
 }

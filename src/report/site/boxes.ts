@@ -1,7 +1,8 @@
 /** The places of a site as boxes in boxes, with the physical hosts in them. */
+
+import { grouped } from "../../format/grouped.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../grouped.ts";
 import type { Bar } from "./bars.ts";
 import { chainOf, type Nesting, SITE } from "./nesting.ts";
 

@@ -2,8 +2,8 @@
 import type { Interruption } from "../../engine/hand.ts";
 import type { Deed } from "../../experiment/live/acts.ts";
 import { formatDuration } from "../../format/format.ts";
-import { nameList } from "../account/name-list.ts";
-import { grouped } from "../grouped.ts";
+import { grouped } from "../../format/grouped.ts";
+import { nameList } from "../../format/name-list.ts";
 import type { SitePlan } from "./plan.ts";
 
 /** By part, for those that have been looked at. */

@@ -1,6 +1,7 @@
 /** The picture of a site at a moment: places as boxes, what hosts need as bars, hosts with their instances. picture.css lays it out. */
+
+import { nameList } from "../../format/name-list.ts";
 import { isInService } from "../../model/moment.ts";
-import { nameList } from "../account/name-list.ts";
 import type { Bar } from "./bars.ts";
 import type { Box } from "./boxes.ts";
 import { type Guests, guestsOf, Host } from "./host.tsx";

@@ -1,7 +1,7 @@
 /** The result of a comparison for a person: what it says, the differences, and the variants side by side. */
 import { join } from "node:path";
 import { type CompareOutcome, hasResults, variantFolder } from "../../experiment/compare/compare.ts";
-import type { Difference } from "../../experiment/compare/comparison.ts";
+import { type Difference, ofServices } from "../../experiment/compare/comparison.ts";
 import { AVAILABILITY } from "../../experiment/metrics/service/availability.ts";
 import {
   formatCount,
@@ -9,8 +9,12 @@ import {
   formatNumberChange,
   formatWholePercent,
 } from "../../format/format.ts";
+import { paragraphOf } from "../brief/brief.ts";
+import { serviceNames } from "../brief/comparison.ts";
+import { costTable, payOffSentences } from "../brief/costs.ts";
 import { conclusionsOfRuns } from "../conclusion.ts";
 import type { Appearance } from "./appearance.ts";
+import { blocksText } from "./brief.ts";
 import { type Cell, matrix, type Section } from "./matrix.ts";
 import { nothingFinished } from "./nothing-finished.ts";
 import { sideBySide } from "./run/side-by-side.ts";
@@ -18,7 +22,7 @@ import { wrap } from "./wrap.ts";
 
 /** `folder` is where the comparison went, as the person named it. */
 export function compareReport(outcome: CompareOutcome, folder: string, look: Appearance): string {
-  const { runs, notRun, replaced } = outcome;
+  const { runs, notRun, replaced, differences } = outcome;
   if (!hasResults(outcome)) return nothingFinished("Comparison", folder, look);
   const finished = runs.map((result) => ({
     result,
@@ -28,6 +32,13 @@ export function compareReport(outcome: CompareOutcome, folder: string, look: App
   const where = `The comparison is in ${folder}${replaced ? ", in place of an earlier one" : ""}.`;
   const parts = [
     conclusionSection(outcome, look),
+    blocksText(
+      [
+        ...costTable(runs, differences),
+        ...paragraphOf(payOffSentences(runs, differences, serviceNames(runs)[0])),
+      ],
+      look,
+    ),
     differenceSections(outcome, look),
     sideBySide(finished, notRun, "variant", look).trimEnd(),
     wrap(where, look.width).map(look.colors.dim).join("\n"),
@@ -53,7 +64,7 @@ function conclusionSection(
 /** Every variant against the first, and what their common histories were worth. */
 function differenceSections({ runs, differences }: CompareOutcome, look: Appearance): string {
   const [first, ...others] = runs.map(({ run }) => run.scenario.name);
-  const against = differences.filter(({ than }) => than === first);
+  const against = ofServices(differences).filter(({ than }) => than === first);
   const services = [...new Set(against.map(({ service }) => service))];
   const sections = services.map((service): Section => {
     const cells = (metric: string, cellOf: (difference: Difference) => Cell | undefined) =>

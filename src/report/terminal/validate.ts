@@ -1,7 +1,7 @@
 /** What a scenario holds, and how much its instances can have, for a person at a terminal. */
 import type { UnsaidRate } from "../../scenario/index.ts";
 import type { Capacity, Loss } from "../../warnings/capacity.ts";
-import { type Warning, warningsText } from "./warnings.ts";
+import { type Warning, warningLine, warningsText } from "./warnings.ts";
 import { wrap } from "./wrap.ts";
 
 export interface Contents {
@@ -17,6 +17,7 @@ export interface Contents {
   readonly defaults: readonly UnsaidRate[];
   /** What else decides without being said. */
   readonly notes: readonly string[];
+  readonly shared_fates: readonly string[];
   /** What is right and perhaps not meant, as it is written and in a variant. */
   readonly warnings: readonly Warning[];
 }
@@ -38,7 +39,7 @@ export function validText(contents: Contents, width: number): string {
     ...clusters.map((one) => capacityText(one, width)),
     ...unsaid.map((text) => indented(text, width)),
   ];
-  return `${file}: ${counts.join(", ")}: valid\n${texts.join("")}${warningsText(warnings, width)}`;
+  return `${file}: ${counts.join(", ")}: valid\n${texts.join("")}${warningsText([...contents.shared_fates, ...warnings.map(warningLine)], width)}`;
 }
 
 function indented(text: string, width: number): string {

@@ -7,14 +7,14 @@ export interface Warning extends Problem {
   readonly variant?: string;
 }
 
-/** `! file:line:column path: what is so`, as errors are told. `width`: characters a line may have. */
-export function warningsText(warnings: readonly Warning[], width: number): string {
-  return warnings
-    .map(({ file, line, column, path, message, variant }) => {
-      const where = `${file}:${line}:${column} ${path}${variant === undefined ? "" : ` (${variant})`}`;
-      return wrap(`${where}: ${message}`, width - 2)
-        .map((text, row) => `${row === 0 ? "!" : " "} ${text}\n`)
-        .join("");
-    })
+/** `file:line:column path: what is so`, as errors are told. */
+export function warningLine({ file, line, column, path, message, variant }: Warning): string {
+  return `${file}:${line}:${column} ${path}${variant === undefined ? "" : ` (${variant})`}: ${message}`;
+}
+
+/** Each behind an exclamation mark. `width`: characters a line may have. */
+export function warningsText(texts: readonly string[], width: number): string {
+  return texts
+    .flatMap((text) => wrap(text, width - 2).map((line, row) => `${row === 0 ? "!" : " "} ${line}\n`))
     .join("");
 }

@@ -1,9 +1,9 @@
 /** One failure, drawn in the time of its film, in which 35 s and 3 h are both wide enough. */
 import type { ReplayedEvent } from "../../experiment/replay/replay.ts";
 import { formatDuration } from "../../format/format.ts";
-import { nameList } from "../account/name-list.ts";
+import { grouped } from "../../format/grouped.ts";
+import { nameList } from "../../format/name-list.ts";
 import type { Chapter, Span } from "../account/story.ts";
-import { grouped } from "../grouped.ts";
 import { Film, LEAD } from "./film.ts";
 
 /** What happened on one site; of several each has a name. */

@@ -13,8 +13,9 @@ export const DIFFERENCES = defineTable({
       name: "metric",
       type: "name",
       dictionary: "metrics",
-      values: ["downtime_per_year", "outages_per_year"],
-      description: "Quantity that is compared.",
+      values: ["downtime_per_year", "outages_per_year", "cost_in_all"],
+      description:
+        'Quantity that is compared; cost_in_all is what is paid and what downtime costs over the period, of "all services".',
     },
     { name: "unit", type: "name", dictionary: "units", description: "Unit of estimate, lower and upper." },
     VARIANT,
@@ -47,6 +48,13 @@ export const DIFFERENCES = defineTable({
       values: ["better", "worse", "undecided", "alike"],
       description:
         "Whether variant is better or worse than the other beyond doubt, undecided, or alike in every replication.",
+    },
+    {
+      name: "chance_better",
+      type: "float64",
+      nullable: true,
+      description:
+        "Share of all that may be true of the inputs in which variant has less of it, null if no input is a range.",
     },
     {
       name: "correlation",

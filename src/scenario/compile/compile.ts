@@ -8,6 +8,8 @@ import type { Cluster as Given } from "../language/clusters.ts";
 import type { Scenario } from "../language/scenario.ts";
 import type { Resolved } from "../load/load.ts";
 import { scenarioError } from "../load/problems.ts";
+import { checkExtremes } from "../unknowns/extremes.ts";
+import { valueIn } from "../unknowns/ranges.ts";
 import { compileChanges } from "./changes.ts";
 import { Compilation } from "./compilation.ts";
 import { areApart } from "./controllers.ts";
@@ -36,6 +38,17 @@ const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOf };
 
 /** Compiles a scenario. ScenarioError with everything that does not fit together, with positions in the file. */
 export function compile(resolved: Resolved): Model {
+  const model = compileAsRead(resolved);
+  if (resolved.ranges.length === 0) return model;
+  checkExtremes(resolved, compiled);
+  const inputs = resolved.ranges
+    .filter((range, i, all) => all.findIndex(({ input }) => input === range.input) === i)
+    .map((range) => ({ name: range.input, range: range.text, middle: String(valueIn(range, 0.5, 3)) }));
+  return { ...model, unknowns: { inputs, written: resolved.asWritten } };
+}
+
+/** The same as if its ranges were known to have the numbers that they were read with. */
+export function compileAsRead(resolved: Resolved): Model {
   // A copy made in one go has objects of few shapes, which the engine reads up to five times as fast.
   return structuredClone(compiled(resolved).model);
 }

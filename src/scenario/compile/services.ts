@@ -1,6 +1,7 @@
 /** Services and the voters they hang on: who votes, and what must be there. */
 import type { Quorum } from "../../model/quorums.ts";
-import type { Service, Term } from "../../model/services.ts";
+import type { Promised, Service, Term, YearObjective } from "../../model/services.ts";
+import { YEAR } from "../../text/units.ts";
 import type { Reference } from "../language/reference.ts";
 import type { Service as Given } from "../language/services.ts";
 import type { Compilation } from "./compilation.ts";
@@ -65,7 +66,7 @@ export function addServices(compilation: Compilation): void {
     const own = voters.flatMap(({ service }, i): Term[] =>
       service === one ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
     );
-    const { objective = Number.NaN, needs = [], quorum, count, standby } = one.given;
+    const { needs = [], quorum, count, standby } = one.given;
     const terms = [...own, ...together(needs.flatMap((reference) => termOf(names, one, reference)))];
     if (needs.length === 0 && quorum === undefined)
       compilation.report(
@@ -74,7 +75,7 @@ export function addServices(compilation: Compilation): void {
       );
     return {
       name: one.name,
-      objective,
+      ...promised(compilation, one.key, one.given.objective),
       ...(count !== undefined && { oneOf: one.key }),
       ...(standby && { isStandby: true }),
       terms,
@@ -142,4 +143,22 @@ function together(terms: readonly Term[]): Term[] {
   const parts = terms.filter(isService).flatMap((term) => term.parts);
   const others = terms.filter((term) => !isService(term));
   return parts.length === 0 ? others : [{ need: parts.length, parts }, ...others];
+}
+
+function promised(
+  compilation: Compilation,
+  service: string,
+  all: readonly (number | YearObjective)[] = [],
+): Promised {
+  const { horizon, warmUp } = compilation.scenario;
+  const yearly = all.filter((one) => typeof one !== "number");
+  if (yearly.length > 0 && horizon - warmUp < YEAR)
+    compilation.report(
+      ["services", service, "objective"],
+      "`years` needs histories of a year at least, after any warm-up: horizon: 1y",
+    );
+  return {
+    objective: all.find((one) => typeof one === "number") ?? Number.NaN,
+    ...(yearly.length > 0 && { yearly }),
+  };
 }

@@ -13,7 +13,7 @@ import { withFieldData } from "./field-data.ts";
 import { type Given, Wrong } from "./given.ts";
 import { type SharedFailures, sharedFailures } from "./hits.ts";
 import { moreOften, timesIn } from "./more-often.ts";
-import { duration, interval, percentage, positiveDuration, quantity } from "./quantities.ts";
+import { duration, interval, orUnknown, percentage, positiveDuration, quantity } from "./quantities.ts";
 import { type Name, name } from "./reference.ts";
 import { time } from "./time.ts";
 import {
@@ -82,7 +82,7 @@ const settings = {
     list(rate),
     "share that fails in a year; several: in the first year of age, the second, ..., the last goes on",
   ),
-  fit: optional(number(1e-9, 1e12), "failures per 1e9 hours"),
+  fit: optional({ ...number(1e-9, 1e12), schema: orUnknown("number") }, "failures per 1e9 hours"),
   lifetime: optional(time, "time until the failure, from when it was last new"),
   renewed: optional(
     text,

@@ -5,13 +5,17 @@ import { suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type Given, Wrong } from "./given.ts";
 import { moreOften, timesIn } from "./more-often.ts";
+import { orUnknown } from "./quantities.ts";
 import { shown, type Type } from "./type.ts";
 
 /** `own`: failures by name of a kind of thing; `kind`: "host", "instance", "service", "change", or that of domains. */
 export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
   const data = FIELD_DATA.filter(({ kinds }) => Object.hasOwn(kinds, kind)).map((one) => one.name);
   const from = {
-    anyOf: [{ enum: ["none", ...data] }, { type: "string", pattern: "^[0-9.]+ ?x( |$)", examples: ["3x"] }],
+    anyOf: [
+      { enum: ["none", ...data] },
+      { ...orUnknown("string"), pattern: "^[0-9.]+ ?x( |$)", examples: ["3x"] },
+    ],
     description: "field data whose failures hold instead of the default ones; 3x: three times as often",
   };
   const schema = { ...own.schema, properties: { from } };

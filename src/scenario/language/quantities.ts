@@ -8,7 +8,7 @@ import {
   unitPattern,
 } from "../../text/units.ts";
 import { Wrong } from "./given.ts";
-import { map, number, optional, type Type, value } from "./type.ts";
+import { type JsonSchema, map, number, optional, type Type, value } from "./type.ts";
 
 interface Range {
   /** Zero is refused. */
@@ -21,15 +21,31 @@ interface Range {
   readonly usualUnit?: string;
 }
 
+/** For editors: a value of this type, or a range in its place (../unknowns/). */
+export function orUnknown(type: "string" | "number"): JsonSchema {
+  return { type: [type, "object"], $ref: "#/$defs/unknown" };
+}
+
+export const UNKNOWN_SCHEMA: JsonSchema = {
+  properties: {
+    unknown: { type: "string", pattern: "\\.\\.", description: "nine times in ten it is between: 5y..20y" },
+  },
+  required: ["unknown"],
+  additionalProperties: false,
+};
+
 export function quantity(dimension: Dimension, range: Range = {}): Type<number> {
   const { infinite } = range;
   const examples = [...unitExamples(dimension), ...(infinite === undefined ? [] : [infinite])];
   const pattern = `${unitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
   const words = `${dimensionName(dimension)}: ${examples.join(", ")}`;
-  return value(words, { type: "string", pattern, examples }, (written) =>
-    written === infinite && infinite !== undefined
-      ? Number.POSITIVE_INFINITY
-      : parseQuantity(written, dimension, range),
+  return value(
+    words,
+    { ...(dimension === "size" ? { type: "string" } : orUnknown("string")), pattern, examples },
+    (written) =>
+      written === infinite && infinite !== undefined
+        ? Number.POSITIVE_INFINITY
+        : parseQuantity(written, dimension, range),
   );
 }
 
@@ -41,7 +57,9 @@ export function parseQuantity(written: unknown, dimension: Dimension, range: Ran
   }
   const parsed = parseUnit(written, dimension);
   if ("problem" in parsed && written.includes(".."))
-    throw new Wrong(`${written} is a range; one number is needed here`);
+    throw new Wrong(
+      `${written} is a range; one number is needed here${dimension === "size" ? "" : `. Not sure? {unknown: ${written}}`}`,
+    );
   if ("problem" in parsed) throw new Wrong(parsed.problem);
   if (parsed.value < 0) throw new Wrong(`${written} is negative`);
   if (range.isPositive && parsed.value === 0)
@@ -58,7 +76,7 @@ export const positiveDuration = quantity("duration", { isPositive: true });
 export const interval: Type<number> = value(
   "a mean time: 5y, 6 months, or a rate: 4 per year, once in 5 years",
   {
-    type: "string",
+    ...orUnknown("string"),
     pattern: `${unitPattern("duration")}|${unitPattern("eventRate")}|^(once in|every) .*[a-z]$`,
     examples: ["5y", "6 months", "4 per year"],
   },

@@ -229,10 +229,10 @@ export function exampleOf({ words, schema }: Type<unknown>): string | undefined 
 }
 
 function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: JsonSchema): unknown {
-  if ($ref !== undefined) return "4h";
+  if ($ref === "#/$defs/time") return "4h";
   if (Array.isArray(anyOf)) return exampleIn(anyOf[0]);
   if (type === "boolean") return true;
-  if (type === "number" || type === "integer") return Math.max(1, Number(minimum));
+  if ([type].flat().includes("number") || type === "integer") return Math.max(1, Number(minimum));
   const [first] = (examples ?? words ?? []) as readonly unknown[];
   return first;
 }

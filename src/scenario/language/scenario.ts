@@ -5,7 +5,7 @@ import { cluster, clusterSchema } from "./clusters.ts";
 import { domain } from "./domains.ts";
 import { hours } from "./hours.ts";
 import { money } from "./money.ts";
-import { duration, positiveDuration } from "./quantities.ts";
+import { duration, positiveDuration, UNKNOWN_SCHEMA } from "./quantities.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
 import { TIME_SCHEMA, time } from "./time.ts";
@@ -93,6 +93,6 @@ export function jsonSchema(): Record<string, unknown> {
     description: "A platform, its failures and its services. Every number has a unit.",
     ...schema,
     properties: { ...properties, clusters },
-    $defs: { time: TIME_SCHEMA },
+    $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },
   };
 }

@@ -6,7 +6,8 @@ import { failuresOf } from "./failures.ts";
 import { Wrong } from "./given.ts";
 import { kindInName } from "./kinds.ts";
 import { money } from "./money.ts";
-import { duration, quantity } from "./quantities.ts";
+import { objectives } from "./objectives.ts";
+import { duration } from "./quantities.ts";
 import { type Reference, references } from "./reference.ts";
 import { time } from "./time.ts";
 import {
@@ -128,7 +129,10 @@ export const service = map({
   rebuild: optional(time, "to rebuild its voters on what is left, once most are gone for good or given up"),
   failures: optional(failuresOf("service"), "what it fails by itself, while all it needs is there"),
   standby: optional(flag, "it is not in use, so its being down reveals no hidden fault"),
-  objective: optional(quantity("percentage", { isPositive: true, most: 1 }), "wanted availability"),
+  objective: optional(
+    objectives,
+    "what is promised: an availability in the long run, or what so many years keep to",
+  ),
   downtime: optional(money("per time"), "what its being down costs"),
 });
 

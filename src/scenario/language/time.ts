@@ -19,7 +19,7 @@ import {
 import { unitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { Wrong } from "./given.ts";
-import { areShares, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
+import { areShares, orUnknown, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
 import { type JsonSchema, keysOf, shortText, shown, type Type, value } from "./type.ts";
 
 const EXAMPLES = ["4h", "10m..15m", "never"];
@@ -137,11 +137,14 @@ const ONE = DURATION.slice(1, -1);
 export const TIME_SCHEMA: JsonSchema = {
   anyOf: [
     {
-      type: "string",
+      ...orUnknown("string"),
       pattern: `^(${ONE}|(${ONE}|[0-9.]+)?\\s*(\\.\\.|up to)\\s*${ONE}|never)$`,
       examples: EXAMPLES,
     },
-    keysOf(2, Object.fromEntries(QUANTILES.map((key) => [key, { type: "string", pattern: DURATION }]))),
+    keysOf(
+      2,
+      Object.fromEntries(QUANTILES.map((key) => [key, { ...orUnknown("string"), pattern: DURATION }])),
+    ),
     keysOf(1, Object.fromEntries(Object.keys(FAMILIES).map((family) => [family, {}]))),
     {
       type: "object",

@@ -19,7 +19,10 @@ export function parseScenario(
   files: FileTexts = {},
   variant?: string,
 ): Resolved {
-  return readScenario({ text, fileName, ownName: ownNameOf(fileName), overrides, files, variant }, textOf);
+  return readScenario(
+    { text, fileName, ownName: ownNameOf(fileName), overrides, files, variant },
+    { textOf },
+  );
 }
 
 /** A scenario is called like its file, without folders and ending. */

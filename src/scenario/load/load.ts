@@ -1,9 +1,12 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
 import { LineCounter, type Node, parseDocument, visit } from "yaml";
+import type { Written } from "../../model/unknowns.ts";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
 import { managementOf } from "../language/management.ts";
 import { type Scenario, scenario as scenarioType } from "../language/scenario.ts";
-import { isMap, type RawMap } from "../paths.ts";
+import { shortText } from "../language/type.ts";
+import { isMap, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { type LevelOf, type WrittenRange, withNumbers } from "../unknowns/ranges.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { errorAt, ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
@@ -24,6 +27,10 @@ export interface Resolved {
   readonly raw: RawMap;
   /** Every value with where it comes from. */
   readonly values: readonly ExplainedValue[];
+  /** What it does not know; `scenario` and `raw` have a number for each. */
+  readonly ranges: readonly WrittenRange[];
+  /** To read it again by. */
+  readonly asWritten: Written;
   readonly source: Source;
   /** The outages of its script, if they are in a file. */
   readonly record?: OutageRecord;
@@ -37,26 +44,20 @@ export interface Resolved {
   readonly overrides: Readonly<Record<string, unknown>>;
 }
 
-/** All that says what a scenario is, as plain data. */
-export interface Written {
-  readonly text: string;
-  /** For messages; and what it is called, unless it is a variant. */
-  readonly fileName: string;
-  readonly ownName: string;
-  /** Values by path (`clusters.prod.hosts.esx.count`: 16; null takes a key away), over those of the variant; and perhaps a `name`. */
-  readonly overrides: Readonly<Record<string, unknown>>;
-  /** Files that it names. */
-  readonly files: FileTexts;
-  readonly variant?: string;
+interface ReadOptions {
+  /** Is asked for files that are not among its own. */
+  readonly textOf?: (name: string, source: Source) => string;
+  /** Ranges have their middle values unless given. */
+  readonly levelOf?: LevelOf;
 }
 
 /**
- * Reads a scenario, or one of its variants; `textOf` is asked for files that are not among its own. ScenarioError with all problems;
+ * Reads a scenario, or one of its variants. ScenarioError with all problems;
  * RangeError for a variant that is not among those in the scenario.
  */
 export function readScenario(
   { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
-  textOf = notAtHand,
+  { textOf = notAtHand, levelOf = () => 0.5 }: ReadOptions = {},
 ): Resolved {
   const { file, data } = writtenIn(text, fileName);
   const { base, variants, findings: wrongVariants } = takeVariants(data, ownName);
@@ -65,9 +66,11 @@ export function readScenario(
   const source = { ...file, variant, writtenAt: writtenInVariant(variant ?? "", changes, base) };
   const { name = variant ?? ownName, ...others } = overrides;
   const written = changed(file, base, { ...changes, ...others });
+  const { numbers, ranges, findings: wrongRanges } = withNumbers(written, source, levelOf);
+  if (wrongRanges.length > 0) throw scenarioError(source, wrongRanges);
 
   const reading = new Reading();
-  const given = new Given(reading, [], written, managementOf(written), "platform default");
+  const given = new Given(reading, [], numbers, managementOf(written), "platform default");
   const scenario = given.read(scenarioType);
   const findings = [...wrongVariants, ...reading.findings];
   if (findings.length > 0) throw wrongAs(source, [...findings, ...strangersIn(reading, written)]);
@@ -81,7 +84,9 @@ export function readScenario(
     scenario,
     written,
     raw: reading.raw,
-    values: bySection(reading.values),
+    values: bySection(reading.values.map((value) => withRanges(value, ranges, written))),
+    ranges,
+    asWritten: { text, fileName, ownName, overrides, files, variant },
     source,
     ...(record && { record }),
     files,
@@ -89,6 +94,13 @@ export function readScenario(
     variant,
     overrides,
   };
+}
+
+/** A value that holds ranges is told as it is written, and the numbers that stand for them beside it. */
+function withRanges(told: ExplainedValue, ranges: readonly WrittenRange[], written: RawMap): ExplainedValue {
+  if (!ranges.some(({ path }) => `${pathText(path)}.`.startsWith(`${told.path}.`))) return told;
+  const value = shortText(valueAt(written, parsePath(told.path)));
+  return { ...told, value, standsFor: `${told.value} in the middle` };
 }
 
 function notAtHand(name: string, source: Source): string {

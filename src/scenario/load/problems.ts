@@ -37,17 +37,27 @@ export interface Source {
   readonly writtenAt?: (path: Path) => Path;
 }
 
-/** The scenario is wrong; the message is the full text for a person, all problems at once. */
+/** The scenario is wrong; the message is the text for a person, with the first ten problems. */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
   readonly text: string;
 
   constructor(problems: readonly Problem[], text: string) {
-    super(problems.map((problem) => printed(problem, text)).join("\n"));
+    super(problemsText([{ problems, text }]));
     this.name = "ScenarioError";
     this.problems = problems;
     this.text = text;
   }
+}
+
+/** Of more problems most follow from the first. */
+const TOLD_MAX = 10;
+
+/** The first problems of some files, and how many more they have. */
+export function problemsText(files: readonly Pick<ScenarioError, "problems" | "text">[]): string {
+  const all = files.flatMap(({ problems, text }) => problems.map((problem) => ({ problem, text })));
+  const told = all.slice(0, TOLD_MAX).map(({ problem, text }) => printed(problem, text));
+  return [...told, ...(all.length > TOLD_MAX ? [`... and ${all.length - TOLD_MAX} more`] : [])].join("\n");
 }
 
 /** What all of these make of one file; ScenarioError with the problems of all, each once. */
@@ -155,14 +165,25 @@ function startOf(node: unknown): number | undefined {
   return (node as Node | null | undefined)?.range?.[0];
 }
 
+/** Characters of a line that are quoted, so that it fits 80 columns; and of a path and a message, whatever a file makes them say. */
+const QUOTED = 72;
+const PATH_MAX = 120;
+const MESSAGE_MAX = 320;
+
 /** `file:line:col path: message`, the source line, and a caret under the column. */
 function printed({ file, line, column, path, message, variant }: Problem, text: string): string {
   const where = variant === undefined ? "" : `in the variant ${variant}: `;
-  const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${path}: `}${message}`;
+  const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
   const sourceLine = text.split(/\r?\n/)[line - 1];
   if (sourceLine === undefined || sourceLine.trim() === "") return head;
   const gutter = `${String(line).padStart(5)} | `;
+  const first = Math.max(0, Math.min(column - QUOTED / 2, sourceLine.length - QUOTED));
+  const quoted = shortened(first === 0 ? sourceLine : `…${sourceLine.slice(first + 1)}`, QUOTED);
   // Tabs stay tabs above the caret.
-  const indent = sourceLine.slice(0, column - 1).replaceAll(/[^\t]/g, " ");
-  return `${head}\n${gutter}${sourceLine}\n${" ".repeat(gutter.length - 2)}| ${indent}^`;
+  const indent = quoted.slice(0, column - 1 - first).replaceAll(/[^\t]/g, " ");
+  return `${head}\n${gutter}${quoted}\n${" ".repeat(gutter.length - 2)}| ${indent}^`;
+}
+
+function shortened(text: string, most: number): string {
+  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }

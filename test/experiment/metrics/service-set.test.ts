@@ -105,6 +105,7 @@ describe("three tenants on four hosts", () => {
       replications: { asked: COUNT, finished: COUNT },
       method: { kind: "fixed" },
       warnings: warningsOf(record),
+      shared_fates: [],
       tables: {},
       timing: { workers: 1, wall_s: 1, pilot_s: 0, events: 1, events_per_s: 1, simulated_years: 1 },
     } as unknown as RunManifest;

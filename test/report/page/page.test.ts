@@ -134,7 +134,9 @@ describe("the numbers of the page", () => {
   test("are those of metrics.arrow", async () => {
     const results = await readResults(run);
     if (results.kind !== "run") throw new Error("several");
-    const rows = [...documentOf("run").querySelectorAll("table")][0].querySelectorAll("tbody tr");
+    const rows = [
+      ...documentOf("run").querySelectorAll("[aria-labelledby=services] table"),
+    ][0].querySelectorAll("tbody tr");
     const { services } = results.run.result;
     expect(rows).toHaveLength(services.length);
     services.forEach(({ metrics }, i) => {
@@ -161,6 +163,7 @@ describe("the numbers of the page", () => {
     const titles = [...documentOf("run").querySelectorAll("main h2")].map(({ id }) => id);
     expect(titles).toEqual([
       "answer",
+      "words",
       "services",
       "downtime",
       "durations",
@@ -301,6 +304,7 @@ function difference(variant: string, than: string): Difference {
     confidence: 0.95,
     comparisons: 1,
     verdict: "better",
+    chance_better: Number.NaN,
     correlation: 0.5,
     variance_saved: 0.4,
     replications: 10,

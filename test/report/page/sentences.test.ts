@@ -3,11 +3,11 @@ import type { ValueFor } from "../../../src/experiment/metrics/metric.ts";
 import type { Objective } from "../../../src/experiment/metrics/service/objective.ts";
 import type { RunManifest } from "../../../src/experiment/result/manifest.ts";
 import type { ServiceResult } from "../../../src/experiment/result/result.ts";
+import { joined } from "../../../src/format/joined.ts";
 import type { Html } from "../../../src/report/page/html.ts";
 import {
   frequencyInWords,
   furtherSentences,
-  joined,
   leadSentences,
   setSentences,
   verdictOnObjectives,
@@ -23,20 +23,21 @@ function interval(estimate: number, lower: number, upper: number): Interval {
 interface Given {
   readonly name?: string;
   readonly objective?: Objective;
+  readonly thresholds?: ServiceResult["thresholds"];
   readonly metrics?: Partial<ServiceResult["metrics"]>;
   readonly causes?: readonly ValueFor[];
 }
 
 /** A service that is down for a share of the time. */
 function service(down: number, lower: number, upper: number, given: Given = {}): ServiceResult {
-  const { name = "api", objective, metrics, causes = [] } = given;
+  const { name = "api", objective, thresholds = [], metrics, causes = [] } = given;
   const own = {
     availability: interval(1 - down, 1 - upper, 1 - lower),
     downtime_per_year: interval(down * YEAR, lower * YEAR, upper * YEAR),
     outages_per_year: interval(2.5, 2.4, 2.6),
     ...metrics,
   };
-  return { name, objective, metrics: own, shares: { downtime_share: causes } } as ServiceResult;
+  return { name, objective, thresholds, metrics: own, shares: { downtime_share: causes } } as ServiceResult;
 }
 
 const MANIFEST = {
@@ -147,7 +148,7 @@ describe("the answer in words", () => {
     [["undecided", "undecided"], "Of 2 objectives 2 undecided"],
   ] as const)("%j: %s", (verdicts, text) => {
     const services = verdicts.map((verdict) =>
-      service(1e-4, 0, 1e-3, { objective: verdict && objective(verdict) }),
+      service(1e-4, 0, 1e-3, { thresholds: verdict ? [{ verdict, words: "", reached: undefined }] : [] }),
     );
     expect(verdictOnObjectives(services)).toBe(text);
   });

@@ -7,8 +7,8 @@ import {
 } from "../../../format/format.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval, ninesInterval } from "../../../statistics/nines.ts";
-import { replicationRateInterval } from "../../../statistics/rate.ts";
 import { YEAR } from "../../../text/units.ts";
+import { timesAYear } from "../estimators.ts";
 import type { ServiceMetrics } from "./source.ts";
 
 export const AVAILABILITY = {
@@ -38,8 +38,7 @@ export const AVAILABILITY = {
     label: "outages per year",
     description: "How often in a year the service goes down.",
     tell: formatNumber,
-    estimate: ({ record, confidence }) =>
-      replicationRateInterval(record.outageCounts.values(), record.observed / YEAR, confidence),
+    estimate: ({ record, ...sure }) => timesAYear(record.outageCounts.values(), record.observed, sure),
   },
 } satisfies ServiceMetrics;
 

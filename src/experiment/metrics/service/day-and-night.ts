@@ -1,8 +1,7 @@
 /** Outages that begin while people are at work, and the others; only where the first people have hours. */
 import { formatDurationInterval, formatPart } from "../../../format/format.ts";
 import { nextOpen } from "../../../model/hours.ts";
-import { ratioInterval } from "../../../statistics/ratio.ts";
-import { shareInterval } from "../../../statistics/share.ts";
+import { partOf, timeOfEach } from "../estimators.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
 export const DAY_AND_NIGHT = {
@@ -15,7 +14,7 @@ export const DAY_AND_NIGHT = {
     estimate: (source) => {
       const [day, night] = [begun(source, true).outages, begun(source, false).outages];
       const all = day.map((outages, i) => outages + night[i]);
-      return all.some((outages) => outages > 0) ? shareInterval(day, all, source.confidence) : undefined;
+      return all.some((outages) => outages > 0) ? partOf(day, all, source) : undefined;
     },
   },
   outage_duration_in_hours: {
@@ -38,7 +37,7 @@ export const DAY_AND_NIGHT = {
 
 function meanDuration(source: ServiceSource, inHours: boolean) {
   const { downtimes, outages } = begun(source, inHours);
-  return outages.some((some) => some > 0) ? ratioInterval(downtimes, outages, source.confidence) : undefined;
+  return outages.some((some) => some > 0) ? timeOfEach(downtimes, outages, source) : undefined;
 }
 
 /** By replication: number and downtime, s, of those that began in the hours, or out of them; none without hours. */

@@ -1,11 +1,12 @@
 /** How long the outages of a service last; nothing is said without one. */
 import { formatDuration, formatDurationInterval, formatExpected } from "../../../format/format.ts";
+import { rowsByHalf } from "../../../statistics/doubt/worlds.ts";
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
 import { quantileInterval } from "../../../statistics/quantile-interval.ts";
-import { ratioInterval } from "../../../statistics/ratio.ts";
 import { survivalCurve, survivalQuantile } from "../../../statistics/survival.ts";
 import { weightedQuantileInterval } from "../../../statistics/weighted-quantile.ts";
 import { YEAR } from "../../../text/units.ts";
+import { timeOfEach } from "../estimators.ts";
 import { exact } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
@@ -24,10 +25,10 @@ export const DURATIONS = {
     description:
       "Downtime over number of outages; those that the horizon cut off count as far as they were seen.",
     tell: formatDurationInterval,
-    estimate: ({ record, confidence }) => {
+    estimate: ({ record, ...sure }) => {
       if (record.outages.length === 0) return undefined;
       const downtimes = record.downtimeShares.values().map((share) => share * record.observed);
-      const mean = ratioInterval(downtimes, record.outageCounts.values(), confidence);
+      const mean = timeOfEach(downtimes, record.outageCounts.values(), sure);
       return { ...mean, observations: record.replications };
     },
   },
@@ -68,11 +69,27 @@ export const DURATIONS = {
   },
 } satisfies ServiceMetrics;
 
+function quantile(source: ServiceSource, probability: number): Interval | undefined {
+  const pooled = pooledQuantile(source, probability);
+  if (pooled === undefined || source.doubt.isNone) return pooled;
+  const { durations, weights, histories, replications } = source.record.outages;
+  const [duration, weight] = [durations.values(), weights.values()];
+  const halves = Float64Array.from(rowsByHalf(histories.values(), replications), (rows) => {
+    let left = probability * rows.reduce((sum, row) => sum + weight[row], 0);
+    for (const row of rows.sort((a, b) => duration[a] - duration[b])) {
+      left -= weight[row];
+      if (left <= 0) return duration[row];
+    }
+    return Number.NaN;
+  });
+  return clampInterval(source.doubt.among(pooled, halves), 0, Number.POSITIVE_INFINITY);
+}
+
 /**
  * Kaplan-Meier where the horizon cut outages off, order statistics where it did not. With branches, weighted: outages cut off count as
  * far as they were seen, as hardly any are.
  */
-function quantile({ record, confidence }: ServiceSource, probability: number): Interval | undefined {
+function pooledQuantile({ record, confidence }: ServiceSource, probability: number): Interval | undefined {
   const { length, durations, ended, replications, weights, histories } = record.outages;
   if (length === 0) return undefined;
   if (record.hasBranches) {

@@ -10,6 +10,7 @@ import { wholeYears } from "../../record/yearly-downtime.ts";
 import { exact } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 import { historiesUpTo } from "./spans.ts";
+import { OBJECTIVE_TOLERANCE, yearsKeeping } from "./years.ts";
 
 /**
  * - `met`: the whole interval of the availability is at the objective or above it.
@@ -43,9 +44,6 @@ export function verdictOf(availability: Interval, objective: number): Verdict {
   return availability.upper < objective ? "missed" : "undecided";
 }
 
-/** Rounding that an availability may differ by and still be the objective itself. */
-const OBJECTIVE_TOLERANCE = 1e-12;
-
 const YEARS_THAT_MEET = "years that meet it";
 
 /** Nothing is said without an objective. */
@@ -56,14 +54,21 @@ export const OBJECTIVE = {
     labelOf: ({ observed }) =>
       wholeYears(observed) > 0 ? YEARS_THAT_MEET : `histories of ${formatSpan(observed)} that meet it`,
     description:
-      "Share of years whose own availability meets the objective; of whole histories when these are shorter than a year, which `method` says.",
+      "Share of years whose own availability, and longest outage, meet all objectives; of whole histories when these are shorter than a year, which `method` says.",
     tell: formatShare,
-    estimate: ({ record, years, objective, confidence }) => {
-      if (Number.isNaN(objective)) return undefined;
-      const allowed = 1 - objective + OBJECTIVE_TOLERANCE;
-      if (years !== undefined) return shareOf("years", years.upTo(allowed * YEAR));
+    estimate: (source) => {
+      const { record, years, objective, yearly = [], confidence, doubt } = source;
+      if (Number.isNaN(objective) && yearly.length === 0) return undefined;
+      const availability = Math.max(objective || 0, ...yearly.map((one) => one.availability ?? 0));
+      const longest = Math.min(...yearly.map((one) => one.longest ?? Infinity));
+      if (years !== undefined) return shareOf("years", yearsKeeping(source, { availability, longest }));
       const { observed } = record;
-      const meeting = historiesUpTo(record, allowed * observed, confidence);
+      const meeting = historiesUpTo(
+        record,
+        (1 - objective + OBJECTIVE_TOLERANCE) * observed,
+        confidence,
+        doubt,
+      );
       return shareOf(`histories of ${formatSpan(observed)}`, meeting);
     },
   },
@@ -101,13 +106,20 @@ export const OBJECTIVE = {
     label: "replications to decide it",
     detail: "alone",
     description:
-      "Only while undecided: about how many replications in all would decide it with 80 % chance; null when no number would, or one replication tells nothing.",
+      "Only while undecided, and all inputs are known: about how many replications in all would decide it with 80 % chance; null when no number would, or one replication tells nothing.",
     tell: (replications) => ({ estimate: formatReplicationsToDecide(replications), interval: "" }),
-    estimate: ({ record, objective, unavailability, confidence }) => {
-      if (objectiveOf(objective, complementInterval(unavailability))?.verdict !== "undecided")
+    estimate: ({ record, objective, unavailability, confidence, doubt }) => {
+      if (
+        !doubt.isNone ||
+        objectiveOf(objective, complementInterval(unavailability))?.verdict !== "undecided"
+      )
         return undefined;
       const number = replicationsToDecide(record.downtimeShares.values(), 1 - objective, confidence);
-      return exact(number, record.replications, "probably, by the estimate and its variance so far");
+      return exact(
+        Math.max(number, REPLICATIONS_TO_DECIDE_MIN),
+        record.replications,
+        "probably, by the estimate and its variance so far",
+      );
     },
   },
 } satisfies ServiceMetrics;

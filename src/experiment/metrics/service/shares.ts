@@ -3,14 +3,14 @@ import { PHASES } from "../../../engine/observers/phases.ts";
 import { shareInterval } from "../../../statistics/share.ts";
 import type { BookedDowntime, Division } from "../../record/booked-downtime.ts";
 import type { RecordedModel } from "../../record/record.ts";
+import type { Sureness } from "../estimators.ts";
 import { type Family, known, type ValueFor } from "../metric.ts";
 
-interface SharesSource {
+interface SharesSource extends Sureness {
   readonly booked: BookedDowntime;
   /** Replications with outages. */
   readonly replications: number;
   readonly names: Pick<RecordedModel, "causes" | "levels">;
-  readonly confidence: number;
 }
 
 export const DOWNTIME_SHARES = {
@@ -35,18 +35,8 @@ export const DOWNTIME_SHARES = {
   },
 } satisfies Readonly<Record<string, Family<SharesSource>>>;
 
-/** The shares of a service, family by family. */
-export type SharesOfDowntime = { readonly [Name in keyof typeof DOWNTIME_SHARES]: readonly ValueFor[] };
-
-export function sharesBy(
-  valuesFor: (name: string, family: Family<SharesSource>) => readonly ValueFor[],
-): SharesOfDowntime {
-  const shares = Object.entries(DOWNTIME_SHARES).map(([name, family]) => [name, valuesFor(name, family)]);
-  return Object.fromEntries(shares) as SharesOfDowntime;
-}
-
 function shares(
-  { booked, replications: observations, confidence }: SharesSource,
+  { booked, replications: observations, confidence, doubt }: SharesSource,
   division: Division,
   names: readonly string[],
 ): ValueFor[] {
@@ -55,7 +45,10 @@ function shares(
     .entries(all.length)
     .map(([code, seconds]) => ({
       of: code < 0 ? "unknown" : names[code],
-      value: known({ ...shareInterval(seconds, all, confidence), observations }),
+      value: known({
+        ...doubt.ratio(shareInterval(seconds, all, confidence), booked.inAll(seconds), booked.inAll(all), 1),
+        observations,
+      }),
     }))
     .sort((a, b) => b.value.estimate - a.value.estimate || (a.of < b.of ? -1 : 1));
 }

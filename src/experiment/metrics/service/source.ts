@@ -1,12 +1,14 @@
 /** What the metrics of a service are estimated from. */
 
 import type { Hours } from "../../../model/hours.ts";
+import type { Promised } from "../../../model/services.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import type { ServiceRecord } from "../../record/service-record.ts";
-import type { Catalogue } from "../metric.ts";
+import type { Sureness } from "../estimators.ts";
+import type { Catalogue, Family } from "../metric.ts";
 import type { Spans } from "./spans.ts";
 
-export interface ServiceSource {
+export interface ServiceSource extends Promised, Sureness {
   readonly record: ServiceRecord;
   /** How it fares in single years; undefined where a history is shorter than one. */
   readonly years: Spans | undefined;
@@ -16,9 +18,7 @@ export interface ServiceSource {
   readonly byInfrastructure?: Interval;
   /** When the first people are at work. */
   readonly hours?: Hours;
-  /** Wanted availability, 0..1; NaN when none is stated. */
-  readonly objective: number;
-  readonly confidence: number;
 }
 
 export type ServiceMetrics = Catalogue<ServiceSource>;
+export type ServiceFamilies = Readonly<Record<string, Family<ServiceSource>>>;

@@ -9,6 +9,8 @@ import {
   clusteredQuantileInterval,
   countsUpTo,
 } from "../../../statistics/clustered.ts";
+import { type Doubt, NO_DOUBT } from "../../../statistics/doubt/doubt.ts";
+import { DoubtedPeriods } from "../../../statistics/doubt/doubted-periods.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { Periods } from "../../../statistics/periods.ts";
 import { wilsonInterval } from "../../../statistics/proportion.ts";
@@ -25,22 +27,25 @@ export interface Spans {
   readonly upTo: (downtime: number) => Interval | undefined;
   /** Downtime, s, that only a share `chance` of them exceeds. */
   readonly exceededBy: (chance: number) => Interval | undefined;
-  /** Share of them in which no outage begins that lasts longer than this, s. */
-  readonly withoutOutageOver: (duration: number) => Interval | undefined;
+  /** Share of them in which no outage begins that lasts longer than this, s, and all that begin last no longer than `downtime`. */
+  readonly withoutOutageOver: (duration: number, downtime?: number) => Interval | undefined;
 }
 
 /** Years that stand for all where none was seen. */
 const YEARS_SHOWN = 1000;
 
 /** Undefined where a history is shorter than a year. */
-export function yearsOf(record: ServiceRecord, confidence: number): Spans | undefined {
+export function yearsOf(record: ServiceRecord, confidence: number, doubt = NO_DOUBT): Spans | undefined {
   if (record.yearly.years === 0) return undefined;
-  return record.hasBranches ? expectedSpans(record, YEAR, confidence) : seenYears(record, confidence);
+  return record.hasBranches || !doubt.isNone
+    ? expectedSpans(record, YEAR, confidence, doubt)
+    : seenYears(record, confidence);
 }
 
 /** Share of whole histories in which the service is down for so long, s, or less. */
-export function historiesUpTo(record: ServiceRecord, downtime: number, confidence: number) {
-  if (record.hasBranches) return expectedSpans(record, record.observed, confidence).upTo(downtime);
+export function historiesUpTo(record: ServiceRecord, downtime: number, confidence: number, doubt = NO_DOUBT) {
+  if (record.hasBranches || !doubt.isNone)
+    return expectedSpans(record, record.observed, confidence, doubt).upTo(downtime);
   const { downtimeShares, observed, replications } = record;
   const upTo = downtimeShares.values().filter((share) => share <= downtime / observed).length;
   return wilsonInterval(upTo, replications, confidence);
@@ -58,9 +63,13 @@ function seenYears({ yearly, outages }: ServiceRecord, confidence: number): Span
       downtimes.length * chance < 1
         ? undefined
         : clusteredQuantileInterval(downtimes, years, 1 - chance, confidence),
-    withoutOutageOver: (duration) => {
+    withoutOutageOver: (duration, downtime) => {
       if (outages.replications === 0) return undefined;
-      const without = countsUpTo(ordinarySpans(outages, YEAR, years, Math.max), years, duration);
+      const without = countsUpTo(
+        ordinarySpans(outages, YEAR, years, spoiltBy(duration, downtime)),
+        years,
+        downtime ?? 0,
+      );
       return clusteredProportionInterval(without, years, confidence);
     },
   };
@@ -70,15 +79,17 @@ function expectedSpans(
   { yearly, outages, observed }: ServiceRecord,
   span: number,
   confidence: number,
+  doubt: Doubt,
 ): Spans {
   const histories = outages.replications;
   const size = Math.max(1, yearly.years);
-  const periodsOf = (joined: Joined, highest: number) => {
+  const periodsOf = (joined: Joined) => {
     const seen = ordinarySpans(outages, span, size, joined);
     const episodes = branchEpisodes(outages, joined);
-    return new Periods({ seen, histories, length: observed / span, episodes }, highest);
+    const found = { seen, histories, length: observed / span, episodes };
+    return doubt.isNone ? new Periods(found, span) : new DoubtedPeriods(found, span, doubt);
   };
-  const downtimes = periodsOf((downtime, duration) => downtime + duration, span);
+  const downtimes = periodsOf((downtime, duration) => downtime + duration);
   const told = <Value>(tell: () => Value) => (histories === 0 ? undefined : tell());
   return {
     downtimes: () =>
@@ -87,14 +98,19 @@ function expectedSpans(
       ),
     upTo: (downtime) => told(() => downtimes.upTo(downtime, confidence)),
     exceededBy: (chance) => told(() => downtimes.quantile(1 - chance, confidence)),
-    withoutOutageOver: (duration) =>
-      // 1 for those that have one.
-      told(() => periodsOf((had, own) => (own > duration ? 1 : had), 1).upTo(0, confidence)),
+    withoutOutageOver: (duration, downtime) =>
+      told(() => periodsOf(spoiltBy(duration, downtime)).upTo(downtime ?? 0, confidence)),
   };
 }
 
 /** What outages together come to: an amount, 0 at first, as it is after one more that lasts so long, s. */
 type Joined = (amount: number, duration: number) => number;
+
+/** An outage over `longest` makes it more than is allowed; shorter ones count only if `downtime` is limited. */
+function spoiltBy(longest: number, downtime: number | undefined): Joined {
+  return (amount, duration) =>
+    duration > longest ? Infinity : amount + (downtime === undefined ? 0 : duration);
+}
 
 /**
  * What the outages of the ordinary history that began in each span come to: replication by replication, `size` spans in each;

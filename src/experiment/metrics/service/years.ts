@@ -1,6 +1,7 @@
 /** How a service fares in one year and another; nothing is said where a replication is shorter than a year. */
 import { formatShare } from "../../../format/format.ts";
 import { formatYearDowntime } from "../../../format/objective.ts";
+import type { YearObjective } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
@@ -24,8 +25,8 @@ export const YEARS = {
   },
   availability_worst_year_in_100: {
     unit: "1",
-    label: "down, worst year in a hundred",
-    detail: "page",
+    label: "down, worst year in 100",
+    detail: "alone",
     description: "Availability that one year in 100 does not exceed; from at least that many years.",
     tell: formatYear,
     estimate: (source) => pickedYear(source, 0.01),
@@ -43,12 +44,33 @@ export const YEARS = {
     label: "years with outages > 1 h",
     description: "Chance that an outage that lasts longer than an hour begins in a year.",
     tell: formatShare,
-    estimate: ({ years }) => {
-      const without = years?.withoutOutageOver(HOUR);
+    estimate: (source) => {
+      const without = yearsKeeping(source, { longest: HOUR });
       return without && complementInterval(without);
     },
   },
 } satisfies ServiceMetrics;
+
+/** Rounding that an availability may differ by and still be the objective itself. */
+export const OBJECTIVE_TOLERANCE = 1e-12;
+
+/**
+ * Share of years with such an availability and no longer outage. Each of the others is down for some time, so the mean downtime bounds
+ * how many they can be (Markov's inequality): that tells most where none was seen.
+ */
+export function yearsKeeping(
+  { years, unavailability }: ServiceSource,
+  { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
+): Interval | undefined {
+  const allowed = (1 - availability + OBJECTIVE_TOLERANCE) * YEAR;
+  const share =
+    longest >= allowed
+      ? years?.upTo(allowed)
+      : years?.withoutOutageOver(longest, availability > 0 ? allowed : undefined);
+  const least = 1 - (unavailability.upper * YEAR) / Math.min(allowed, longest);
+  if (share === undefined || least <= share.lower || least > share.estimate) return share;
+  return { ...share, lower: least, method: `${share.method}; bounded by the mean downtime` };
+}
 
 /** Availability of a year so bad that only a share `chance` of all is as bad or worse. */
 function pickedYear({ years }: ServiceSource, chance: number): Interval | undefined {

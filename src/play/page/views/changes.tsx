@@ -1,7 +1,7 @@
 /** Change and see: values of the scenario, or all its text, below the answer that follows from them. */
 import { useRef } from "preact/hooks";
 import type { Knob } from "../../../experiment/live/knobs.ts";
-import { grouped } from "../../../report/grouped.ts";
+import { grouped } from "../../../format/grouped.ts";
 import { session } from "../state/session.ts";
 import { Save } from "./acts.tsx";
 import { Answers } from "./answer.tsx";

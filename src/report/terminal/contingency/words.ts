@@ -3,7 +3,7 @@ import type { SetGroup } from "../../../experiment/contingency/groups.ts";
 import type { Candidate } from "../../../experiment/contingency/model.ts";
 import type { WorstCase } from "../../../experiment/contingency/record.ts";
 import { formatDuration } from "../../../format/format.ts";
-import { nameList } from "../../account/name-list.ts";
+import { nameList } from "../../../format/name-list.ts";
 
 /** Names of alike parts that are listed, a range being one, before the others are counted. */
 const NAMES_MAX = 4;

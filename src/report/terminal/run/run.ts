@@ -15,8 +15,11 @@ import {
   formatMoney,
 } from "../../../format/format.ts";
 import { formatSpan } from "../../../format/span.ts";
+import { paragraphOf } from "../../brief/brief.ts";
+import { fateSentences, risksTable, runBrief } from "../../brief/run.ts";
 import { shellWord } from "../../shell-word.ts";
 import type { Appearance } from "../appearance.ts";
+import { blocksText, briefText } from "../brief.ts";
 import { nothingFinished } from "../nothing-finished.ts";
 import { type Row, table } from "../table.ts";
 import { wrap } from "../wrap.ts";
@@ -26,6 +29,10 @@ import { alikeSection, serviceSection } from "./service.ts";
 export function runReport({ result, replaced }: RunOutcome, folder: string, look: Appearance): string {
   const { run, services, sets } = result;
   if (run.replications.finished === 0) return nothingFinished(run.scenario.title, folder, look);
+  if (run.happened !== undefined) {
+    const all = { services: Infinity, risks: Infinity, fates: Infinity, outages: run.happened.length };
+    return `${briefText(run.scenario.title, runBrief(result, all), look)}${closing(result, replaced, folder, look)}\n`;
+  }
   const sections = [heading(run, look)];
   for (const service of services) {
     const set = sets.find((one) => one.services.includes(service));
@@ -33,6 +40,7 @@ export function runReport({ result, replaced }: RunOutcome, folder: string, look
     else if (set.services[0] === service) sections.push(alikeSection(set, look));
   }
   sections.push(
+    blocksText([...risksTable(result), ...paragraphOf(fateSentences(run))], look),
     platformSection(result, look),
     rulesSection(result.rules, look),
     costSection(result, look),
@@ -70,17 +78,19 @@ function planned({ method, plain_because: why }: RunManifest): string[] {
   const { precision, pilot_replications, services, decided_by } = method;
   const asked = `±${formatExactPercent(precision)} of downtime`;
   const decides = services.length > 1 ? `; ${decided_by} needs the most` : "";
-  const pilot = `a pilot of ${formatCount(pilot_replications)} replications`;
+  const pilot =
+    pilot_replications === 0 ? "luck alone" : `a pilot of ${formatCount(pilot_replications)} replications`;
   return [`planned for ${asked} by ${pilot}${decides}`, ...reasons];
 }
 
 /** How well all services are known, where nobody said how well they should be. */
-function knownTo({ method }: RunManifest): string[] {
+function knownTo({ method, unknowns }: RunManifest): string[] {
   if (method.kind === "fixed" || method.events === undefined) return [];
   const { precision, services, events, maximum } = method;
   const wanted = formatPrecision(precision);
   const others = services.filter(({ reached }) => reached === null || reached > precision);
-  if (others.length === 0) return [`Every downtime is known to ${wanted}.`];
+  if (others.length === 0)
+    return [`Every downtime is known to ${wanted}${unknowns ? ", as far as luck goes" : ""}.`];
   const [worst, ...more] = others.toSorted((a, b) => (b.reached ?? Infinity) - (a.reached ?? Infinity));
   const known = worst.reached === null ? "never seen down" : `known to ${formatPrecision(worst.reached)}`;
   const limit =
@@ -178,10 +188,10 @@ function closing(
 }
 
 /** Where to look further: at the worst history of what matters most. */
-function nextStep(services: Result["services"], folder: string): string[] {
+export function nextStep(services: Result["services"], folder: string): string[] {
   const down = services.filter(({ metrics }) => metrics.outages_per_year.estimate > 0);
-  const watched = down.find(({ objective }) => objective !== undefined) ?? down[0];
+  const watched = down.find(({ thresholds }) => thresholds.length > 0) ?? down[0];
   return watched === undefined
     ? []
-    : [`Its worst history: quorate replay ${shellWord(folder)} --worst ${shellWord(watched.name)}`];
+    : [`Next: quorate replay ${shellWord(folder)} --worst ${shellWord(watched.name)}`];
 }

@@ -18,7 +18,10 @@ import {
   formatExactPercent,
   formatExpected,
   formatPart,
+  formatShare,
 } from "../../../format/format.ts";
+import { VERDICTS } from "../../brief/brief.ts";
+import { inputInWords } from "../../brief/sureness.ts";
 import { labelledMetrics } from "../../labelled-metrics.ts";
 import type { Appearance } from "../appearance.ts";
 import { type Row, table } from "../table.ts";
@@ -40,6 +43,8 @@ export function serviceSection(service: ServiceResult, run: RunManifest, look: A
   const add = (heading: string, more: readonly Row[]) => {
     if (more.length > 0) parts.push(`  ${look.colors.dim(heading)}`, table(more, look));
   };
+  add("years that keep to what is promised", thresholdRows(service));
+  add("downtime a year if this input had its middle value", inputRows(service));
   add("share of its downtime by root cause", shareRows(shares.downtime_share));
   add("share of its downtime spent waiting for", shareRows(shares.downtime_share_phase));
   add("less downtime a year if this part never failed", partRows(service));
@@ -103,6 +108,23 @@ function precisionRows(service: ServiceResult, { method }: RunManifest): Row[] {
       interval: `${formatPrecision(plan.precision)} asked, ${takes}`,
     },
   ];
+}
+
+function thresholdRows({ thresholds }: ServiceResult): Row[] {
+  return thresholds.flatMap(({ years, words, reached, verdict: came }) =>
+    years === undefined || reached === undefined
+      ? []
+      : { label: `  ${words}: ${VERDICTS[came].estimate}`, ...formatShare(reached) },
+  );
+}
+
+/** The bar is its share of the doubt. */
+function inputRows({ each }: ServiceResult): Row[] {
+  return each.downtime_per_year_given.map(({ of, value }, i) => ({
+    label: `  ${inputInWords(of)}`,
+    ...formatDurationInterval(value),
+    bar: each.doubt_share[i].value.estimate,
+  }));
 }
 
 function shareRows(shares: readonly ValueFor[]): Row[] {

@@ -4,6 +4,7 @@ import { DOWNTIME_COST, PAID } from "../../../experiment/metrics/cost.ts";
 import { toldMetrics, type ValueFor } from "../../../experiment/metrics/metric.ts";
 import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
 import { SERVICE_METRICS } from "../../../experiment/metrics/service/index.ts";
+import { verdictOnAll } from "../../../experiment/metrics/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
 import type { RunOutcome } from "../../../experiment/run/run.ts";
 import {
@@ -101,14 +102,15 @@ function largestShare([largest]: readonly ValueFor[]): Cell | undefined {
   return { estimate: of, interval: interval === "" ? estimate : interval };
 }
 
-function objectiveCell({ objective }: ServiceResult): Cell | undefined {
-  if (objective === undefined) return undefined;
+function objectiveCell({ thresholds }: ServiceResult): Cell | undefined {
+  const verdict = verdictOnAll(thresholds);
+  if (verdict === undefined) return undefined;
   const verdicts = {
     met: { estimate: "met", tone: "good" },
     missed: { estimate: "not met", tone: "bad" },
     undecided: { estimate: "undecided", tone: "open" },
   } as const;
-  return { ...verdicts[objective.verdict], interval: formatExactPercent(objective.availability) };
+  return { ...verdicts[verdict], interval: thresholds.map(({ words }) => words).join("; ") };
 }
 
 function hasCells({ cells }: Quantity): boolean {

@@ -10,7 +10,7 @@ import {
   formatDurationInterval,
   formatExactPercent,
 } from "../../../format/format.ts";
-import { nameList } from "../../account/name-list.ts";
+import { nameList } from "../../../format/name-list.ts";
 import type { Appearance } from "../appearance.ts";
 import { wrap } from "../wrap.ts";
 import { costsDiffer, designText, priceOf, shortNames } from "./names.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { nameList } from "../../../src/report/account/name-list.ts";
+import { nameList } from "../../src/format/name-list.ts";
 
 describe("nameList", () => {
   it.each([

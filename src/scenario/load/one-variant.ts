@@ -1,6 +1,8 @@
 /** One variant of a scenario, for commands that look at a single design. */
-import { parseScenario, type Resolved } from "../../scenario/index.ts";
+
 import { UsageError } from "../../usage-error.ts";
+import { parseScenario } from "./files.ts";
+import type { Resolved } from "./load.ts";
 
 /** The scenario as it is written, or the variant. UsageError with those there are when there is none of that name. */
 export function parseVariant(

@@ -1,0 +1,49 @@
+/** What of the interval of a service's downtime is luck, and what is due to which input; nothing is said where all inputs are known. */
+import { formatDurationInterval } from "../../../format/format.ts";
+import { availabilityInterval } from "../../../statistics/availability.ts";
+import { scaleInterval } from "../../../statistics/interval.ts";
+import { YEAR } from "../../../text/units.ts";
+import { exact } from "../metric.ts";
+import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
+
+export const LUCK = {
+  downtime_per_year_luck: {
+    unit: "s/year",
+    label: "  by luck alone",
+    detail: "alone",
+    description:
+      "Only where inputs are ranges: the same with the interval that is due to luck alone, which `--precision` speaks of.",
+    tell: formatDurationInterval,
+    estimate: (source) => (source.doubt.isNone ? undefined : source.doubt.luck(...pooled(source))),
+  },
+} satisfies ServiceMetrics;
+
+export const BY_INPUT = {
+  doubt_share: {
+    unit: "1",
+    each: "INPUT",
+    description:
+      "Share of the doubt about its downtime that is due to one range alone; the largest first. No interval.",
+    estimate: (source) =>
+      worth(source).map(({ input, share }) => ({
+        of: input,
+        value: exact(share, source.record.replications, "share of the variance between worlds"),
+      })),
+  },
+  downtime_per_year_given: {
+    unit: "s/year",
+    each: "INPUT",
+    description:
+      "Its downtime if that input were known to have its middle value, with what the others leave open.",
+    estimate: (source) => worth(source).map(({ input, given }) => ({ of: input, value: given })),
+  },
+} satisfies ServiceFamilies;
+
+function worth(source: ServiceSource) {
+  return source.doubt.worth(...pooled(source));
+}
+
+function pooled({ record, confidence }: ServiceSource) {
+  const shares = record.downtimeShares.values();
+  return [scaleInterval(availabilityInterval(shares, confidence), YEAR), shares] as const;
+}

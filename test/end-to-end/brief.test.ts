@@ -1,0 +1,149 @@
+/** What `run` and `compare` say unless asked for more, of models with exact answers. */
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readRows } from "../../src/results/read-rows.ts";
+import { INPUTS, OUTAGES } from "../../src/results/tables.ts";
+import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { quorate, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+
+/** The room costs 0.2 x 5 h x 11 kEUR a year; a disk 0.5 x 8 h x 1 kEUR; the blips next to nothing. */
+const SITE = `
+domains: {room: {count: 2, failures: {outage: {mtbf: 5y, repair: 5h}}}}
+clusters:
+  c:
+    platform: plain
+    hosts:
+      web: {count: 2, in: room-1}
+      db: {count: 1, in: room-1, failures: {disk: {mtbf: 1y, repair: {50%: 1s, rest: 8h}}}}
+services:
+  shop: {needs: 1 of web, objective: 99.9%, downtime: 10 kEUR/h}
+  books: {needs: db, downtime: 1 kEUR/h}
+variants:
+  apart: {clusters.c.hosts.web.in: room, clusters.c.cost: 4 kEUR/y}
+  golden: {clusters.c.hosts.web.in: room, clusters.c.cost: 40 kEUR/y}
+`;
+
+const FEW = ["-n", "2", "--method", "plain", "--no-report"];
+
+async function printed(command: string, text: string, ...options: string[]) {
+  writeScenario(inFolder("s.yaml"), text);
+  const { stdout, stderr } = await quorate([command, "s.yaml", "-q", ...options], inFolder());
+  expect(stderr).toBe("");
+  return stdout;
+}
+
+const flowing = (text: string) => text.replace(/\s+/g, " ");
+
+test("run: one screen with the years, the risks by their cost, and what shares its fate; the page begins with the same", async () => {
+  const text = await printed("run", SITE, "-n", "20");
+  expect(text.split("\n").length).toBeLessThan(22);
+  expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+  expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5 h +10 h +18 % +1.[78] %$/m);
+  expect(flowing(text)).toMatch(/room outage 5 y 5 h shop, books 11 kEUR host disk 2 y 8 h books 4 kEUR/);
+  expect(text).toContain("! room-1 holds 2 of 2 hosts for shop.");
+  const [answer] = readFileSync(inFolder("results/s-1/report.html"), "utf8").split("</section>");
+  for (const said of ["shop, books", "11 kEUR", "room-1 holds 2 of 2"]) expect(answer).toContain(said);
+});
+
+test("compare: what is saved, and the price up to which a design pays off", async () => {
+  const text = flowing(await printed("compare", SITE, "-n", "8", "--no-report"));
+  expect(text).toMatch(/apart costs 4 kEUR more and pays off up to (9.9\d?|10) kEUR[^:]*: worth it/);
+  expect(text).toMatch(/golden costs 40 kEUR more [^:]*: not worth it/);
+  expect(text).toMatch(/golden 40 kEUR 45 kEUR[^−]*−30 kEUR/);
+});
+
+test("without a price of downtime: the price from which it would; --variant leaves the others out", async () => {
+  const text = flowing(
+    await printed(
+      "compare",
+      SITE.replace(/, downtime: [^}]*/g, ""),
+      "-n",
+      "30",
+      "--no-report",
+      "--variant",
+      "golden",
+    ),
+  );
+  expect(text).toMatch(/pays off if an hour without shop costs (39.\d|40(.\d)?) kEUR/);
+  expect(text).not.toContain("apart");
+});
+
+test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
+  "%s of a script alone tells no rate (%#)",
+  async (command, ...options) => {
+    const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
+    const text = await printed(command, script, "-n", "20", "-o", "out", ...options);
+    expect(text).toMatch(command === "run" ? /day 3 00:00 +shop +10 h/ : /^s +10 h/m);
+    expect(text).not.toMatch(/(a|per) year/);
+    expect(readFileSync(inFolder("out/report.html"), "utf8")).not.toMatch(/5.d.2.h/);
+  },
+);
+
+test("ranges: what to measure; any number of threads plays the same worlds, and replay that of its replication", async () => {
+  const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
+  const options = ["-n", "16", "--no-report", "-o"];
+  expect(await printed("run", site, ...options, "one")).toContain(
+    "Measure room outage repair first: shop is down",
+  );
+  await printed("run", site, ...options, "two", "-w", "2");
+  expect(
+    readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
+  ).toBe(true);
+  const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES);
+  const [{ branch, duration_s }] = outages.filter(
+    ({ replication, service }) => replication === 7 && service === "shop",
+  );
+  const inputs = await readRows(inFolder("one/inputs.arrow"), INPUTS);
+  expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
+  const { stdout } = await quorate(
+    ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
+    inFolder(),
+  );
+  expect(stdout).toContain(String(duration_s));
+});
+
+test("names make no Markdown", async () => {
+  const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");
+  expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
+});
+
+test("--variant of contingency, replay, sweep and validate", async () => {
+  const site = `only: script\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
+  for (const [command, ...options] of [
+    ["contingency", "--size", "1"],
+    ["replay", "-k", "0"],
+    ["sweep", "-n", "2", "--set", "clusters.c.hosts.web.count=2,4"],
+  ]) {
+    const ofShop = (text: string) => text.slice(text.indexOf("shop")).split("results/")[0];
+    expect(ofShop(await printed(command, site, ...options, "--variant", "apart"))).not.toBe(
+      ofShop(await printed(command, site, ...options)),
+    );
+  }
+  expect((await quorate(["validate", "s.yaml"], inFolder())).stdout).toContain("room-1 holds");
+  expect((await quorate(["validate", "s.yaml", "--variant", "apart"], inFolder())).stdout).not.toContain(
+    "room-1 holds",
+  );
+});
+
+test("scenarios and variants of one name keep their own results", async () => {
+  mkdirSync(inFolder("other"));
+  for (const file of ["apart.yaml", "other/apart.yaml"])
+    writeScenario(inFolder(file), SITE.split("variants")[0]);
+  for (const file of ["apart.yaml", "other/apart.yaml", "./apart.yaml"])
+    await quorate(["run", file, ...FEW], inFolder());
+  await printed("run", SITE, ...FEW, "--variant", "apart");
+  expect(readdirSync(inFolder("results"))).toEqual(["apart-1", "apart-1.2", "apart-1.3"]);
+});
+
+test("ten errors at most, whose lines are quoted around them", async () => {
+  const groups = Array.from({ length: 30 }, (_, i) => `h${i}: {count: 1, memory: 16Gi}`);
+  writeScenario(inFolder("s.yaml"), `clusters: {c: {platform: plain, hosts: {${groups}}}}`);
+  const lines = (await quorate(["validate", "s.yaml"], inFolder())).stderr.trimEnd().split("\n");
+  expect(lines).toHaveLength(31);
+  expect(lines[0]).toContain("did you mean 16GiB");
+  expect(lines[28]).toHaveLength(80);
+  expect(lines[28].slice(lines[29].indexOf("^"))).toMatch(/^16Gi},h10/);
+  expect(lines[30]).toBe("... and 20 more");
+});

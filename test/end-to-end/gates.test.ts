@@ -1,0 +1,98 @@
+/** Objectives as gates: each kind fails and passes where the exact value says so. */
+import { spawnSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+
+/**
+ * Outages of 2 h come 0.2 times a year, of 40 min once: 99.9878 % in the long run. 81.9 % of years have no long one; 60.2 % have at most
+ * one short one either (99.99 %); 81.6 % no long one and at most four short ones, and 93.6 % as little downtime (99.965 %).
+ */
+function gate(objective: string, ...options: string[]) {
+  const text = `clusters:
+  c: {platform: plain, hosts: {h: {count: 1, failures: {long: {mtbf: 5y, repair: 2h}, short: {mtbf: 1y, repair: 40m}}}}}
+services: {s: {needs: h, objective: ${objective}}}`;
+  return quorate(
+    ["run", writeScenario(inFolder("s.yaml"), text), "-q", "--no-report", ...options],
+    inFolder(),
+  );
+}
+
+const THRESHOLDS = [
+  ["99.987%", "99.989%"],
+  ["{availability: 99.99%, years: 57%}", "{availability: 99.99%, years: 63%}"],
+  ["{longest: 1h, years: 79%}", "{longest: 1h, years: 85%}"],
+  ["{availability: 99.965%, years: 91%}", "{availability: 99.965%, longest: 1h, years: 85%}"],
+  ["{availability: 99.99%, longest: 45m, years: 57%}", "{availability: 99.99%, longest: 45m, years: 63%}"],
+];
+
+test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
+  "every threshold passes and fails, with %o",
+  async (options) => {
+    for (const [side, verdict, exit] of [
+      [0, "met", 0],
+      [1, "missed", 99],
+    ] as const) {
+      const { code, stdout } = await gate(
+        `[${THRESHOLDS.map((pair) => pair[side])}]`,
+        "--json",
+        "--fail-on",
+        "undecided",
+        ...options,
+      );
+      expect(JSON.parse(stdout).objectives).toMatchObject(THRESHOLDS.map(() => ({ verdict })));
+      expect(code).toBe(exit);
+    }
+  },
+);
+
+test("one that is missed among others fails, and is named", async () => {
+  const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
+  expect(code).toBe(99);
+  expect(stdout).toContain("s misses its objective, no outage over 1 h in 95 % of years");
+});
+
+test("undecided passes, unless --fail-on says otherwise", async () => {
+  const few = ["-n", "25", "--method", "plain"];
+  expect((await gate("99.9878%", ...few)).code).toBe(0);
+  expect((await gate("99.9878%", ...few, "--fail-on", "undecided")).code).toBe(99);
+});
+
+test.each([
+  ["{longest: 1h}", [], "years: 95%"],
+  ["{years: 95%}", [], "say what is promised"],
+  ["[99%, 99.9%]", [], "one availability"],
+  ["{unknown: 99%..99.9%}", [], "chosen, not found out"],
+  ["{longest: 1h, years: 95%}", ["--horizon", "30d"], "a year at least"],
+])("%s %o is refused", async (objective, options, message) => {
+  expect(await gate(objective, ...options)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(message),
+  });
+});
+
+test("the jobs of docs/gates.md pass, and fail with a sentence when two voters share a rack", () => {
+  const page = readFileSync(`${REPOSITORY}/docs/gates.md`, "utf8");
+  const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
+    parse(text),
+  );
+  const site = readFileSync(`${REPOSITORY}/examples/gate/site.yaml`, "utf8");
+  const job = (text: string, command: string) => {
+    writeFileSync(inFolder("site.yaml"), text);
+    const script = command.replace("npx quorate run", `node "${PROGRAM}" run -w 1 -n 20 --no-report`);
+    const env = { ...process.env, GITHUB_STEP_SUMMARY: "summary.md" };
+    return spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd: inFolder(), env }).status;
+  };
+  expect(job(site, gitlab.availability.script.at(-1))).toBe(0);
+  expect(
+    job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
+  ).toBe(99);
+  const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
+  expect(said).toContain("- ⚠️ rack-1 holds 2 of 3 voters of etcd.");
+  for (const line of said)
+    expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
+});
