@@ -26,11 +26,12 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
 
   test("means what it says, as it is and changed", () => {
     const [variant] = parsed(text).variants;
+    const [asItIs, changed] = [parsed(text), parsed(text, variant)].map((resolved) =>
+      warningsOn(resolved, compile(resolved)).map(({ message }) => message),
+    );
     // Nobody keeps a rack of bare metal empty.
-    for (const resolved of [parsed(text), parsed(text, variant)])
-      expect(warningsOn(resolved, compile(resolved)).map(({ message }) => message)).toEqual(
-        platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : [],
-      );
+    expect(asItIs).toEqual(platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : []);
+    expect(changed).toEqual([]);
   });
 
   test("has a variant that changes what is simulated", () => {
