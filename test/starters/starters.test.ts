@@ -29,9 +29,11 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
     const [asItIs, changed] = [parsed(text), parsed(text, variant)].map((resolved) =>
       warningsOn(resolved, compile(resolved)).map(({ message }) => message),
     );
+    expect(asItIs).toEqual([]);
     // Nobody keeps a rack of bare metal empty.
-    expect(asItIs).toEqual(platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : []);
-    expect(changed).toEqual([]);
+    expect(changed).toEqual(
+      platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : [],
+    );
   });
 
   test("has a variant that changes what is simulated", () => {

@@ -22,7 +22,7 @@ export function surenessSentences(result: Result, services: readonly ServiceResu
 
 /** What the intervals of these runs are due to. */
 export function intervalsSentence(runs: readonly Result[], services: readonly ServiceResult[]): string {
-  const intervals = `In brackets ${formatExactPercent(runs[0].run.confidence)} intervals`;
+  const intervals = `Intervals at ${formatExactPercent(runs[0].run.confidence)}`;
   const { size } = new Set(runs.flatMap(({ run }) => run.unknowns ?? []).map(({ name }) => name));
   if (size === 0) return `${intervals}, by luck alone: all inputs are taken as known.`;
   const reached = services.flatMap((service) => precisionReached(service) ?? []);
