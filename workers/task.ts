@@ -63,12 +63,24 @@ export type TaskResult =
   | { readonly ok: true; readonly value: ReplicationBatch }
   | (Failure & { readonly replication: number });
 
+/** Replications that are finished, and where further ones go. */
+export interface KeptRows {
+  /** The first that is there of those from this one on; Infinity if none is. */
+  firstFrom(replication: number): number;
+  /** One that is there, and some that follow it, before `end`. */
+  read(from: number, end: number): ReplicationBatch;
+  /** Returns what is kept of them. */
+  keep(batch: ReplicationBatch): ReplicationBatch;
+}
+
 /** Whatever runs tasks: a pool of threads, or a stand-in in tests. */
 export interface ReplicationRunner {
   /** How many tasks it works on at the same time. */
   readonly workers: number;
   /** By which branches leave the histories, if they do. */
   readonly plan?: BranchPlan;
+  /** Its replications that need not be simulated again; none unless given. */
+  readonly kept?: KeptRows;
   /** Rejects with a ReplicationError when a replication fails, with another error when the runner was closed. */
   run(task: ReplicationTask): Promise<ReplicationBatch>;
 }

@@ -17,9 +17,10 @@ import {
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
-import { onInterrupt } from "./running/interrupt.ts";
+import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
+import { doPartOfRuns } from "./running/part.ts";
 import { withProgress } from "./running/progress.ts";
 
 export function register(program: Command): void {
@@ -47,7 +48,16 @@ Examples:
 async function compare(files: string[], options: RunArguments): Promise<void> {
   checkRunOptions(options);
   const variants = await readVariants(files, options);
-  const folder = options.out ?? defaultFolder(variants, files, options);
+  if (options.part !== undefined) return doPartOfRuns(variants, options.part, options);
+  return answerComparison(variants, options.out ?? defaultFolder(variants, files, options), options);
+}
+
+/** Compares them, says what came of it, and sets the exit code. */
+export async function answerComparison(
+  variants: readonly ReadScenario[],
+  folder: string,
+  options: RunArguments,
+): Promise<void> {
   const interrupt = onInterrupt();
   const { compareExperiment, hasResults } = await import("../experiment/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
@@ -58,9 +68,12 @@ async function compare(files: string[], options: RunArguments): Promise<void> {
       onProgress: (now, i) => show(now, `${variants[i].model.name} (${i + 1} of ${variants.length}): `),
     }),
   );
-  process.stdout.write(await printed(variants, outcome, folder, options));
-  if (options.report && hasResults(outcome))
-    await writePages([folder], options.json ?? options.markdown ?? false);
+  if (isTold(interrupt, options)) {
+    process.stdout.write(await printed(variants, outcome, folder, options));
+    if (options.report && hasResults(outcome))
+      await writePages([folder], options.json ?? options.markdown ?? false);
+  }
+  sayHowToGoOn(interrupt, folder);
   // No variant is left that an objective does not speak against.
   const isMissed = outcome.runs.every((result) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);

@@ -44,11 +44,11 @@ Examples:
   quorate export results/opencenter-vsphere-1 --format json --out notebook/data`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
-  const { namedTables, tablesOfRun } = await import("../results/export/tables-of-run.ts");
-  const all = tablesOfRun(run);
-  const tables = options.tables === undefined ? all : namedTables(all, options.tables);
+  const { tablesOfRun } = await import("../results/export/tables-of-run.ts");
+  const tables = tablesOfRun(run, options.tables);
   const folder = options.out ?? defaultFolder(run, options.format);
-  const { exportTables } = await import("../results/export/export-tables.ts");
+  const { checkNoLink, exportTables } = await import("../results/export/export-tables.ts");
+  if (options.out === undefined) checkNoLink(folder);
   const interrupt = onInterrupt(() => {});
   const progress = options.quiet ? undefined : progressLine();
   try {

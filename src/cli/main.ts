@@ -2,11 +2,16 @@
 /** What the shell starts. */
 import { runProgram, WRONG_INPUT } from "./program.ts";
 
-// A reader that has seen enough (head, less) is no error.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code === "EPIPE") process.exit(process.exitCode ?? 0);
-  process.stderr.write(`quorate: the output cannot be written (${error.code})\n`);
-  process.exit(WRONG_INPUT);
+// Work goes on, and its exit code holds, whatever becomes of those who read along: head has seen enough, a terminal is closed.
+let lost: string | undefined;
+process.stderr.on("error", () => {});
+process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
+  if (code !== "EPIPE" && !process.stdout.isTTY) lost = code;
+});
+process.on("exit", () => {
+  if (lost === undefined) return;
+  process.stderr.write(`quorate: the output cannot be written (${lost})\n`);
+  process.exitCode ||= WRONG_INPUT;
 });
 
 await runProgram(process.argv.slice(2));

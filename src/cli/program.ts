@@ -9,6 +9,7 @@ const COMMANDS = [
   import("./run.ts"),
   import("./compare.ts"),
   import("./sweep.ts"),
+  import("./resume.ts"),
   import("./replay.ts"),
   import("./report.ts"),
   import("./export.ts"),

@@ -1,6 +1,5 @@
 /** `quorate replay`: what happened in one replication. */
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
 import type { Command } from "commander";
 import type { History } from "../experiment/replay/history.ts";
 import type { ReplayOverview } from "../experiment/replay/replay.ts";
@@ -163,7 +162,7 @@ async function worstReplication(
       ? await withProgress(quiet, (show) =>
           worstOfModel(model, seed, replications, service, availableParallelism(), show),
         )
-      : await worstOfTable(join(run.folder, "replications.arrow"), service);
+      : await worstOfTable(run, service);
   if (replication === undefined) throw neverDown(service, of);
   const why = `Of ${formatCount(of)} replications of seed ${seed}, ${service} was down longest in this one: ${formatDuration(downtime)}.`;
   return { history: { seed, replication }, why: [why] };

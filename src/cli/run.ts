@@ -5,8 +5,10 @@ import { jsonText } from "../report/json/text.ts";
 import { shellWord } from "../report/shell-word.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import type { FinishedRun } from "../report/terminal/run/side-by-side.ts";
-import { fileName } from "../results/file-name.ts";
-import { createRunFolder } from "../results/run-folder.ts";
+import { isThere } from "../results/folder/entries.ts";
+import { variantFolder } from "../results/folder/variant-folder.ts";
+import { RUN_FILE, UNFINISHED } from "../results/run-folder.ts";
+import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
 import {
@@ -20,9 +22,10 @@ import {
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
-import { onInterrupt } from "./running/interrupt.ts";
+import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
+import { doPartOfRuns } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 
 export function register(program: Command): void {
@@ -38,8 +41,8 @@ export function register(program: Command): void {
 const OUT = "where tables go, in a folder each if several (default: results/<scenario>-<seed>)";
 
 const HELP = `
-Ctrl-C keeps what is finished. Exit codes: 0 done, 2 wrong input, 99 an
-objective is not met, 130 interrupted.
+Ctrl-C keeps what is finished, and quorate resume goes on from there. Exit
+codes: 0 done, 2 wrong input, 99 an objective is not met, 130 interrupted.
 
 Examples:
   quorate run scenarios/opencenter-vsphere.yaml
@@ -53,17 +56,27 @@ interface Planned extends ReadScenario {
 
 async function run(files: string[], options: RunArguments): Promise<void> {
   checkRunOptions(options);
-  const planned = await plan(files, options);
+  const { part } = options;
+  if (part !== undefined && files.length > 1)
+    throw new UsageError("--part is of one scenario; several go with quorate compare");
+  const scenarios = await readScenarios(files, overridesOf(options), { variant: options.variant });
+  return part === undefined
+    ? answerRuns(await plan(scenarios, files, options), options)
+    : doPartOfRuns(scenarios, part, options);
+}
+
+/** Runs them, says what came of it, and sets the exit code. */
+export async function answerRuns(planned: readonly Planned[], options: RunArguments): Promise<void> {
   const interrupt = onInterrupt();
   const runs = await withProgress(options.quiet, (show) => runAll(planned, options, interrupt.signal, show));
-  process.stdout.write(await printed(planned, runs, options));
-  const withResults = runs.filter(({ result }) => result.run.replications.finished > 0);
-  if (options.report) {
-    await writePages(
-      withResults.map(({ folder }) => folder),
-      options.json ?? options.markdown ?? false,
-    );
+  if (isTold(interrupt, options)) {
+    process.stdout.write(await printed(planned, runs, options));
+    const written = runs
+      .filter(({ result }) => result.run.replications.finished > 0)
+      .map(({ folder }) => folder);
+    if (options.report) await writePages(written, options.json ?? options.markdown ?? false);
   }
+  for (const { folder } of runs) sayHowToGoOn(interrupt, folder);
   const isMissed = runs.some(({ result }) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
 }
@@ -93,16 +106,28 @@ async function runAll(
 }
 
 /** All scenarios, checked before the first one runs. */
-async function plan(files: readonly string[], options: RunArguments): Promise<Planned[]> {
-  const scenarios = await readScenarios(files, overridesOf(options), { variant: options.variant });
+async function plan(
+  scenarios: readonly ReadScenario[],
+  files: readonly string[],
+  options: RunArguments,
+): Promise<Planned[]> {
   checkNames(scenarios);
   checkSameCosts(scenarios);
   const { out, seed, variant } = options;
+  if (
+    out !== undefined &&
+    files.length > 1 &&
+    [RUN_FILE, UNFINISHED].some((name) => isThere(join(out, name)))
+  )
+    throw new UsageError(
+      `${out} holds a result of its own, which would stand beside these; name another folder with --out`,
+    );
   const planned = scenarios.map((one, i) => {
     const { name } = one.model;
-    const told = out !== undefined && files.length > 1 ? join(out, fileName(name)) : out;
+    const told = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
     return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant) };
   });
+  const { createRunFolder } = await import("../results/folder/output.ts");
   for (const { folder } of planned) createRunFolder(folder);
   return planned;
 }

@@ -2,6 +2,9 @@
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
+import type { Share } from "../experiment/parts/job.ts";
+import type { SweepAsked } from "../experiment/parts/request.ts";
+import type { Progress } from "../experiment/replicate/progress.ts";
 import type { Method } from "../experiment/run/method.ts";
 import type { Plan } from "../experiment/sweep/design.ts";
 import type { SweepOutcome } from "../experiment/sweep/outcome.ts";
@@ -16,9 +19,10 @@ import { OBJECTIVE_MISSED, overridesOf, withHistoryOptions } from "./options/run
 import { parseDesigns, parseDuration, parseReplications, parseSamples } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { MIDDLE_VALUES, notesText } from "./running/answer.ts";
-import { onInterrupt } from "./running/interrupt.ts";
+import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
-import { withProgress } from "./running/progress.ts";
+import { doPart } from "./running/part.ts";
+import { type ShowProgress, withProgress } from "./running/progress.ts";
 
 interface SweepArguments {
   readonly variant?: string;
@@ -36,6 +40,8 @@ interface SweepArguments {
   readonly seed: string;
   readonly workers?: number;
   readonly out?: string;
+  readonly part?: Share;
+  readonly resumes?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -93,34 +99,64 @@ Examples:
 
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
-  const { parseParameters } = await import("./options/parameters.ts");
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
   const { readable } = await import("../scenario/readable.ts");
-  const { planSweep } = await import("../experiment/sweep/plan.ts");
-  const { runSweep } = await import("../experiment/sweep/run-sweep.ts");
-  const { seed, select = false } = options;
-  const parameters = parseParameters(options.set ?? []);
+  const { set = [], select, indifference, out, seed, variant } = options;
   const text = readable(file, () => readFileSync(file, "utf8"));
-  const base = parseVariant(text, file, options.variant, overridesOf(options));
-  const sweep = planSweep(base, { parameters, plan: planOf(options), seed, selects: select });
+  const base = parseVariant(text, file, variant, overridesOf(options));
+  const asked = { set, plan: planOf(options), ...(select && { select: { indifference } }) };
+  return answerSweep(
+    base,
+    asked,
+    () => out ?? ownFolder(`${base.name}-sweep-${seed}`, [file], variant),
+    options,
+  );
+}
+
+/** Plans the sweep and simulates it, says what came of it, and sets the exit code. `folderOf` is asked when the plan is right. */
+export async function answerSweep(
+  base: Resolved,
+  { set, plan, select }: SweepAsked,
+  folderOf: () => string,
+  options: SweepArguments,
+): Promise<void> {
+  const { parseParameters } = await import("./options/parameters.ts");
+  const { planSweep } = await import("../experiment/sweep/plan.ts");
+  const { runSweep, sweepShare } = await import("../experiment/sweep/run-sweep.ts");
+  const { seed, method, replications, confidence, workers = availableParallelism(), part, resumes } = options;
+  const sweep = planSweep(base, {
+    parameters: parseParameters(set),
+    set,
+    plan,
+    seed,
+    selects: select !== undefined,
+  });
   const label = `${formatCount(sweep.design.points.length)} designs: `;
+  const how = (folder: string, signal: AbortSignal, show: ShowProgress) => ({
+    seed,
+    method,
+    replications,
+    confidence,
+    workers,
+    select,
+    resumes,
+    folder,
+    signal,
+    version: version(),
+    onProgress: (now: Progress) => show(now, label),
+  });
+  if (part !== undefined)
+    return doPart(part, options, (...all) => sweepShare(sweep, { ...how(...all), part }));
+  const folder = folderOf();
   const interrupt = onInterrupt();
   const outcome = await withProgress(options.quiet, (show) =>
-    runSweep(sweep, {
-      seed,
-      method: options.method,
-      replications: options.replications,
-      confidence: options.confidence,
-      workers: options.workers ?? availableParallelism(),
-      folder: options.out ?? ownFolder(`${sweep.scenario.name}-sweep-${seed}`, [file], options.variant),
-      version: version(),
-      ...(select && { select: { indifference: options.indifference } }),
-      signal: interrupt.signal,
-      onProgress: (now) => show(now, label),
-    }),
+    runSweep(sweep, how(folder, interrupt.signal, show)),
   );
-  process.stdout.write(await printed(outcome, options.json ?? false));
-  if (!options.json) process.stdout.write(notesText(leftOutOf(base)));
+  if (isTold(interrupt, options)) {
+    process.stdout.write(await printed(outcome, options.json ?? false));
+    if (!options.json) process.stdout.write(notesText(leftOutOf(base)));
+  }
+  sayHowToGoOn(interrupt, folder);
   process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
 }
 

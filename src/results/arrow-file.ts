@@ -1,28 +1,26 @@
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { AsyncByteQueue, Message, type RecordBatch, RecordBatchFileWriter, type Schema } from "apache-arrow";
+import { WholeFile } from "./whole-file.ts";
 
 /**
- * Writes an Arrow IPC file (Feather v2) batch by batch to `<path>.tmp` and renames it to `path` when closed, so
- * that nobody ever sees half a file under its own name. Memory stays flat: each batch is on its way to the disk
- * when `write` returns. A `.tmp` file left by a crash can be read up to its last whole batch as an Arrow stream
- * that starts after the first 8 bytes.
+ * Writes an Arrow IPC file (Feather v2) batch by batch, as a `WholeFile`. Memory stays flat: each batch is on its way to the disk when
+ * `write` returns.
  *
  * There is no compression: apache-arrow 21.2.0 writes compressed files that no other reader accepts.
  */
 export class ArrowFileWriter {
   readonly path: string;
   readonly #schema: Schema;
-  readonly #sink: FileSink;
+  readonly #file: WholeFile;
   readonly #writer: StreamableFileWriter;
   #isOpen = true;
 
-  /** Creates `<path>.tmp`, replacing one that a crash left behind. Throws the file system's error if it cannot. */
+  /** ResultsError if the file cannot be made. */
   constructor(path: string, schema: Schema) {
     this.path = path;
     this.#schema = schema;
-    this.#sink = new FileSink(temporaryName(path));
+    this.#file = new WholeFile(path);
     this.#writer = new StreamableFileWriter();
-    this.#orAbort(() => this.#writer.reset(this.#sink, schema));
+    this.#orAbort(() => this.#writer.reset(new FileSink(this.#file), schema));
   }
 
   /** False once the file was closed or given up. */
@@ -54,9 +52,8 @@ export class ArrowFileWriter {
   close(): void {
     this.#orAbort(() => {
       this.#writer.close();
-      this.#sink.sync();
-      this.#sink.closeFile();
-      renameSync(temporaryName(this.path), this.path);
+      this.#file.finish();
+      this.#file.rename();
     });
     this.#isOpen = false;
   }
@@ -65,8 +62,7 @@ export class ArrowFileWriter {
   abort(): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    this.#sink.closeFile();
-    rmSync(temporaryName(this.path), { force: true });
+    this.#file.abort();
   }
 
   #orAbort(step: () => void): void {
@@ -89,34 +85,17 @@ function sameFields(schema: Schema, other: Schema): boolean {
   });
 }
 
-function temporaryName(path: string): string {
-  return `${path}.tmp`;
-}
-
-/** Writes each chunk at once with a blocking call; apache-arrow's own queue has no back-pressure and would fill memory. */
+/** Hands each chunk on at once; apache-arrow's own queue has no back-pressure and would fill memory. */
 class FileSink extends AsyncByteQueue {
-  #descriptor: number;
+  readonly #file: WholeFile;
 
-  constructor(path: string) {
+  constructor(file: WholeFile) {
     super();
-    this.#descriptor = openSync(path, "w");
+    this.#file = file;
   }
 
   override write(value: Uint8Array): void {
-    let written = 0;
-    while (written < value.byteLength) written += writeSync(this.#descriptor, value, written);
-  }
-
-  /** Waits until the disk has all of it. */
-  sync(): void {
-    fsyncSync(this.#descriptor);
-  }
-
-  /** Gives the descriptor back; may be called twice. */
-  closeFile(): void {
-    const descriptor = this.#descriptor;
-    this.#descriptor = -1;
-    if (descriptor >= 0) closeSync(descriptor);
+    this.#file.write(value);
   }
 }
 

@@ -1,12 +1,12 @@
-import { readFileSync } from "node:fs";
-import type { Table as ArrowTable, Data, Vector } from "apache-arrow";
-import { ResultsError } from "./results-error.ts";
+import type { Data, Vector } from "apache-arrow";
+import { damaged } from "./results-error.ts";
 import {
   blankOf,
   type Column,
   type ColumnArray,
   type ColumnsOf,
   createColumnArray,
+  joinedBatches,
   type Table,
 } from "./table.ts";
 
@@ -20,75 +20,59 @@ export interface ReadTable<T extends Table> {
 }
 
 /**
- * Reads a whole table into memory. Extra columns in the file are ignored. Throws a ResultsError if the file is not
- * there, is not Arrow or lacks a column of the table.
+ * Reads a table one record batch after the other, of which there is at least one. Extra columns in the file are ignored. Rejects with a
+ * ResultsError if the file is not there, is not Arrow or lacks a column of the table.
  */
-export async function readTable<T extends Table>(path: string, table: T): Promise<ReadTable<T>> {
-  const arrow = await openArrow(path);
-  const columns: Record<string, ColumnArray> = {};
-  const names: Record<string, readonly string[]> = {};
-  for (const column of table.columns) {
-    const vector = arrow.getChild(column.name);
-    if (vector === null) {
-      throw new ResultsError(
-        `${path}: no column "${column.name}"; it was not written as a ${table.name} table`,
-      );
+export async function* readInBatches<T extends Table>(path: string, table: T): AsyncGenerator<ReadTable<T>> {
+  const { ArrowTableFile } = await import("./arrow-table-file.ts");
+  const file = await ArrowTableFile.open(path);
+  try {
+    const places = table.columns.map(({ name, type }) => {
+      const place = file.columns.findIndex((column) => column.name === name && column.type === type);
+      if (place < 0) throw damaged(path, `it has no column "${name}" of type ${type}`);
+      return place;
+    });
+    const metadata = Object.fromEntries(file.schema.metadata);
+    let names: Record<string, readonly string[]> | undefined;
+    for await (const { data, numRows: rows } of file.batches()) {
+      const byName = <Value>(of: (data: Data, column: Column) => Value) =>
+        Object.fromEntries(
+          table.columns.map((column, i) => [column.name, of(data.children[places[i]], column)]),
+        );
+      names ??= namesIn(byName(({ dictionary }) => dictionary));
+      yield { rows, columns: byName(plainColumn) as ColumnsOf<T>, names, metadata };
     }
-    columns[column.name] = plainColumn(path, column, vector);
-    if (column.type === "name") names[column.name] = namesOf(vector);
-  }
-  const metadata = Object.fromEntries(arrow.schema.metadata);
-  return { rows: arrow.numRows, columns: columns as ColumnsOf<T>, names, metadata };
-}
-
-async function openArrow(path: string): Promise<ArrowTable> {
-  const bytes = readBytes(path);
-  const { tableFromIPC } = await import("apache-arrow");
-  // The library takes bytes without the magic for a stream and may find an empty table in them.
-  if (bytes.subarray(0, 6).toString("latin1") !== "ARROW1")
-    throw new ResultsError(`${path}: not an Arrow file`);
-  try {
-    return tableFromIPC(bytes);
-  } catch (error) {
-    throw new ResultsError(`${path}: the Arrow file is damaged or cut off`, { cause: error });
+    if (names === undefined) throw damaged(path, "it has no record batch");
+  } finally {
+    await file.close();
   }
 }
 
-function readBytes(path: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ResultsError(`${path}: cannot be read: ${reason}`, { cause: error });
-  }
+/** Reads a whole table into memory; rejects as `readInBatches` does. */
+export async function readTable<T extends Table>(path: string, table: T): Promise<ReadTable<T>> {
+  const all: ReadTable<T>[] = [];
+  for await (const batch of readInBatches(path, table)) all.push(batch);
+  const { rows, columns } = joinedBatches(
+    all.map((batch) => ({ table: table.name, rows: batch.rows, columns: Object.values(batch.columns) })),
+  );
+  const pairs = table.columns.map(({ name }, i) => [name, columns[i]]);
+  return { ...all[0], rows, columns: Object.fromEntries(pairs) };
 }
 
-function plainColumn(path: string, column: Column, vector: Vector): ColumnArray {
-  const result = createColumnArray(column.type, vector.length);
-  let row = 0;
-  for (const chunk of vector.data) {
-    copyChunk(path, column, chunk, result, row);
-    row += chunk.length;
-  }
+function plainColumn(data: Data, column: Column): ColumnArray {
+  const { values, length, nullCount } = data;
+  const result = createColumnArray(column.type, length);
+  if (column.type === "bool") return result.map((_, row) => (values[row >> 3] >> (row & 7)) & 1);
+  result.set(values.subarray(0, length));
+  const blank = blankOf(column);
+  if (nullCount > 0) for (let row = 0; row < length; row++) if (!data.getValid(row)) result[row] = blank;
   return result;
 }
 
-function copyChunk(path: string, column: Column, chunk: Data, result: ColumnArray, start: number): void {
-  const { values, length } = chunk;
-  if (column.type === "bool") {
-    for (let row = 0; row < length; row++) result[start + row] = (values[row >> 3] >> (row & 7)) & 1;
-    return;
-  }
-  if (values.constructor !== result.constructor) {
-    throw new ResultsError(`${path}: column "${column.name}" is not of type ${column.type}`);
-  }
-  result.set(values.subarray(0, length), start);
-  if (chunk.nullCount === 0) return;
-  const blank = blankOf(column);
-  for (let row = 0; row < length; row++) if (!chunk.getValid(row)) result[start + row] = blank;
-}
-
-function namesOf(vector: Vector): string[] {
-  const dictionary: Vector | undefined = vector.data[0]?.dictionary;
-  return dictionary === undefined ? [] : Array.from(dictionary, String);
+function namesIn(dictionaries: Record<string, Vector | undefined>): Record<string, string[]> {
+  return Object.fromEntries(
+    Object.entries(dictionaries).flatMap(([column, names]) =>
+      names ? [[column, Array.from(names, String)]] : [],
+    ),
+  );
 }

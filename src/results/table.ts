@@ -114,3 +114,8 @@ export function joinedBatches(batches: readonly ColumnBatch[]): ColumnBatch {
   });
   return { ...batches[0], rows, columns };
 }
+
+/** Rows `start` to `end` (exclusive) of a batch: views of its columns. */
+export function slicedBatch(batch: ColumnBatch, start: number, end = batch.rows): ColumnBatch {
+  return { ...batch, rows: end - start, columns: batch.columns.map((column) => column.subarray(start, end)) };
+}

@@ -34,7 +34,7 @@ describe("quorate compare", () => {
     expect(stdout).toMatch(/five is the best of 3: it is down .* less a year than small/s);
     expect(stdout).toContain("No difference is shown between small, five and same");
     expect(readdirSync(inFolder("out")).sort()).toEqual(
-      ["differences.arrow", "five", "run.json", "same", "small"].sort(),
+      ["differences.arrow", "five", "request.json", "run.json", "same", "SHA256SUMS", "small"].sort(),
     );
   });
 
@@ -128,7 +128,7 @@ describe("quorate compare", () => {
     writeFileSync(inFolder("mine.txt"), "mine");
     const { code, stderr } = await compare(file(), "--out", ".");
     expect(code).toBe(2);
-    expect(stderr).toContain("holds no earlier comparison");
+    expect(stderr).toContain("holds no earlier run");
   });
 
   it("refuses a file without variants, and two of one name, before anything runs", async () => {

@@ -131,7 +131,7 @@ test("what is wrong is said, and nothing is written", async () => {
   writeFileSync(join(run, "csv", "run.json"), "{}");
   truncateSync(join(run, "violations.arrow"), 500);
   const wrong: [string[], RegExp][] = [
-    [["none", "-f", "csv"], /^none cannot be read as the folder of a run: ENOENT/],
+    [["none", "-f", "csv"], /^none is not a folder; name the folder of a run/],
     [
       ["empty", "-f", "csv"],
       /^empty holds no run \(no run.json\); name the folder that quorate run wrote\n$/,
@@ -143,12 +143,15 @@ test("what is wrong is said, and nothing is written", async () => {
       ["run", "-f", "json", "--tables", "metric"],
       /^there is no table "metric"; there are: activity, .*metrics/,
     ],
-    [["run", "-f", "json"], /^run.violations\.arrow: the Arrow file is damaged or cut off\n$/],
+    [["run", "-f", "json"], /^run.violations\.arrow is damaged: it was changed, or is of another run;/],
     [
-      ["run", "-f", "json", "-o", "run/run.json/below"],
-      /run\.json cannot be made: there is a file of that name/,
+      ["run", "-f", "json", "--tables", "metrics", "-o", "run/run.json/below"],
+      /run\.json is a file, not a folder/,
     ],
-    [["run", "-f", "csv"], /^run.csv is the folder of a variant; name another one with --out\n$/],
+    [
+      ["run", "-f", "csv", "--tables", "metrics"],
+      /^run.csv is the folder of a variant; name another one with --out\n$/,
+    ],
   ];
   const before = readdirSync(inFolder(), { recursive: true });
   await Promise.all(

@@ -1,7 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { INCIDENTS } from "../../src/results/tables.ts";
 
 /** The built program; `npm test` builds it first. */
 export const PROGRAM = fileURLToPath(new URL("../../dist/src/cli/main.js", import.meta.url));
@@ -10,7 +9,7 @@ export const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
 if (!existsSync(PROGRAM)) throw new Error("dist is missing: npm run build");
 
 /** Commands that have worker threads. */
-const SIMULATING = new Set(["run", "compare", "sweep", "contingency"]);
+const SIMULATING = new Set(["run", "compare", "sweep", "resume", "contingency"]);
 
 export interface Finished {
   readonly code: number | null;
@@ -40,10 +39,10 @@ export function finished(child: ChildProcess): Promise<Finished> {
   });
 }
 
-/** Resolves when the first rows of a run are on disk. */
+/** Resolves when the first part of a run is on disk. */
 export async function rowsWritten(folder: string): Promise<void> {
-  const file = `${folder}/${INCIDENTS.file}.tmp`;
-  while (!existsSync(file) || statSync(file).size < 100_000) {
+  const unfinished = `${folder}/unfinished`;
+  while (!existsSync(unfinished) || !readdirSync(unfinished).some((name) => name.endsWith(".part"))) {
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
@@ -67,7 +66,7 @@ export function quorate(
   return run;
 }
 
-const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+const SIGNALS = ["SIGHUP", "SIGINT", "SIGTERM"] as const;
 
 async function runHere(
   args: readonly string[],

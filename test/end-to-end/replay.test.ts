@@ -77,7 +77,7 @@ describe("a run", () => {
     const folder = await run();
     const bare = inFolder("bare");
     mkdirSync(bare);
-    for (const file of ["run.json", "scenario.yaml"]) {
+    for (const file of ["run.json", "scenario.yaml", "SHA256SUMS"]) {
       writeFileSync(`${bare}/${file}`, readFileSync(`${folder}/${file}`));
     }
     const fromRun = await replay(bare, "-k", "123456");
@@ -95,9 +95,9 @@ describe("a run", () => {
     expect(changed.stderr).toContain("scenario.yaml is not the scenario that was run");
     writeFileSync(`${folder}/run.json`, '{"version": 1}');
     const damaged = await replay(folder, "-k", "1");
-    expect(damaged.stderr).toContain("run.json is not what quorate run writes");
+    expect(damaged.stderr).toContain("run.json is damaged");
     const none = await replay(inFolder(), "-k", "1");
-    expect(none.stderr).toContain("name the folder of a run, or a scenario file");
+    expect(none.stderr).toContain("holds several runs; name one, such as");
     for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
       expect(code).toBe(2);
       expect(stdout).toBe("");

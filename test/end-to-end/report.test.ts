@@ -12,6 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { completeFolder } from "../../src/results/folder/checksums.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
@@ -84,7 +85,7 @@ describe("quorate report", () => {
     for (const name of ["broken", "newer"]) rmSync(inFolder(name, "report.html"), { force: true });
     writeFileSync(inFolder("broken", "outages.arrow"), "ARROW1 and nothing else");
     const json = readFileSync(inFolder("run", "run.json"), "utf8");
-    writeFileSync(inFolder("newer", "run.json"), json.replace('"version": 1', '"version": 3'));
+    completeFolder(inFolder("newer"), { ...JSON.parse(json), version: 3 });
   });
 
   test.each([
@@ -92,7 +93,7 @@ describe("quorate report", () => {
     [["report", "nowhere"], "nowhere is not a folder; name the folder of a run"],
     [["report", "small.yaml"], "small.yaml is not a folder"],
     [["report", "empty"], "holds no run"],
-    [["report", "broken"], "outages.arrow: "],
+    [["report", "broken"], "outages.arrow is damaged: "],
     [["report", "newer"], "written by a newer quorate"],
     [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: there is no such folder"],
     [["report", "run", "--out", "."], "this is a folder"],

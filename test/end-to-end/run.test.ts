@@ -1,10 +1,10 @@
-import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { runExperiment } from "../../src/experiment/run/run.ts";
 import { readTable } from "../../src/results/read-table.ts";
 import { REPLICATIONS } from "../../src/results/tables.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
+import { resultIn } from "../endurance/folders.ts";
 import { hasPolars, readWithPolars } from "../results/polars.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { finished, quorate, REPOSITORY, rowsWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
@@ -13,14 +13,10 @@ const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
 
 /** SHA-256 of every file of a run but run.json, which tells how long it took. */
-function hashes(folder: string): Record<string, string> {
-  const names = readdirSync(folder).filter((name) => name !== "run.json");
-  const hash = (name: string) =>
-    createHash("sha256")
-      .update(readFileSync(`${folder}/${name}`))
-      .digest("hex");
-  return Object.fromEntries(names.map((name) => [name, hash(name)]));
-}
+const hashes = (folder: string) => {
+  const { "run.json": _, ...others } = resultIn(folder);
+  return others;
+};
 
 describe("same input, same bytes", () => {
   test("whatever the number of workers", async () => {

@@ -1,8 +1,8 @@
 /** `quorate sweep` as it is typed, on scenarios whose answers are known in closed form. */
-import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
+import { resultIn } from "../endurance/folders.ts";
 import { hasPolars, readWithPolars } from "../results/polars.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -253,13 +253,7 @@ describe("too few histories to tell", () => {
 test("same input, same bytes, whatever the number of workers", async () => {
   const hashes = async (...args: string[]) => {
     await sweep("--set", `${FAILURE}.mttr=5h..40h`, "--set", `${HOST}.count=1,2`, "-n", "12", ...args);
-    const names = readdirSync(inFolder("out")).filter((name) => name !== "run.json");
-    const hash = (name: string) =>
-      createHash("sha256")
-        .update(readFileSync(inFolder("out", name)))
-        .digest("hex");
-    const { timing: _, ...run } = runFile();
-    return { run, files: names.map((name) => [name, hash(name)]) };
+    return resultIn(inFolder("out"));
   };
   expect(await hashes("--morris", "3", "-w", "2")).toEqual(await hashes("--morris", "3", "-w", "1"));
   const [two, one] = [
@@ -267,11 +261,7 @@ test("same input, same bytes, whatever the number of workers", async () => {
     await hashes("--latin", "5", "--select", "-w", "1"),
   ];
   expect(two).toEqual(one);
-  expect(two.files.map(([name]) => name).sort()).toEqual([
-    "scenario.yaml",
-    "sensitivity.arrow",
-    "sweep.arrow",
-  ]);
+  expect(Object.keys(two)).toEqual(["run.json", "scenario.yaml", "sensitivity.arrow", "sweep.arrow"]);
 });
 
 describe("wrong input", () => {

@@ -47,16 +47,16 @@ test("a second Ctrl-C quits at once", async () => {
   );
   const end = finished(child);
   await rowsWritten(inFolder("cut"));
-  child.kill("SIGINT");
-  child.kill("SIGINT");
+  const again = setInterval(() => child.kill("SIGINT"), 100);
   expect((await end).code).toBe(130);
+  clearInterval(again);
 });
 
 test("of several scenarios what is finished is kept, the rest is named", async () => {
   const [quick, slow, never] = ["quick", "slow", "never"].map((name) =>
     writeScenario(inFolder(`${name}.yaml`)),
   );
-  const args = ["run", quick, slow, never, "-n", "3000", "--method", "plain", "-o", inFolder("cut")];
+  const args = ["run", quick, slow, never, "-n", "8000", "--method", "plain", "-o", inFolder("cut")];
   const child = start(args, inFolder());
   const end = finished(child);
   await rowsWritten(inFolder("cut", "slow"));
@@ -64,7 +64,7 @@ test("of several scenarios what is finished is kept, the rest is named", async (
   const { code, stdout } = await end;
   expect(code).toBe(130);
   expect(stdout).toMatch(/^two-of-three .*\nquick .*\nslow /m);
-  expect(stdout).toMatch(/! In slow: Interrupted: [\d,]+ of 3,000 replications finished/);
+  expect(stdout).toMatch(/! In slow: Interrupted: [\d,]+ of 8,000 replications finished/);
   expect(stdout).toContain("! never: interrupted before it began");
   expect(runFile("cut/quick")).toMatchObject({ interrupted: false });
   expect(runFile("cut/slow")).toMatchObject({ interrupted: true });
@@ -88,7 +88,7 @@ test("a comparison keeps what is finished", async () => {
     inFolder(),
   );
   const end = finished(child);
-  await rowsWritten(inFolder("out", "small"));
+  await rowsWritten(inFolder("out"));
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);

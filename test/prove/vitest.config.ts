@@ -9,6 +9,7 @@ import tests from "../../vitest.config.ts";
 const FOLDERS = [
   "prove",
   "closed-forms",
+  "endurance",
   "engine/branches",
   "engine/mechanisms/storage",
   "experiment/compare",
@@ -35,7 +36,7 @@ const SPEED = "test/prove/speed.test.ts";
 
 /** A sample (sample.ts) leaves out what `npm test` has looked at already, and files whose first test alone takes minutes. */
 const IS_SAMPLE = process.env.SAMPLE !== undefined;
-const LONG = "test/prove/{intervals,plain-and-branches,sweeping,tutorial}.test.ts";
+const LONG = "test/prove/{batch,intervals,memory,plain-and-branches,sweeping,tutorial}.test.ts";
 
 /** Files that are run when those of a lower `groupOrder` are done. */
 function project(name: string, groupOrder: number, include: string[], exclude: string[]) {

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { compareVariants } from "../../src/experiment/compare/comparison.ts";
 import type { FinishedExperiment } from "../../src/experiment/run/under-way.ts";
-import { writeJson } from "../../src/results/run-folder.ts";
+import { completeFolder } from "../../src/results/folder/checksums.ts";
 import { DIFFERENCES } from "../../src/results/tables.ts";
 import { writeRows } from "../../src/results/write-rows.ts";
 import { runInto } from "./a-run.ts";
@@ -21,7 +21,7 @@ export async function compareInto(
   );
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, rows, {});
   const variants = finished.map(({ result }, i) => ({ ...result.run.scenario, folder: `v${i}` }));
-  writeJson(folder, "run.json", {
+  completeFolder(folder, {
     version: 1,
     quorate: "0.0.0",
     command: "compare",

@@ -5,7 +5,6 @@ import { learnBranches, withBranches } from "../../src/experiment/replicate/bran
 import { runPlanned } from "../../src/experiment/run/run.ts";
 import { runScenario } from "../../src/experiment/run/scenario.ts";
 import type { FinishedExperiment } from "../../src/experiment/run/under-way.ts";
-import { createRunFolder } from "../../src/results/run-folder.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { LocalRunner } from "../experiment/simulator.ts";
 
@@ -27,7 +26,6 @@ export async function runInto(
 ): Promise<FinishedExperiment> {
   const resolved = parseScenario(text, `${name}.yaml`, {}, {}, variant);
   const model = compile(resolved);
-  createRunFolder(folder);
   const simulation = isForced ? new BranchingSimulation(model) : new Simulation(model);
   const runner = new LocalRunner(
     () => simulation,

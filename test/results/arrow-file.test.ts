@@ -56,7 +56,9 @@ describe("ArrowFileWriter", () => {
   });
 
   test("fails at once where no file can be made", () => {
-    expect(() => new ArrowFileWriter(inFolder("none", "a.arrow"), batchOf("a", []).schema)).toThrow(/ENOENT/);
+    expect(() => new ArrowFileWriter(inFolder("none", "a.arrow"), batchOf("a", []).schema)).toThrow(
+      /no such file or folder/,
+    );
   });
 
   test("is still needed: the library's own writer leaves out the schema message", () => {

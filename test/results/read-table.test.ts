@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/results/read-table.ts";
 import { ResultsError } from "../../src/results/results-error.ts";
@@ -40,6 +40,20 @@ describe("readTable", () => {
     await expect(readTable(inFolder("none.arrow"), OUTAGES)).rejects.toThrow(/cannot be read/);
     await expect(readTable(inFolder("text.arrow"), OUTAGES)).rejects.toThrow(/not an Arrow file/);
     await expect(readTable(inFolder("cut.arrow"), OUTAGES)).rejects.toThrow(ResultsError);
+  });
+
+  test("believes no more rows than there are values", async () => {
+    const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {});
+    writer.append(sampleBatch(sampleRows(77)));
+    writer.close();
+    // The length of the batch, and of each column, is a 64-bit number.
+    const [rows, more] = ["\x4d\0\0\0\0\0\0\0", "\x4d\0\0\x01\0\0\0\0"];
+    writeFileSync(
+      inFolder("s.arrow"),
+      readFileSync(inFolder("s.arrow"), "latin1").replaceAll(rows, more),
+      "latin1",
+    );
+    await expect(readTable(inFolder("s.arrow"), SAMPLE)).rejects.toThrow(/s\.arrow is damaged/);
   });
 });
 

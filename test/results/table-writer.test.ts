@@ -198,16 +198,6 @@ describe("a file that is not completed", () => {
     expect(readFileSync(path).subarray(0, 6).toString()).toBe("ARROW1");
     expect(readdirSync(inFolder())).toEqual(["sample.arrow"]);
   });
-
-  test("can be read as a stream up to its last whole record batch", () => {
-    const rows = sampleRows(25);
-    const writer = new TableWriter(inFolder("sample.arrow"), SAMPLE, { hosts: HOSTS }, {}, 10);
-    writer.append(sampleBatch(rows));
-    const reader = RecordBatchStreamReader.from(readFileSync(inFolder("sample.arrow.tmp")).subarray(8));
-    const offsets = [...reader].flatMap((batch) => [...(batch.getChild("offset") ?? [])]);
-    writer.abort();
-    expect(offsets).toEqual(rows.slice(0, 20).map((row) => row[2]));
-  });
 });
 
 describe("rows that do not fit are refused and the file is given up", () => {

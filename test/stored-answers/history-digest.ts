@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import { timelineDictionaries } from "../../src/engine/observers/timeline.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
+import { dictionaries } from "../../src/experiment/record/possible-rows.ts";
 import { ExperimentRecord, recordedModel } from "../../src/experiment/record/record.ts";
 import { estimate } from "../../src/experiment/result/estimate.ts";
 import { metricRows } from "../../src/experiment/result/metric-rows.ts";
-import { dictionaries } from "../../src/experiment/run/run-tables.ts";
 import { exponential, mean } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
 import type { Column, ColumnBatch } from "../../src/results/table.ts";

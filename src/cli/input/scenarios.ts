@@ -53,7 +53,8 @@ export async function readScenarios(
   return read;
 }
 
-async function compiled(file: string, resolved: Resolved): Promise<ReadScenario> {
+/** ScenarioError if it cannot be. */
+export async function compiled(file: string, resolved: Resolved): Promise<ReadScenario> {
   const { compile, unsaidRates } = await import("../../scenario/index.ts");
   const { runScenario } = await import("../../experiment/run/scenario.ts");
   const { warningsOn } = await import("../../warnings/warnings.ts");

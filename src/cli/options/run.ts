@@ -1,6 +1,7 @@
 /** Options of the commands that simulate histories. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
+import type { Share } from "../../experiment/parts/job.ts";
 import type { Result } from "../../experiment/result/result.ts";
 import type { Method } from "../../experiment/run/method.ts";
 import type { RunOptions } from "../../experiment/run/options.ts";
@@ -9,6 +10,7 @@ import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {
   parseDurationText,
+  parsePart,
   parsePercentage,
   parseReplications,
   parseSeed,
@@ -31,18 +33,12 @@ const METHOD = new Option(
   .choices(["forced", "plain"])
   .default("forced");
 
-export interface RunArguments {
+/** How much is simulated, by whom, and what is said of it: all that can change when a run goes on. */
+export interface AnswerArguments {
   readonly replications?: number;
   readonly precision?: number;
   readonly maxReplications?: number;
-  readonly method: Method;
-  readonly confidence: number;
-  readonly horizon?: string;
-  readonly seed: string;
   readonly workers?: number;
-  readonly out?: string;
-  readonly tables?: readonly string[];
-  readonly variant?: string;
   readonly failOn: "missed" | "undecided";
   readonly full?: boolean;
   readonly markdown?: boolean;
@@ -51,9 +47,32 @@ export interface RunArguments {
   readonly quiet?: boolean;
 }
 
+export interface RunArguments extends AnswerArguments {
+  readonly method: Method;
+  readonly confidence: number;
+  readonly horizon?: string;
+  readonly seed: string;
+  readonly out?: string;
+  readonly part?: Share;
+  readonly tables?: readonly string[];
+  readonly variant?: string;
+  /** No option: it is `quorate resume`. */
+  readonly resumes?: boolean;
+}
+
 /** Adds the options to a command; `out` says where its results go. */
 export function withRunOptions(command: Command, out: string): Command {
-  command
+  withAnswerOptions(command, "(default: until all services are known well)").option(
+    "--tables <names>",
+    "further tables to write: migrations (with all incidents of rebalancing)",
+    parseTables,
+  );
+  return withHistoryOptions(command, out);
+}
+
+/** `histories` ends what is said of their number. */
+export function withAnswerOptions(command: Command, histories: string): Command {
+  return command
     .addOption(new Option("--full", "print all figures, not one screen").conflicts(["json", "markdown"]))
     .addOption(new Option("--markdown", "print the answer as pull requests show it").conflicts("json"))
     .addOption(
@@ -61,11 +80,7 @@ export function withRunOptions(command: Command, out: string): Command {
         .choices(["missed", "undecided"])
         .default("missed"),
     )
-    .option(
-      "-n, --replications <number>",
-      "simulated histories (default: until all services are known well)",
-      parseReplications,
-    )
+    .option("-n, --replications <number>", `simulated histories ${histories}`, parseReplications)
     .option(
       "-p, --precision <percentage>",
       "run as many as it takes until luck leaves ± this of the downtime open",
@@ -76,18 +91,12 @@ export function withRunOptions(command: Command, out: string): Command {
       `most that a precision may run (default: ${KNOWN_WELL.maximum})`,
       parseReplications,
     )
-    .option(
-      "--tables <names>",
-      "further tables to write: migrations (with all incidents of rebalancing)",
-      parseTables,
-    )
     .option("--no-report", "leave out report.html, the page to look at");
-  return withHistoryOptions(command, out);
 }
 
 /** Adds the options of everything that simulates histories; `out` says where its results go. */
 export function withHistoryOptions(command: Command, out: string): Command {
-  return command
+  command
     .addOption(METHOD)
     .addOption(
       new Option("--confidence <percentage>", "confidence of the intervals")
@@ -100,14 +109,24 @@ export function withHistoryOptions(command: Command, out: string): Command {
       parseDurationText,
     )
     .option("-s, --seed <text>", "another seed gives other histories", parseSeed, "1")
-    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
     .option("-o, --out <folder>", out)
+    .addOption(
+      new Option("--part <3/16>", "simulate only this share, on any machine; quorate resume joins them")
+        .argParser(parsePart)
+        .conflicts(["precision", "select", "json", "markdown", "full"]),
+    );
+  return withWorkOptions(command);
+}
+
+export function withWorkOptions(command: Command): Command {
+  return command
+    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
     .option("--json", "print the result as one JSON object")
     .option("-q, --quiet", "no progress");
 }
 
 /** UsageError for options that exclude each other, or miss one that they go with. */
-export function checkRunOptions({ replications, precision, maxReplications }: RunArguments): void {
+export function checkRunOptions({ replications, precision, maxReplications }: AnswerArguments): void {
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError(
       "--replications and --precision exclude each other: give the number, or what decides it",
@@ -130,6 +149,7 @@ export function runOptionsOf(options: RunArguments): Omit<RunOptions, "folder" |
     workers: options.workers ?? availableParallelism(),
     migrations: options.tables?.includes("migrations") ?? false,
     version: version(),
+    resumes: options.resumes,
   };
 }
 

@@ -1,5 +1,6 @@
 /** Values of command-line options; what is wrong with one is said in a single line that commander prints. */
 import { InvalidArgumentError } from "commander";
+import type { Share } from "../../experiment/parts/job.ts";
 import { POINTS_MAX } from "../../experiment/sweep/outcome.ts";
 import { parseTimestamp, type Timestamp } from "../../fit/timestamp.ts";
 import { parseUnit } from "../../text/units.ts";
@@ -23,6 +24,14 @@ export function parseDesigns(text: string): number {
 /** Trajectories or samples of a sweep, which need others to be compared with. */
 export function parseSamples(text: string): number {
   return parseWhole(text, "", POINTS_MAX, 2);
+}
+
+/** `3/16`: the third of sixteen. */
+export function parsePart(text: string): Share {
+  const [, number, of] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
+  if (!(number >= 1 && number <= of))
+    throw new InvalidArgumentError("Write 3/16 for the third of sixteen, from 1/16 to 16/16.");
+  return { number, of };
 }
 
 export function parseWorkers(text: string): number {

@@ -1,8 +1,15 @@
-/** Ctrl-C: the first one stops soon and keeps what is finished, the second one quits at once. */
+/** Ctrl-C, a closed terminal, a scheduler's notice: work stops soon, and what is finished is kept. Ctrl-C again quits at once. */
+import { join } from "node:path";
+import { shellWord } from "../../report/shell-word.ts";
 import { CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
+import { isThere } from "../../results/folder/entries.ts";
+import { REQUEST_FILE, UNFINISHED } from "../../results/run-folder.ts";
 
 /** What the shell sees of a program ended by a signal: 128 and its number. */
-const EXIT_CODES = { SIGINT: 130, SIGTERM: 143 };
+const EXIT_CODES = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 };
+
+/** One Ctrl-C arrives twice within so many ms where npm or a shell hands it on. */
+const ECHO = 500;
 
 export interface Interrupt {
   readonly signal: AbortSignal;
@@ -14,10 +21,14 @@ export interface Interrupt {
 export function onInterrupt(tell: () => void = sayStopping): Interrupt {
   const controller = new AbortController();
   let exitCode: number | undefined;
+  let isEchoOver = false;
   for (const [signal, code] of Object.entries(EXIT_CODES)) {
     process.on(signal, () => {
-      if (exitCode !== undefined) process.exit(code);
+      if (signal === "SIGINT" && isEchoOver) process.exit(code);
+      if (exitCode !== undefined) return;
       exitCode = code;
+      // Timers come before signals that have waited, and stopping can take long.
+      setTimeout(() => setImmediate(() => (isEchoOver = true)), ECHO).unref();
       tell();
       controller.abort();
     });
@@ -28,6 +39,17 @@ export function onInterrupt(tell: () => void = sayStopping): Interrupt {
       return exitCode;
     },
   };
+}
+
+/** What was resumed and stopped again has no new result. */
+export function isTold({ signal }: Interrupt, { resumes }: { readonly resumes?: boolean }): boolean {
+  return !(signal.aborted && resumes);
+}
+
+/** Last words of a command that may have been stopped with work left in a folder. */
+export function sayHowToGoOn({ signal }: Interrupt, folder: string): void {
+  if (signal.aborted && isThere(join(folder, UNFINISHED, REQUEST_FILE)))
+    process.stderr.write(`To go on: quorate resume ${shellWord(folder)}\n`);
 }
 
 /** In the place of the progress, if there is any. */

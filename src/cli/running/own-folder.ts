@@ -1,8 +1,10 @@
 /** Where results go unless told. Scenarios of one name in several files never take each other's place. */
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { realpathSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { resultsFolder } from "../../results/file-name.ts";
-import { claimFolder, SOURCE_FILE } from "../../results/run-folder.ts";
+import { makeFolders, textOfFile } from "../../results/folder/entries.ts";
+import { codeOf, onDisk } from "../../results/results-error.ts";
+import { SOURCE_FILE } from "../../results/run-folder.ts";
 
 /** results/NAME, or results/NAME.2 and so on if that is of other files, or of another variant. It is theirs from now on. */
 export function ownFolder(name: string, files: readonly string[], variant?: string): string {
@@ -12,7 +14,17 @@ export function ownFolder(name: string, files: readonly string[], variant?: stri
   for (let number = 1; ; number++) {
     const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
     const mark = join(folder, SOURCE_FILE);
-    if (!existsSync(mark)) claimFolder(folder, source);
-    if (readFileSync(mark, "utf8") === source) return folder;
+    makeFolders(folder);
+    onDisk(folder, "written", () => claim(mark, source));
+    if (textOfFile(mark) === source) return folder;
+  }
+}
+
+/** Unless somebody has. */
+function claim(mark: string, source: string): void {
+  try {
+    writeFileSync(mark, source, { flag: "wx" });
+  } catch (error) {
+    if (codeOf(error) !== "EEXIST") throw error;
   }
 }

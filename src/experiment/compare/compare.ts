@@ -1,34 +1,22 @@
 /** `quorate compare`: variants run on the same histories, each into a folder of its own, and their differences. */
 import { join } from "node:path";
 import { doubtOf } from "../../model/unknowns.ts";
-import { fileName } from "../../results/file-name.ts";
-import {
-  createComparisonFolder,
-  RUN_FILE,
-  removeEmptyFolders,
-  removeOtherRuns,
-  removeStaleFiles,
-  writeJson,
-} from "../../results/run-folder.ts";
+import { completeFolder } from "../../results/folder/checksums.ts";
+import { removeIfEmpty } from "../../results/folder/entries.ts";
+import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { DIFFERENCES } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
 import type { Doubt } from "../../statistics/doubt/doubt.ts";
-import { type ReplicationPool, withPool } from "../replicate/pool.ts";
-import type { Progress } from "../replicate/progress.ts";
 import { RUN_FORMAT } from "../result/manifest.ts";
 import type { Result } from "../result/result.ts";
-import { simulatedBy } from "../run/method.ts";
-import type { RunOptions } from "../run/options.ts";
+import type { Simulated } from "../run/method.ts";
+import type { RunOptions, RunsOptions } from "../run/options.ts";
 import { planOf } from "../run/plan.ts";
 import { KNOWN_WELL, type Plan } from "../run/precision.ts";
 import { runPlanned } from "../run/run.ts";
+import { withRuns } from "../run/run-job.ts";
 import type { Compiled, FinishedExperiment, PlannedRun } from "../run/under-way.ts";
 import { compareVariants, type Difference } from "./comparison.ts";
-
-export interface CompareOptions extends Omit<RunOptions, "onProgress"> {
-  /** Told with the place of the variant that it is about. */
-  readonly onProgress?: (progress: Progress, variant: number) => void;
-}
 
 export interface CompareOutcome {
   /** In the order given; fewer when it was interrupted. */
@@ -48,27 +36,27 @@ export interface CompareOutcome {
  */
 export async function compareExperiment(
   variants: readonly Compiled[],
-  options: CompareOptions,
+  options: RunsOptions,
 ): Promise<CompareOutcome> {
-  const { folder } = options;
-  const folders = variants.map(({ model }) => variantFolder(model.name));
-  const replaced = folder !== undefined && createComparisonFolder(folder, folders);
-  const setup = { models: variants.map(({ model }) => model), migrations: options.migrations };
-  return withPool(setup, options, async (pool) => {
-    const finished = await runPlanned(await planForAll(pool, variants, options));
+  const start = performance.now();
+  return withRuns("compare", variants, options, async ({ job, ways }) => {
+    const folder = job?.stage();
+    const finished = await runPlanned(
+      await planForAll(ways, variants, start, { ...options, folder }),
+      job?.had,
+    );
+    const doubt = doubtOf(options.seed, ...variants.map(({ model }) => model));
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
-      differences: differencesOf(finished, options.confidence, doubtOf(options.seed, ...setup.models)),
+      differences: differencesOf(finished, options.confidence, doubt),
       interrupted: options.signal?.aborted ?? false,
-      replaced,
+      replaced: job?.replaces ?? false,
     };
-    if (folder !== undefined) {
-      removeEmptyFolders(folder, folders);
-      if (hasResults(outcome)) {
-        await writeComparison(outcome, folder, options);
-        removeOtherRuns(folder, folders);
-      }
+    if (folder !== undefined && hasResults(outcome)) {
+      removeIfEmpty(...variants.map(({ model }) => join(folder, variantFolder(model.name))));
+      await writeComparison(outcome, folder, options);
+      job?.publish();
     }
     return outcome;
   });
@@ -79,25 +67,20 @@ export function hasResults({ runs }: Pick<CompareOutcome, "runs">): boolean {
   return runs.some(({ run }) => run.replications.finished > 0);
 }
 
-/** Name of the folder of a variant, inside that of the comparison. */
-export function variantFolder(name: string): string {
-  return fileName(name);
-}
-
-/** All variants run with the same failures, and share the events of a run. None if it was stopped before all were planned. */
+/** All variants run with the same failures, and share the events of a run. None if it was stopped before all were planned; planning began at `start`, ms. */
 async function planForAll(
-  pool: ReplicationPool,
+  ways: readonly Simulated[],
   variants: readonly Compiled[],
-  options: CompareOptions,
+  start: number,
+  options: RunsOptions,
 ): Promise<PlannedRun[]> {
-  const start = performance.now();
-  const runners = variants.map((_, i) => pool.runner(i));
-  const models = variants.map(({ model }) => model);
-  const ways = (await simulatedBy(runners, models, options)) ?? [];
   const plans: Plan[] = [];
   const { replications = { ...KNOWN_WELL, events: KNOWN_WELL.events / variants.length } } = options;
   for (const [i, way] of ways.entries()) {
-    const plan = await planOf(way, models[i], { ...ofVariant(variants[i], i, options), replications });
+    const plan = await planOf(way, variants[i].model, {
+      ...ofVariant(variants[i], i, options),
+      replications,
+    });
     if (plan === undefined) return [];
     plans.push(plan);
   }
@@ -111,7 +94,7 @@ async function planForAll(
   }));
 }
 
-function ofVariant({ model }: Compiled, index: number, options: CompareOptions): RunOptions {
+function ofVariant({ model }: Compiled, index: number, options: RunsOptions): RunOptions {
   const { folder, onProgress } = options;
   return {
     ...options,
@@ -134,32 +117,28 @@ function leastFinished(runs: readonly Result[]): number {
   return runs.length === 0 ? 0 : Math.min(...runs.map(({ run }) => run.replications.finished));
 }
 
-async function writeComparison(
-  outcome: CompareOutcome,
-  folder: string,
-  options: CompareOptions,
-): Promise<void> {
+async function writeComparison(outcome: CompareOutcome, folder: string, options: RunsOptions): Promise<void> {
   const { seed, version } = options;
   const { runs, differences } = outcome;
   const [first] = runs;
+  const written = runs.filter(({ run }) => run.replications.finished > 0);
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, differences, { seed, version });
-  writeJson(folder, RUN_FILE, {
+  completeFolder(folder, {
     version: RUN_FORMAT,
     quorate: version,
     command: "compare",
-    variants: runs.map(({ run: { scenario, horizon_s, warm_up_s, replications } }) => ({
+    variants: written.map(({ run: { scenario, horizon_s, warm_up_s, replications } }) => ({
       ...scenario,
       folder: variantFolder(scenario.name),
       horizon_s,
       warm_up_s,
       replications: replications.finished,
     })),
-    not_run: outcome.notRun,
+    not_run: [...runs.slice(written.length).map(({ run }) => run.scenario.name), ...outcome.notRun],
     seed,
     confidence: options.confidence,
     replications: { asked: first?.run.replications.asked ?? 0, finished: leastFinished(runs) },
     interrupted: outcome.interrupted,
     tables: { [DIFFERENCES.file]: differences.length },
   });
-  removeStaleFiles(folder, [DIFFERENCES.file, RUN_FILE]);
 }

@@ -2,15 +2,12 @@
 import { join } from "node:path";
 import type { ContingencyBatch, ContingencyTask } from "../../../workers/contingency-task.ts";
 import type { Model } from "../../model/model.ts";
-import {
-  createRunFolder,
-  RUN_FILE,
-  removeStaleFiles,
-  writeJson,
-  writeScenario,
-} from "../../results/run-folder.ts";
+import { completeFolder } from "../../results/folder/checksums.ts";
+import { Output } from "../../results/folder/output.ts";
+import { writeScenario } from "../../results/run-folder.ts";
 import { CONTINGENCIES } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
+import { closing } from "../parts/job.ts";
 import { BatchSize } from "../replicate/batch-size.ts";
 import { inOrder } from "../replicate/in-order.ts";
 import { ContingencyError, ContingencyPool } from "../replicate/pool.ts";
@@ -68,7 +65,19 @@ export async function runContingency(
   model: Model,
   options: ContingencyOptions,
 ): Promise<ContingencyOutcome> {
-  createRunFolder(options.folder);
+  const output = await Output.open(options.folder, { makes: "result", key: "0" });
+  return closing(output, async () => {
+    const outcome = await tryAll(scenario, model, { ...options, folder: output.staged });
+    output.publish();
+    return outcome;
+  });
+}
+
+async function tryAll(
+  scenario: RunScenario,
+  model: Model,
+  options: ContingencyOptions,
+): Promise<ContingencyOutcome> {
   const made = contingencyModel(model, options.kinds, options, options.size);
   const { seed, apart, duration } = options;
   const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options.workers);
@@ -145,9 +154,8 @@ async function tryWith(
     rows: written.rows,
     timing: { workers: options.workers, wall: secondsSince(start), events },
   };
-  const inputs = writeScenario(options.folder, scenario);
-  writeJson(options.folder, RUN_FILE, manifest(outcome));
-  removeStaleFiles(options.folder, [CONTINGENCIES.file, ...inputs, RUN_FILE]);
+  writeScenario(options.folder, scenario);
+  completeFolder(options.folder, manifest(outcome));
   return outcome;
 }
 

@@ -1,4 +1,10 @@
-import type { ColumnBatch, ColumnsOf, Table } from "../../results/table.ts";
+import {
+  type ColumnArray,
+  type ColumnBatch,
+  type ColumnsOf,
+  slicedBatch,
+  type Table,
+} from "../../results/table.ts";
 
 /** Rows of a table as a task gave them, column by column. */
 export interface Rows<T extends Table> {
@@ -31,4 +37,23 @@ export function* rowsByReplication(
     while (end < rows && columns.replication[end] === replication) end++;
     yield { first, end };
   }
+}
+
+export function replicationColumn({ columns }: ColumnBatch, table: Table): Uint32Array {
+  return columns[table.columns.findIndex(({ name }) => name === "replication")] as ColumnArray<"uint32">;
+}
+
+/** The rows that are about replications `from` to `to` (exclusive): views. */
+export function rowsBetween(batch: ColumnBatch, table: Table, from: number, to: number): ColumnBatch {
+  const replications = replicationColumn(batch, table);
+  const rowsBefore = (replication: number) => {
+    let [low, high] = [0, batch.rows];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (replications[middle] < replication) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
+  return slicedBatch(batch, rowsBefore(from), rowsBefore(to));
 }

@@ -1,7 +1,5 @@
 /** The history in which a service was down longest, simulated again: what happened around its longest outage. */
-import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import { REPLICATIONS } from "../../results/tables.ts";
 import type { StoredResult } from "../result/read.ts";
 import type { StoredRun } from "../run/stored-run.ts";
 import { eventFilter } from "./filter.ts";
@@ -67,11 +65,9 @@ export async function worstOfRun({
   );
 }
 
-async function ofReplications(
-  { folder, model, seed }: ReplayedRun,
-  service: string,
-): Promise<WorstHistory | undefined> {
-  const { replication, downtime, of } = await worstOfTable(join(folder, REPLICATIONS.file), service);
+async function ofReplications(run: ReplayedRun, service: string): Promise<WorstHistory | undefined> {
+  const { model, seed } = run;
+  const { replication, downtime, of } = await worstOfTable(run, service);
   if (replication === undefined) return undefined;
   const history = { seed, replication };
   const overview = overviewOf(model, history);

@@ -2,16 +2,18 @@
  * The outage to reckon with in a run whose failures were forced: one as long, or longer, comes once in a thousand years. The
  * longest that was made to happen may come once in a million.
  */
-import { join } from "node:path";
 import { NONE } from "../../kernel/none.ts";
-import { readTable } from "../../results/read-table.ts";
 import { OUTAGES } from "../../results/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import type { StoredRun } from "../run/stored-run.ts";
+import { rowsOf } from "../record/columns.ts";
+import { type RowsOfRun, storedRows } from "../record/stored-rows.ts";
 
 /** From one to the next, s. Of a service that is down more seldom it is the longest of so many outages. */
 const APART = 1000 * YEAR;
 const OUTAGES_LEAST = 10;
+
+/** Of more, those of the first replications stand for all. */
+const OUTAGES_ENOUGH = 200_000;
 
 export interface WorstOutage {
   readonly replication: number;
@@ -25,28 +27,37 @@ export interface WorstOutage {
 }
 
 /** Finds it in the table of a run. Undefined when the service was never down. Rejects with a ResultsError when the table cannot be read. */
-export async function worstOutage(
-  { folder, model, finished }: Pick<StoredRun, "folder" | "model" | "finished">,
-  service: string,
-): Promise<WorstOutage | undefined> {
-  const observed = finished * (model.horizon - model.warmUp);
-  const { rows, columns, names } = await readTable(join(folder, OUTAGES.file), OUTAGES);
-  const code = names.service.indexOf(service);
-  const own = Array.from({ length: rows }, (_, row) => row).filter((row) => columns.service[row] === code);
-  const all = own.reduce((sum, row) => sum + columns.weight[row], 0);
+export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
+  const { outages, replications } = await outagesOf(run, service);
+  const observed = replications * (run.model.horizon - run.model.warmUp);
+  const all = outages.reduce((sum, { weight }) => sum + weight, 0);
   const enough = Math.min(observed / APART, all / OUTAGES_LEAST);
   let expected = 0;
-  for (const row of own.sort((a, b) => columns.duration_s[b] - columns.duration_s[a])) {
-    expected += columns.weight[row];
-    if (expected < enough) continue;
-    const branch = columns.branch[row];
-    return {
-      replication: columns.replication[row],
-      branch: branch === NONE ? undefined : branch,
-      start: columns.start_s[row],
-      duration: columns.duration_s[row],
-      apart: observed / expected,
-    };
+  for (const { weight, ...outage } of outages.sort((a, b) => b.duration - a.duration)) {
+    expected += weight;
+    if (expected >= enough) return { ...outage, apart: observed / expected };
   }
   return undefined;
+}
+
+async function outagesOf(run: RowsOfRun, service: string) {
+  const code = run.model.services.findIndex(({ name }) => name === service);
+  const outages: (Omit<WorstOutage, "apart"> & { readonly weight: number })[] = [];
+  let replications = 0;
+  for await (const { to, batches } of storedRows(run, [OUTAGES])) {
+    const { rows, columns } = rowsOf(batches, OUTAGES);
+    for (let row = 0; row < rows; row++) {
+      if (columns.service[row] !== code) continue;
+      outages.push({
+        replication: columns.replication[row],
+        branch: columns.branch[row] === NONE ? undefined : columns.branch[row],
+        start: columns.start_s[row],
+        duration: columns.duration_s[row],
+        weight: columns.weight[row],
+      });
+    }
+    replications = to;
+    if (outages.length > OUTAGES_ENOUGH) break;
+  }
+  return { outages, replications };
 }

@@ -1,9 +1,9 @@
 /** The replication in which a service was down longest. */
 import type { Model } from "../../model/model.ts";
-import { readTable } from "../../results/read-table.ts";
 import type { ColumnsOf } from "../../results/table.ts";
 import { REPLICATIONS } from "../../results/tables.ts";
 import { rowsOf } from "../record/columns.ts";
+import { type RowsOfRun, storedRows } from "../record/stored-rows.ts";
 import { withPool } from "../replicate/pool.ts";
 import type { Progress } from "../replicate/progress.ts";
 import { replicate } from "../replicate/replicate.ts";
@@ -18,10 +18,12 @@ export interface Worst {
 }
 
 /** Finds it in the table of a run. Of equals it is the first. Rejects with a ResultsError when the table cannot be read. */
-export async function worstOfTable(path: string, service: string): Promise<Worst> {
-  const { rows, columns, names } = await readTable(path, REPLICATIONS);
-  const search = new Search(names.service.indexOf(service));
-  search.add(columns, rows);
+export async function worstOfTable(run: RowsOfRun, service: string): Promise<Worst> {
+  const search = new Search(run.model.services.findIndex(({ name }) => name === service));
+  for await (const { batches } of storedRows(run, [REPLICATIONS])) {
+    const { columns, rows } = rowsOf(batches, REPLICATIONS);
+    search.add(columns, rows);
+  }
   return search.worst;
 }
 

@@ -27,14 +27,44 @@ export interface ReplicateOptions {
 }
 
 /**
- * Runs the range; `deliver` gets the batches in order. Returns how many replications were delivered: all, or fewer
- * when it was stopped. Rejects when a replication fails.
+ * Runs the range, as far as the runner has not kept it; `deliver` gets the batches in order. Returns how many replications were delivered: all,
+ * or fewer when it was stopped. Rejects when a replication fails.
  */
 export async function replicate(
   runner: ReplicationRunner,
   range: Range,
   deliver: (batch: ReplicationBatch) => void,
   options: ReplicateOptions = {},
+): Promise<number> {
+  const { kept } = runner;
+  if (kept === undefined) return simulate(runner, range, deliver, options);
+  const end = range.first + range.count;
+  let first = range.first;
+  while (first < end && !options.signal?.aborted) {
+    const count = Math.min(end, kept.firstFrom(first)) - first;
+    if (count > 0) {
+      first += await simulate(
+        runner,
+        { ...range, first, count },
+        (batch) => deliver(kept.keep(batch)),
+        options,
+      );
+      continue;
+    }
+    const batch = kept.read(first, end);
+    deliver(batch);
+    first = batch.to;
+    // So that signals are heard.
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  return first - range.first;
+}
+
+async function simulate(
+  runner: ReplicationRunner,
+  range: Range,
+  deliver: (batch: ReplicationBatch) => void,
+  options: ReplicateOptions,
 ): Promise<number> {
   const { signal } = options;
   const batchSize = new BatchSize(options.batchSize);

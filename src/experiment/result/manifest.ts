@@ -4,7 +4,7 @@ import { z } from "zod";
 /** Version of run.json and of what `--json` prints; fields may be added within one. */
 export const RUN_FORMAT = 1;
 
-const SCENARIO = z.object({
+export const SCENARIO = z.object({
   name: z.string(),
   title: z.string(),
   /** The variant of the text that it is; none as it is written. */
@@ -59,7 +59,9 @@ export const RUN = z.object({
   /** Of all intervals, 0..1. */
   confidence: z.number().gt(0).lt(1),
   /** Fewer are finished than were asked for when it was interrupted. */
-  replications: z.object({ asked: z.number(), finished: z.number() }),
+  replications: z
+    .object({ asked: z.int().nonnegative(), finished: z.int().nonnegative() })
+    .refine(({ asked, finished }) => finished <= asked),
   method: METHOD,
   /** Failures were made to happen in branches off the histories; as they come unless told. */
   failures: z.literal("forced").optional(),

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { BranchPlan } from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
+import { checked } from "../../results/folder/checksums.ts";
 import { readRows } from "../../results/read-rows.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import type { Table } from "../../results/table.ts";
@@ -38,7 +39,7 @@ export interface StoredResult {
  */
 export async function readResult(folder: string, run: RunManifest): Promise<StoredResult> {
   const { resolved, model, plan } = readStoredRun(folder);
-  const read = <T extends Table>(table: T) => readRows(join(folder, table.file), table);
+  const read = <T extends Table>(table: T) => readRows(checked(folder, table.file), table);
   const metrics = new MetricLookup(await read(METRICS));
   const importance = byService(await read(IMPORTANCE));
   const cutSets = byService(await read(CUT_SETS));

@@ -21,5 +21,13 @@ export interface RunOptions {
   readonly batchSize?: number;
   /** Stops the run; what is finished is written as a valid, shorter run. */
   readonly signal?: AbortSignal;
+  /** The result in the folder counts as done, if it is of the same, and is replaced only by a complete one that has as much or more. */
+  readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;
+}
+
+/** Of several designs that are run together. */
+export interface RunsOptions extends Omit<RunOptions, "onProgress"> {
+  /** Told with the place of the design that it is about. */
+  readonly onProgress?: (progress: Progress, design: number) => void;
 }

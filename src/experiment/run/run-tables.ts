@@ -1,8 +1,7 @@
 /** The tables that a run writes while its replications come in. */
 import { join } from "node:path";
-import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../../engine/mechanisms/migration/outcomes.ts";
 import type { Model } from "../../model/model.ts";
-import { causeNames, partNames } from "../../model/parts.ts";
+import { makeFolders } from "../../results/folder/entries.ts";
 import type { ColumnBatch, Table } from "../../results/table.ts";
 import { TableWriter } from "../../results/table-writer.ts";
 import {
@@ -15,24 +14,32 @@ import {
   REPLICATIONS,
   VIOLATIONS,
 } from "../../results/tables.ts";
+import type { Design } from "../parts/parts.ts";
 import { batchOf } from "../record/columns.ts";
+import { dictionaries } from "../record/possible-rows.ts";
 import { incidentsWithoutRoutine } from "./without-routine.ts";
+
+/** What is kept of the rows of a model; `number` is its place among those that are run together. */
+export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
+  const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
+  // Migrations name their incidents: with them all are kept.
+  if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
+  const thinned = (batches: readonly ColumnBatch[]) =>
+    batches.map((batch) =>
+      batch.table === INCIDENTS.name ? incidentsWithoutRoutine(batches, model) : batch,
+    );
+  return { number, model, tables, thinned };
+}
 
 export class RunTables {
   readonly #writers: { table: Table; writer: TableWriter }[] = [];
-  readonly #model: Model;
-  /** Migrations name their incidents: with them all are kept. */
-  readonly #hasMigrations: boolean;
 
   /** Opens all tables in `folder`. Whoever opens them closes or aborts them. */
   constructor(folder: string, model: Model, migrations: boolean, metadata: Readonly<Record<string, string>>) {
-    this.#model = model;
-    this.#hasMigrations = migrations;
     const names = dictionaries(model);
-    const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
-    if (migrations) tables.push(MIGRATIONS);
+    makeFolders(folder);
     try {
-      for (const table of tables) {
+      for (const table of designOf(model, 0, migrations).tables) {
         const writer = new TableWriter(join(folder, table.file), table, names, metadata);
         this.#writers.push({ table, writer });
       }
@@ -43,10 +50,7 @@ export class RunTables {
   }
 
   append(batches: readonly ColumnBatch[]): void {
-    for (const { table, writer } of this.#writers) {
-      const isWhole = table !== INCIDENTS || this.#hasMigrations;
-      writer.append(isWhole ? batchOf(batches, table) : incidentsWithoutRoutine(batches, this.#model));
-    }
+    for (const { table, writer } of this.#writers) writer.append(batchOf(batches, table));
   }
 
   /** Completes all tables; returns their files with the rows in each. */
@@ -60,19 +64,4 @@ export class RunTables {
   abort(): void {
     for (const { writer } of this.#writers) writer.abort();
   }
-}
-
-/** The lists of names that the codes in the rows index. */
-export function dictionaries(model: Model): Record<string, readonly string[]> {
-  return {
-    variants: [model.name],
-    services: model.services.map(({ name }) => name),
-    causes: causeNames(model),
-    parts: partNames(model),
-    rules: model.rules.map(({ name }) => name),
-    instances: model.instances.map(({ name }) => name),
-    hosts: model.hosts.map(({ name }) => name),
-    reasons: MIGRATION_REASONS,
-    outcomes: MIGRATION_OUTCOMES,
-  };
 }

@@ -1,12 +1,10 @@
 import type { Model } from "../../model/model.ts";
-import { createRunFolder } from "../../results/run-folder.ts";
 import { unavailabilitiesByLuck } from "../metrics/service/unavailability.ts";
-import { withPool } from "../replicate/pool.ts";
 import type { Result } from "../result/result.ts";
-import { simulatedBy } from "./method.ts";
 import type { RunOptions } from "./options.ts";
 import { replanned } from "./pilot.ts";
 import { planOf } from "./plan.ts";
+import { withRuns } from "./run-job.ts";
 import type { RunScenario } from "./scenario.ts";
 import { type FinishedExperiment, type PlannedRun, RunUnderWay } from "./under-way.ts";
 
@@ -27,30 +25,36 @@ export async function runExperiment(
   model: Model,
   options: RunOptions,
 ): Promise<RunOutcome> {
-  const replaced = options.folder !== undefined && createRunFolder(options.folder);
-  const setup = { models: [model], migrations: options.migrations };
-  return withPool(setup, options, async (pool) => {
-    const start = performance.now();
-    const [simulated] = (await simulatedBy([pool.runner()], [model], options)) ?? [];
+  const start = performance.now();
+  return withRuns("run", [{ scenario, model }], options, async ({ job, ways: [simulated], pool }) => {
     const plan = simulated && (await planOf(simulated, model, options));
     const pilot = (performance.now() - start) / 1000;
     const how = simulated ?? { runner: pool.runner() };
-    const [{ result }] = await runPlanned([{ scenario, model, simulated: how, plan, pilot, options }]);
-    return { result, replaced };
+    const staged = { ...options, folder: job?.stage() };
+    const [{ result }] = await runPlanned(
+      [{ scenario, model, simulated: how, plan, pilot, options: staged }],
+      job?.had,
+    );
+    if (result.run.replications.finished > 0) job?.publish();
+    return { result, replaced: job?.replaces ?? false };
   });
 }
 
 /**
  * Runs one after the other, all with as many replications as the one that needs most, and again while any falls short of its
- * precision. When it is stopped, those after the first that were not begun are left out.
+ * precision, or of `least` replications. When it is stopped, those after the first that were not begun are left out.
  */
-export async function runPlanned(planned: readonly PlannedRun[]): Promise<FinishedExperiment[]> {
+export async function runPlanned(planned: readonly PlannedRun[], least = 0): Promise<FinishedExperiment[]> {
   const runs: RunUnderWay[] = [];
   const mostOf = (all: readonly Pick<PlannedRun, "plan">[]) =>
     Math.max(0, ...all.map(({ plan }) => plan?.replications ?? 0));
   try {
-    let wanted = mostOf(planned);
-    while ((await runStage(planned, runs, wanted)) && mostOf(runs) > wanted) wanted = mostOf(runs);
+    // Stages are those of a run that began with nothing, so that it ends where that does if it can.
+    for (let wanted = mostOf(planned); await runStage(planned, runs, wanted); ) {
+      const next = mostOf(runs) > wanted ? mostOf(runs) : least;
+      if (next <= wanted) break;
+      wanted = next;
+    }
     const finished: FinishedExperiment[] = [];
     for (const run of runs) finished.push(await run.finish());
     return finished;

@@ -1,9 +1,11 @@
 /** A run read back from its folder: what ran, exactly, and the model it ran, compiled again. */
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import type { BranchPlan } from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
+import { checked, checksumsIn, readJson } from "../../results/folder/checksums.ts";
+import { textOfFile } from "../../results/folder/entries.ts";
+import { runsBesideEachOther } from "../../results/folder/runs.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../results/run-folder.ts";
 import { compile, parseScenario, type Resolved, scenarioHash } from "../../scenario/index.ts";
@@ -20,7 +22,7 @@ const RUN = z.object({
     changes: z.record(z.string(), z.unknown()).default({}),
   }),
   seed: z.string(),
-  replications: z.object({ finished: z.number() }),
+  replications: z.object({ finished: z.int().positive() }),
   failures: z.literal("forced").optional(),
 });
 
@@ -55,8 +57,8 @@ const OTHER = z.object({
 export function readStoredRun(folder: string): StoredRun {
   const run = readRun(folder);
   const file = join(folder, SCENARIO_FILE);
-  const text = readText(file);
-  const files = readFiles(join(folder, FILES_FILE));
+  const text = textOfFile(file);
+  const files = checksumsIn(folder).has(FILES_FILE) ? readJson(checked(folder, FILES_FILE), FILES) : {};
   if (scenarioHash(text, files) !== run.scenario.sha256) {
     throw new ResultsError(
       `${file} is not the scenario that was run, by the hash in ${RUN_FILE}; it was changed, or belongs to another run`,
@@ -67,17 +69,15 @@ export function readStoredRun(folder: string): StoredRun {
   const resolved = parseScenario(text, file, { ...changes, name }, files, variant);
   const { seed, quorate: version, failures } = run;
   const { finished } = run.replications;
-  const plan = failures && readJson(join(folder, BRANCHES_FILE), BRANCHES);
+  const plan = failures && readJson(checked(folder, BRANCHES_FILE), BRANCHES);
   return { folder, resolved, model: compile(resolved), seed, version, finished, plan };
 }
 
-/** What the scenario read besides itself; nothing if there is no such file. */
-function readFiles(file: string): Readonly<Record<string, string>> {
-  return existsSync(file) ? readJson(file, FILES) : {};
-}
-
 function readRun(folder: string): z.infer<typeof RUN> {
-  const file = join(folder, RUN_FILE);
+  const beside = runsBesideEachOther(folder);
+  if (beside !== undefined)
+    throw new ResultsError(`${folder} holds several runs; name one, such as ${join(folder, beside[0])}`);
+  const file = checked(folder, RUN_FILE);
   const other = OTHER.safeParse(readJson(file, z.unknown()));
   if (other.success && other.data.command === "compare") {
     const variants = (other.data.variants ?? []).map((variant) => join(folder, variant.folder));
@@ -87,23 +87,4 @@ function readRun(folder: string): z.infer<typeof RUN> {
     throw new ResultsError(`${folder} is of quorate ${other.data.command}; name the folder of a run`);
   }
   return readJson(file, RUN);
-}
-
-function readJson<T>(file: string, schema: z.ZodType<T>): T {
-  const text = readText(file);
-  try {
-    return schema.parse(JSON.parse(text));
-  } catch (error) {
-    throw new ResultsError(`${file} is not what quorate run writes`, { cause: error });
-  }
-}
-
-function readText(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch (error) {
-    throw new ResultsError(`${file} cannot be read; name the folder of a run, or a scenario file`, {
-      cause: error,
-    });
-  }
 }

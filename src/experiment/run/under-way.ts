@@ -3,13 +3,8 @@ import { join } from "node:path";
 import type { BranchPlan } from "../../engine/branches/plan.ts";
 import type { Model } from "../../model/model.ts";
 import { doubtOf } from "../../model/unknowns.ts";
-import {
-  BRANCHES_FILE,
-  RUN_FILE,
-  removeStaleFiles,
-  writeJson,
-  writeScenario,
-} from "../../results/run-folder.ts";
+import { completeFolder } from "../../results/folder/checksums.ts";
+import { BRANCHES_FILE, writeJson, writeScenario } from "../../results/run-folder.ts";
 import type { Table } from "../../results/table.ts";
 import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
@@ -201,11 +196,8 @@ function finishFolder(
   branches: BranchPlan | undefined,
   folder: string,
 ): void {
-  const inputs = writeScenario(folder, scenario);
-  if (branches !== undefined) {
+  writeScenario(folder, scenario);
+  if (branches !== undefined)
     writeJson(folder, BRANCHES_FILE, { ...branches, frequencies: [...branches.frequencies] });
-    inputs.push(BRANCHES_FILE);
-  }
-  writeJson(folder, RUN_FILE, run);
-  removeStaleFiles(folder, [...Object.keys(run.tables), ...inputs, RUN_FILE]);
+  completeFolder(folder, run);
 }

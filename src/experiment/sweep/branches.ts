@@ -3,6 +3,8 @@ import type { ReplicationRunner } from "../../../workers/task.ts";
 import { type BranchPlan, scaled, sharedPlan } from "../../engine/branches/plan.ts";
 import { sourceClasses } from "../../engine/branches/source-classes.ts";
 import type { Model } from "../../model/model.ts";
+import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
+import type { Job } from "../parts/job.ts";
 import { withBranches } from "../replicate/branches.ts";
 import { withPool } from "../replicate/pool.ts";
 import { simulatedBy } from "../run/method.ts";
@@ -31,12 +33,14 @@ export async function learnForAll(
   });
 }
 
-/** A runner of one point's replications, with branches by what was learned. */
-export function runnerOf(
-  runner: ReplicationRunner,
-  model: Model,
-  learned: readonly BranchPlan[],
-): ReplicationRunner {
-  if (learned.length === 0) return runner;
-  return withBranches(runner, scaled(sharedPlan(learned, sourceClasses(model), model.horizon), SHARE));
+/** Gives the runner of a point, from one of its model and its number. */
+export type PointRunner = (runner: ReplicationRunner, model: Model, point: number) => ReplicationRunner;
+
+/** With branches by what was learned, and without what the job has already. */
+export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunner {
+  return (runner, model, number) => {
+    const plan = () => scaled(sharedPlan(learned, sourceClasses(model), model.horizon), SHARE);
+    const own = learned.length === 0 ? runner : withBranches(runner, plan());
+    return job.keeping(own, { number, model, tables: [REPLICATIONS, OUTAGES] });
+  };
 }

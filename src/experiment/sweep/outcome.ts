@@ -16,6 +16,8 @@ export const POINTS_MAX = 10_000;
 /** A sweep whose every point is known to be right. */
 export interface Sweep {
   readonly scenario: RunScenario;
+  /** The parameters as they were written. */
+  readonly set: readonly string[];
   readonly parameters: readonly Parameter[];
   readonly design: Design;
   /** What the scenario itself has at the paths of the parameters; undefined where it has nothing. */
@@ -46,6 +48,8 @@ export interface SweepOptions {
   readonly batchSize?: number;
   /** Stops it; what is finished is written. */
   readonly signal?: AbortSignal;
+  /** The result in the folder is replaced only by a complete one that has as much or more. */
+  readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;
 }
 

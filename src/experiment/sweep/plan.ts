@@ -22,8 +22,9 @@ import { sweepRandom } from "./random.ts";
 const SELECTED_FROM_MAX = 200;
 
 export interface SweepRequest {
-  /** What is to vary, and how. */
+  /** What is to vary, as read and as written, and how. */
   readonly parameters: readonly Parameter[];
+  readonly set: readonly string[];
   readonly plan: Plan;
   readonly seed: string;
   /** One of the points is to be picked. */
@@ -47,6 +48,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
   const { horizon, warmUp } = model;
   return {
     scenario: runScenario(base, model),
+    set: request.set,
     parameters,
     design,
     asIs,

@@ -1,21 +1,17 @@
 /** `quorate sweep`: many designs of one scenario, simulated on the same histories. */
 import { join } from "node:path";
-import type { BranchPlan } from "../../engine/branches/plan.ts";
-import {
-  createRunFolder,
-  RUN_FILE,
-  removeStaleFiles,
-  writeJson,
-  writeScenario,
-} from "../../results/run-folder.ts";
+import { completeFolder } from "../../results/folder/checksums.ts";
+import { writeScenario } from "../../results/run-folder.ts";
 import { SENSITIVITY } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
 import { YEAR } from "../../text/units.ts";
 import { HISTORIES } from "../histories.ts";
+import { Job, type Share, shareOf } from "../parts/job.ts";
+import type { Request } from "../parts/request.ts";
 import { recordedModel } from "../record/record.ts";
 import { withPool } from "../replicate/pool.ts";
 import { replicate } from "../replicate/replicate.ts";
-import { learnForAll, runnerOf } from "./branches.ts";
+import { learnForAll, type PointRunner, pointRunner } from "./branches.ts";
 import { type WatchedService, watchedNames, watchedServices } from "./candidates.ts";
 import { sweepManifest } from "./manifest.ts";
 import { isAnySimulated, type Sweep, type SweepOptions, type SweepOutcome } from "./outcome.ts";
@@ -24,7 +20,7 @@ import { sweepRandom } from "./random.ts";
 import { createSelector } from "./selection.ts";
 import type { Choice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
-import { simulatePoints, someAtOnce } from "./simulate-points.ts";
+import { simulatePoints, simulateShare, someAtOnce } from "./simulate-points.ts";
 import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
 
 /** Replications of each point unless told; with branches each tells far more. */
@@ -33,26 +29,70 @@ const HISTORIES_WITH_BRANCHES = 30;
 /** Most of one point, when one is selected, unless told. */
 export const SELECTED_MAX = 10_000;
 
+type GivenOptions = Omit<SweepOptions, "replications"> & { readonly replications?: number };
+
 /**
  * Simulates all points and writes the folder. Tables are the same, byte for byte, for any number of workers. Rejects with
  * a ResultsError when the folder cannot be used, and with a ReplicationError when a replication fails.
  */
-export async function runSweep(
-  sweep: Sweep,
-  given: Omit<SweepOptions, "replications"> & { readonly replications?: number },
-): Promise<SweepOutcome> {
+export function runSweep(sweep: Sweep, given: GivenOptions): Promise<SweepOutcome> {
   const start = performance.now();
-  const replaced = createRunFolder(given.folder);
-  const learned = await learnForAll(sweep.candidates.length, sweep.modelOf, given);
-  const usual =
-    given.select !== undefined ? SELECTED_MAX : learned.length > 0 ? HISTORIES_WITH_BRANCHES : HISTORIES;
-  const options = { ...given, replications: given.replications ?? usual };
+  return withSweep(sweep, given, (job, runnerOf, options) => sweepIn(job, sweep, runnerOf, options, start));
+}
+
+/** Simulates a share of the replications, as far as it is not there, into parts. Returns whether all of it is there. */
+export function sweepShare(sweep: Sweep, given: GivenOptions & { readonly part: Share }): Promise<boolean> {
+  const points = sweep.candidates.length;
+  return withSweep(sweep, given, async (_, runnerOf, options) => {
+    const { count } = shareOf(given.part, points * options.replications);
+    await simulateShare(given.part, points, sweep.modelOf, {
+      ...options,
+      runnerOf,
+      onProgress: teller(count, options),
+    });
+    return !options.signal?.aborted;
+  });
+}
+
+/** Does the work in the folder, when it is known how points are simulated, and how often. */
+function withSweep<T>(
+  sweep: Sweep,
+  given: GivenOptions,
+  work: (job: Job, runnerOf: PointRunner, options: SweepOptions) => Promise<T>,
+): Promise<T> {
+  const { version, seed, method = "forced", confidence, replications, select } = given;
+  const request: Request = {
+    quorate: version,
+    command: "sweep",
+    scenarios: [sweep.scenario],
+    sweep: { set: sweep.set, plan: sweep.design.plan, select },
+    seed,
+    method,
+    migrations: false,
+    confidence,
+    replications,
+  };
+  return Job.do(request, given, async (job) => {
+    const learned = await learnForAll(sweep.candidates.length, sweep.modelOf, given);
+    const usual =
+      select !== undefined ? SELECTED_MAX : learned.length > 0 ? HISTORIES_WITH_BRANCHES : HISTORIES;
+    return work(job, pointRunner(learned, job), { ...given, replications: replications ?? usual });
+  });
+}
+
+async function sweepIn(
+  job: Job,
+  sweep: Sweep,
+  runnerOf: PointRunner,
+  options: SweepOptions,
+  start: number,
+): Promise<SweepOutcome> {
   const services = watchedNames(sweep.candidates);
   const watched = sweep.candidates.map((candidate) => watchedServices(candidate, services));
   const { results, choice } =
     options.select === undefined
-      ? { results: await simulateAll(watched, sweep, learned, options), choice: undefined }
-      : await simulateToSelect(watched, services, sweep, learned, options);
+      ? { results: await simulateAll(watched, sweep, runnerOf, options), choice: undefined }
+      : await simulateToSelect(watched, services, sweep, runnerOf, options);
   const points = results.map(
     (result, number): SimulatedPoint => ({
       ...result,
@@ -63,7 +103,8 @@ export async function runSweep(
   );
   const sensitivities = choice === undefined ? sensitivitiesOf(points, services, sweep, options) : [];
   const isWritten = isAnySimulated({ points });
-  const tables = isWritten ? await writeTables(sweep, points, sensitivities, options) : {};
+  const folder = job.stage();
+  const tables = isWritten ? await writeTables(sweep, points, sensitivities, { ...options, folder }) : {};
   const replications = points.reduce((sum, point) => sum + point.replications, 0);
   const outcome: SweepOutcome = {
     sweep,
@@ -73,7 +114,7 @@ export async function runSweep(
     sensitivities,
     choice,
     interrupted: options.signal?.aborted ?? false,
-    replaced,
+    replaced: job.replaces,
     tables,
     timing: {
       workers: options.workers,
@@ -83,9 +124,9 @@ export async function runSweep(
     },
   };
   if (!isWritten) return outcome;
-  const inputs = writeScenario(options.folder, sweep.scenario);
-  writeJson(options.folder, RUN_FILE, sweepManifest(outcome));
-  removeStaleFiles(options.folder, [...Object.keys(tables), ...inputs, RUN_FILE]);
+  writeScenario(folder, sweep.scenario);
+  completeFolder(folder, sweepManifest(outcome));
+  job.publish();
   return outcome;
 }
 
@@ -93,16 +134,17 @@ export async function runSweep(
 function simulateAll(
   watched: readonly (readonly WatchedService[])[],
   sweep: Sweep,
-  learned: readonly BranchPlan[],
+  runnerOf: PointRunner,
   options: SweepOptions,
 ): Promise<PointResult[]> {
+  const onProgress = teller(watched.length * options.replications, options);
+  return simulatePoints(watched, sweep.modelOf, { ...options, runnerOf, onProgress });
+}
+
+/** Of the progress of so many replications, from now on. */
+function teller(of: number, { onProgress }: SweepOptions): (done: number) => void {
   const start = performance.now();
-  const of = watched.length * options.replications;
-  return simulatePoints(watched, sweep.modelOf, {
-    ...options,
-    learned,
-    onProgress: (done) => options.onProgress?.({ phase: "run", done, of, elapsed: secondsSince(start) }),
-  });
+  return (done) => onProgress?.({ phase: "run", done, of, elapsed: secondsSince(start) });
 }
 
 /** Round by round what the selection wants; a round that was cut short does not count. */
@@ -110,7 +152,7 @@ async function simulateToSelect(
   watched: readonly (readonly WatchedService[])[],
   services: readonly string[],
   sweep: Sweep,
-  learned: readonly BranchPlan[],
+  runnerOf: PointRunner,
   options: SweepOptions,
 ): Promise<{ results: PointResult[]; choice: Choice }> {
   const { seed, workers, signal, confidence, replications } = options;
@@ -128,7 +170,7 @@ async function simulateToSelect(
       const of = done + wanted.reduce((sum, { count }) => sum + count, 0);
       await someAtOnce(wanted, ({ design, count }) =>
         replicate(
-          runnerOf(pool.runner(design), models[design], learned),
+          runnerOf(pool.runner(design), models[design], design),
           { seed, first: records[design].replications, count },
           (batch) => {
             selector.add(design, records[design].add(batch));

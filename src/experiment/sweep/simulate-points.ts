@@ -1,11 +1,12 @@
 /** Runs the same replications of many points, on pools of threads that hold some of them at a time. */
-import type { BranchPlan } from "../../engine/branches/plan.ts";
+import type { ReplicationRunner } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
+import { type Share, shareOf } from "../parts/job.ts";
 import { recordedModel } from "../record/record.ts";
 import { inOrder } from "../replicate/in-order.ts";
 import { withPool } from "../replicate/pool.ts";
-import { replicate } from "../replicate/replicate.ts";
-import { runnerOf } from "./branches.ts";
+import { type Range, replicate } from "../replicate/replicate.ts";
+import type { PointRunner } from "./branches.ts";
 import type { WatchedService } from "./candidates.ts";
 import { NOTHING, PointRecord, type PointResult } from "./point-record.ts";
 
@@ -23,8 +24,7 @@ export interface SimulateOptions {
   readonly workers: number;
   /** Replications per task; found by measuring unless told. Results do not depend on it. */
   readonly batchSize?: number;
-  /** By which branches leave the histories; they have none without. */
-  readonly learned?: readonly BranchPlan[];
+  readonly runnerOf: PointRunner;
   /** Stops it; what is finished is returned. */
   readonly signal?: AbortSignal;
   /** Told how many replications are done of all points together. */
@@ -41,28 +41,65 @@ export async function simulatePoints(
   options: SimulateOptions,
 ): Promise<PointResult[]> {
   const results = points.map(() => NOTHING);
+  const range = { seed: options.seed, first: 0, count: options.replications };
   let done = 0;
+  await withEachPoint([...points.keys()], modelOf, options, async (point, model, runner) => {
+    const record = new PointRecord(points[point], recordedModel(model));
+    await replicate(
+      runner,
+      range,
+      (batch) => {
+        record.add(batch);
+        done += batch.to - batch.from;
+        options.onProgress?.(done);
+      },
+      options,
+    );
+    results[point] = record.result(options.confidence);
+  });
+  return results;
+}
+
+/** A share of the replications of so many points, counted point by point, for runners that keep them. */
+export function simulateShare(
+  share: Share,
+  points: number,
+  modelOf: (point: number) => Model,
+  options: SimulateOptions,
+): Promise<void> {
+  const { seed, replications } = options;
+  const all = shareOf(share, points * replications);
+  const rangeOf = (point: number): Range => {
+    const start = all.first - point * replications;
+    const first = Math.max(0, start);
+    return { seed, first, count: Math.min(replications, start + all.count) - first };
+  };
+  const own = Array.from({ length: points }, (_, point) => point).filter((point) => rangeOf(point).count > 0);
+  let done = 0;
+  const tell = ({ from, to }: { from: number; to: number }) => {
+    done += to - from;
+    options.onProgress?.(done);
+  };
+  return withEachPoint(own, modelOf, options, (point, _, runner) =>
+    replicate(runner, rangeOf(point), tell, options),
+  );
+}
+
+async function withEachPoint(
+  points: readonly number[],
+  modelOf: (point: number) => Model,
+  options: SimulateOptions,
+  work: (point: number, model: Model, runner: ReplicationRunner) => Promise<unknown>,
+): Promise<void> {
   for (let first = 0; first < points.length && !options.signal?.aborted; first += POINTS_PER_POOL) {
     const some = points.slice(first, first + POINTS_PER_POOL);
-    const models = some.map((_, i) => modelOf(first + i));
+    const models = some.map((point) => modelOf(point));
     await withPool({ models, migrations: false }, options, (pool) =>
-      someAtOnce(some.keys(), async (i) => {
-        const record = new PointRecord(some[i], recordedModel(models[i]));
-        await replicate(
-          runnerOf(pool.runner(i), models[i], options.learned ?? []),
-          { seed: options.seed, first: 0, count: options.replications },
-          (batch) => {
-            record.add(batch);
-            done += batch.to - batch.from;
-            options.onProgress?.(done);
-          },
-          options,
-        );
-        results[first + i] = record.result(options.confidence);
-      }),
+      someAtOnce(some.keys(), (i) =>
+        work(some[i], models[i], options.runnerOf(pool.runner(i), models[i], some[i])),
+      ),
     );
   }
-  return results;
 }
 
 /** Does the work of all points, in their order but for those that are worked on together. */

@@ -1,7 +1,8 @@
 /** What `quorate compare --json` prints: each run as if run alone, their differences, and what they say. */
 import { join } from "node:path";
-import { type CompareOutcome, variantFolder } from "../../experiment/compare/compare.ts";
+import type { CompareOutcome } from "../../experiment/compare/compare.ts";
 import { RUN_FORMAT } from "../../experiment/result/manifest.ts";
+import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { version } from "../../version.ts";
 import { conclusionsOfRuns } from "../conclusion.ts";
 import { runJson } from "./run.ts";

@@ -1,8 +1,8 @@
 /** The page of a run or a comparison: reads its folder, simulates its worst history again, and writes report.html. */
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
 import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
-import { ResultsError } from "../../results/results-error.ts";
-import { REPORT_FILE, writeText } from "../../results/run-folder.ts";
+import { REPORT_FILE } from "../../results/run-folder.ts";
+import { writeWhole } from "../../results/whole-file.ts";
 import { foldedLines } from "../account/event-text.ts";
 import { readResults, type SeveralRuns } from "../read/results.ts";
 import type { Retold, RunData, ShellCommand, StoryLine, ToldRun } from "../read/run-data.ts";
@@ -24,18 +24,8 @@ export async function writeReport(
     results.kind === "run"
       ? runPage(await told(results.run, commandsForRun(results.run)))
       : comparisonPage(await several(results, folder));
-  write(file, text);
+  writeWhole(file, [text]);
   return { file, size: Buffer.byteLength(text) };
-}
-
-/** Whole or not at all. */
-function write(file: string, text: string): void {
-  try {
-    writeText(dirname(file), basename(file), text);
-  } catch (error) {
-    if (!(error instanceof Error && "syscall" in error)) throw error;
-    throw new ResultsError(`${file} cannot be written: ${error.message}`, { cause: error });
-  }
 }
 
 async function several({ runs, differences }: SeveralRuns, folder: string): Promise<ToldComparison> {

@@ -1,7 +1,8 @@
 /** What a folder holds, as data for a page: a run, or several beside each other. */
-import { dirname, join, resolve } from "node:path";
+import { join } from "node:path";
 import type { Difference } from "../../experiment/compare/comparison.ts";
 import { readManifest } from "../../experiment/result/read-manifest.ts";
+import { checked, checkedVariant } from "../../results/folder/checksums.ts";
 import { readRows } from "../../results/read-rows.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { DIFFERENCES } from "../../results/tables.ts";
@@ -23,20 +24,18 @@ export async function readResults(folder: string): Promise<Results> {
   const found = readManifest(folder);
   if (found.kind === "run") return { kind: "run", run: await readRun(folder, found.run) };
   const folders =
-    found.kind === "comparison" ? found.comparison.variants.map((one) => one.folder) : found.folders;
+    found.kind === "comparison"
+      ? found.comparison.variants.map((one) => checkedVariant(folder, one.folder))
+      : found.folders.map((name) => join(folder, name));
   if (folders.length === 0) throw new ResultsError(`${folder}: no variant of this comparison was finished`);
   const runs: RunData[] = [];
-  for (const name of folders) runs.push(await readVariant(folder, name));
+  for (const own of folders) runs.push(await readVariant(own));
   const differences =
-    found.kind === "comparison" ? await readRows(join(folder, DIFFERENCES.file), DIFFERENCES) : undefined;
+    found.kind === "comparison" ? await readRows(checked(folder, DIFFERENCES.file), DIFFERENCES) : undefined;
   return { kind: "several", runs, differences };
 }
 
-async function readVariant(folder: string, name: string): Promise<RunData> {
-  const own = join(folder, name);
-  if (dirname(resolve(own)) !== resolve(folder)) {
-    throw new ResultsError(`${folder}: the variant's folder ${JSON.stringify(name)} is not in it`);
-  }
+async function readVariant(own: string): Promise<RunData> {
   const manifest = readManifest(own);
   if (manifest.kind !== "run") throw new ResultsError(`${own} is not the folder of a run`);
   return readRun(own, manifest.run);

@@ -1,12 +1,12 @@
 /** A run's folder read for its page: its result, and of the larger tables what is shown. */
-import { join } from "node:path";
 import { yearsOf } from "../../experiment/metrics/service/spans.ts";
+import { rowsOf } from "../../experiment/record/columns.ts";
 import type { ServiceRecord } from "../../experiment/record/service-record.ts";
 import { ServiceRecords } from "../../experiment/record/service-records.ts";
+import { storedRows } from "../../experiment/record/stored-rows.ts";
 import type { RunManifest } from "../../experiment/result/manifest.ts";
 import { readResult, type StoredResult } from "../../experiment/result/read.ts";
 import { doubtOf } from "../../model/unknowns.ts";
-import { readTable } from "../../results/read-table.ts";
 import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
@@ -30,10 +30,9 @@ async function readShown({ folder, model, result }: StoredResult): Promise<Shown
   if (services.length === 0) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
   const records = new ServiceRecords(model, numbers);
-  records.add(
-    await readTable(join(folder, REPLICATIONS.file), REPLICATIONS),
-    await readTable(join(folder, OUTAGES.file), OUTAGES),
-  );
+  const run = { folder, model, finished: result.run.replications.finished };
+  for await (const { batches } of storedRows(run, [REPLICATIONS, OUTAGES]))
+    records.add(rowsOf(batches, REPLICATIONS), rowsOf(batches, OUTAGES));
   return services.map((service, index) => {
     const record = records.of(numbers[index]);
     const { outages, hasBranches } = record;

@@ -1,6 +1,6 @@
 /** The result of a comparison for a person: what it says, the differences, and the variants side by side. */
 import { join } from "node:path";
-import { type CompareOutcome, hasResults, variantFolder } from "../../experiment/compare/compare.ts";
+import { type CompareOutcome, hasResults } from "../../experiment/compare/compare.ts";
 import { type Difference, ofServices } from "../../experiment/compare/comparison.ts";
 import { AVAILABILITY } from "../../experiment/metrics/service/availability.ts";
 import {
@@ -9,6 +9,7 @@ import {
   formatNumberChange,
   formatWholePercent,
 } from "../../format/format.ts";
+import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { paragraphOf } from "../brief/brief.ts";
 import { serviceNames } from "../brief/comparison.ts";
 import { costTable, payOffSentences } from "../brief/costs.ts";

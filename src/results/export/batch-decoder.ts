@@ -1,6 +1,6 @@
-import { type Data, DataType, type RecordBatch, type Vector } from "apache-arrow";
+import type { Data, RecordBatch, Vector } from "apache-arrow";
+import type { ArrowTableFile, FileColumn } from "../arrow-table-file.ts";
 import { ResultsError } from "../results-error.ts";
-import type { ArrowTableFile, FileColumn } from "./arrow-table-file.ts";
 
 /** How a format says single values. A RangeError says that it cannot. */
 export interface Wording<T> {
@@ -50,7 +50,6 @@ class ColumnDecoder<T> {
 
   values(data: Data): T[] {
     const { length, nullCount } = data;
-    checkLength(data);
     const valueAt = this.#valueAt(data);
     const result = new Array<T>(length);
     for (let row = 0; row < length; row++) {
@@ -93,12 +92,4 @@ class ColumnDecoder<T> {
     }
     return this.#names;
   }
-}
-
-/** A damaged file can claim more rows than it has values for. */
-function checkLength({ length, values, nullBitmap, nullCount, type }: Data): void {
-  const held = DataType.isBool(type) ? values.length * 8 : values.length;
-  const known = nullCount > 0 ? nullBitmap.length * 8 : held;
-  if (Math.min(held, known) < length)
-    throw new RangeError(`${length} rows with ${Math.min(held, known)} values`);
 }

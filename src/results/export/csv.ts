@@ -1,9 +1,9 @@
 import type { RecordBatch } from "apache-arrow";
-import type { ArrowTableFile } from "./arrow-table-file.ts";
+import type { ArrowTableFile } from "../arrow-table-file.ts";
+import type { WholeFile } from "../whole-file.ts";
 import { BatchDecoder, type Wording } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
 import type { TableExport } from "./table-export.ts";
-import type { WholeFile } from "./whole-file.ts";
 
 /** RFC 4180 ends lines, the last one too, like this. */
 const LINE_END = "\r\n";
@@ -33,7 +33,7 @@ export class CsvExport implements TableExport {
   }
 
   #writeLine(fields: readonly string[]): void {
-    this.#file.writeText(fields.join(",") + LINE_END);
+    this.#file.write(fields.join(",") + LINE_END);
   }
 }
 

@@ -1,15 +1,15 @@
-import { existsSync, mkdirSync, rmdirSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { ResultsError } from "../results-error.ts";
-import { whyNot } from "../run-folder.ts";
-import { ArrowTableFile } from "./arrow-table-file.ts";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { ArrowTableFile } from "../arrow-table-file.ts";
+import { isFolder, isThere, makeFolders, removeIfEmpty } from "../folder/entries.ts";
+import { onDisk, ResultsError } from "../results-error.ts";
+import { WholeFile } from "../whole-file.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
 import { JsonExport } from "./json.ts";
 import { ParquetExport } from "./parquet.ts";
 import type { TableExport } from "./table-export.ts";
 import type { RunTable } from "./tables-of-run.ts";
-import { WholeFile } from "./whole-file.ts";
 
 const EXPORTS: Readonly<Record<ExportFormat, new (table: ArrowTableFile, file: WholeFile) => TableExport>> = {
   csv: CsvExport,
@@ -48,19 +48,30 @@ export async function exportTables(
   try {
     for (const table of tables) {
       const target = join(folder, table.variant);
-      made.push(...makeFolders(resolve(target)));
+      if (table.variant !== "") checkNoLink(target);
+      made.push(...makeFolders(target));
       const file = new WholeFile(join(target, `${table.name}.${format}`));
       files.push(file);
       const rows = await exportTable(table, file, { format, folder, signal, onProgress });
       exported.push({ path: file.path, rows, bytes: file.bytes });
     }
+    // So that those of an earlier export are never beside new ones.
+    for (const { path } of files) onDisk(path, "written", () => rmSync(path, { force: true }));
     for (const file of files) file.rename();
     return exported;
   } catch (error) {
     for (const file of files) file.abort();
-    removeEmpty(made);
+    removeIfEmpty(...made.toReversed());
     throw error;
   }
+}
+
+/** Of a folder that no person named: it may have come with the run. */
+export function checkNoLink(folder: string): void {
+  if (isThere(folder) && !isFolder(folder))
+    throw new ResultsError(
+      `${folder} is a link or a file, where a folder belongs; name another one with --out`,
+    );
 }
 
 async function exportTable(
@@ -83,27 +94,4 @@ async function exportTable(
     await source.close();
   }
   return rows;
-}
-
-/** Makes a folder and those it is in; returns those that were not there, outermost first. */
-function makeFolders(folder: string): string[] {
-  if (existsSync(folder) && statSync(folder).isDirectory()) return [];
-  const made = makeFolders(dirname(folder));
-  try {
-    mkdirSync(folder);
-  } catch (error) {
-    removeEmpty(made);
-    throw new ResultsError(`${folder} cannot be made: ${whyNot(folder, error)}`, { cause: error });
-  }
-  return [...made, folder];
-}
-
-function removeEmpty(folders: readonly string[]): void {
-  for (const folder of folders.toReversed()) {
-    try {
-      rmdirSync(folder);
-    } catch {
-      // Someone else put something there meanwhile.
-    }
-  }
 }

@@ -1,9 +1,9 @@
 import type { RecordBatch } from "apache-arrow";
-import type { ArrowTableFile } from "./arrow-table-file.ts";
+import type { ArrowTableFile } from "../arrow-table-file.ts";
+import type { WholeFile } from "../whole-file.ts";
 import { BatchDecoder, type Wording } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
 import type { TableExport } from "./table-export.ts";
-import type { WholeFile } from "./whole-file.ts";
 
 /**
  * Writes a table as one JSON array with an object per row, each on a line of its own. An array rather than lines of JSON,
@@ -21,20 +21,20 @@ export class JsonExport implements TableExport {
     this.#file = file;
     this.#decoder = new BatchDecoder(table, WORDING);
     this.#keys = table.columns.map(({ name }) => `${JSON.stringify(name)}:`);
-    file.writeText("[");
+    file.write("[");
   }
 
   write(batch: RecordBatch): void {
     const columns = this.#decoder.columns(batch);
     for (let row = 0; row < batch.numRows; row++) {
       const fields = columns.map((texts, index) => this.#keys[index] + texts[row]);
-      this.#file.writeText(`${this.#isFirst ? "\n" : ",\n"}{${fields.join(",")}}`);
+      this.#file.write(`${this.#isFirst ? "\n" : ",\n"}{${fields.join(",")}}`);
       this.#isFirst = false;
     }
   }
 
   end(): void {
-    this.#file.writeText("\n]\n");
+    this.#file.write("\n]\n");
     this.#file.finish();
   }
 }

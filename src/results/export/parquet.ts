@@ -1,10 +1,10 @@
 import { Message, type RecordBatch, type Schema } from "apache-arrow";
 import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
+import type { ArrowTableFile, FileColumn } from "../arrow-table-file.ts";
 import type { ColumnType } from "../table.ts";
-import type { ArrowTableFile, FileColumn } from "./arrow-table-file.ts";
+import type { WholeFile } from "../whole-file.ts";
 import { BatchDecoder, type Wording } from "./batch-decoder.ts";
 import type { TableExport } from "./table-export.ts";
-import type { WholeFile } from "./whole-file.ts";
 
 type Value = number | boolean | string | null;
 

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { checked, checkedVariant, checksumsIn, variantsAmong } from "../folder/checksums.ts";
+import { runsBesideEachOther } from "../folder/runs.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
 
@@ -15,44 +16,28 @@ export interface RunTable {
 const ENDING = ".arrow";
 
 /**
- * The tables in a run's folder, and in those of the runs in it: variants of a comparison, or scenarios side by side.
- * Throws a ResultsError if there are none.
+ * The tables in a run's folder, and in those of the runs in it: variants of a comparison, or scenarios side by side. All, or those with one
+ * of the names. Throws a ResultsError if it holds no whole result, if one of them is not as it was written, and for a name that none has.
  */
-export function tablesOfRun(folder: string): RunTable[] {
-  const entries = entriesOf(folder);
-  const holdsRun = (name: string) => existsSync(join(folder, name, RUN_FILE));
-  const runs = entries.filter((entry) => entry.isDirectory() && holdsRun(entry.name)).map(({ name }) => name);
-  if (!holdsRun("") && runs.length === 0) {
-    throw new ResultsError(`${folder} holds no run (no ${RUN_FILE}); name the folder that quorate run wrote`);
-  }
-  const tables = ["", ...runs.sort()].flatMap((variant) => tablesIn(join(folder, variant), variant));
-  if (tables.length === 0) throw new ResultsError(`${folder} holds no tables (*${ENDING})`);
-  return tables;
-}
-
-/** Those with one of the names. Throws a ResultsError for a name that no table has. */
-export function namedTables(tables: readonly RunTable[], names: readonly string[]): RunTable[] {
-  const known = [...new Set(tables.map(({ name }) => name))].sort();
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined) {
+export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
+  const all = runsIn(folder).flatMap(([variant, own]) => {
+    checked(own, RUN_FILE);
+    return [...checksumsIn(own).keys()]
+      .filter((file) => file.endsWith(ENDING) && !file.includes("/"))
+      .map((file) => ({ name: file.slice(0, -ENDING.length), variant, own, file }));
+  });
+  const known = [...new Set(all.map(({ name }) => name))].sort();
+  const unknown = names?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
     throw new ResultsError(`there is no table ${JSON.stringify(unknown)}; there are: ${known.join(", ")}`);
-  }
-  return tables.filter(({ name }) => names.includes(name));
+  return all
+    .filter(({ name }) => names?.includes(name) ?? true)
+    .map(({ name, variant, own, file }) => ({ name, variant, path: checked(own, file) }));
 }
 
-function tablesIn(folder: string, variant: string): RunTable[] {
-  return entriesOf(folder)
-    .filter((entry) => entry.isFile() && entry.name.endsWith(ENDING))
-    .map((entry) => entry.name)
-    .sort()
-    .map((file) => ({ name: file.slice(0, -ENDING.length), variant, path: join(folder, file) }));
-}
-
-function entriesOf(folder: string) {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ResultsError(`${folder} cannot be read as the folder of a run: ${reason}`, { cause: error });
-  }
+function runsIn(folder: string): [variant: string, folder: string][] {
+  const beside = runsBesideEachOther(folder);
+  if (beside !== undefined) return beside.map((name) => [name, join(folder, name)]);
+  const variants = variantsAmong(checksumsIn(folder).keys());
+  return [["", folder], ...variants.map((name): [string, string] => [name, checkedVariant(folder, name)])];
 }

@@ -17,7 +17,7 @@ const run = (text: string, finished = 20, seed = "1") => ({
   finished,
   plan: undefined,
 });
-const modelOf = (text: string) => compile(parseScenario(text, "scenario.yaml"));
+const modelOf = (text: string) => compile(parseScenario(text, "small.yaml"));
 
 describe("worstHistory", () => {
   test("is the replication with most downtime, with what led to its longest outage and nothing else", async () => {
@@ -41,7 +41,7 @@ describe("worstHistory", () => {
     const text =
       "only: script\nscript: [{at: 10d, fail: host-01, for: 1h}]\nclusters: {site: {platform: plain, hosts: {host: {count: 1}}}}\nservices: {one: {needs: site}}\n";
     await runInto(inFolder("run"), text, { replications: 3 });
-    expect(await worstHistory(run(text), "one")).toMatchObject({ replication: 0, of: 3 });
+    expect(await worstHistory(run(text, 3), "one")).toMatchObject({ replication: 0, of: 3 });
   });
 
   test("is none when the service was never down, or when the table is of another history", async () => {

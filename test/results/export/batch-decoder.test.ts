@@ -2,7 +2,6 @@ import {
   Data,
   Dictionary,
   Field,
-  Float64,
   Int32,
   makeData,
   RecordBatch,
@@ -46,12 +45,4 @@ test("codes become names", () => {
 test.each([-1, 2])("the code %d without a name is an error", (code) => {
   expect(() => decoded(names(0, code), "name")).toThrow(`a.arrow: column "x": code ${code} with 2 names`);
   expect(() => decoded(names(0, code), "name")).toThrow(ResultsError);
-});
-
-test("more rows than values, or than marks of nulls, are an error", () => {
-  const values = Float64Array.of(1, 2, 3);
-  const short = new Data(new Float64(), 0, 4, 0, [undefined, values]);
-  expect(() => decoded(short, "float64")).toThrow('a.arrow: column "x": 4 rows with 3 values');
-  const unmarked = new Data(new Float64(), 0, 9, 1, [undefined, new Float64Array(9), Uint8Array.of(1)]);
-  expect(() => decoded(unmarked, "float64")).toThrow('a.arrow: column "x": 9 rows with 8 values');
 });

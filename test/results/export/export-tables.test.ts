@@ -66,7 +66,7 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
     const bytes = readFileSync(bad.path);
     writeFileSync(bad.path, bytes.subarray(0, bytes.length - 100));
     const attempt = exportTables([good, bad], { format, folder: inFolder("out", "deep") });
-    await expect(attempt).rejects.toThrow(/b\.arrow: the Arrow file is damaged or cut off/);
+    await expect(attempt).rejects.toThrow(/b\.arrow is damaged: it is cut off/);
     expect(existsSync(inFolder("out"))).toBe(false);
   });
 
@@ -109,10 +109,16 @@ describe("what is wrong is said in one line", () => {
     writeFileSync(inFolder("text.arrow"), "no table at all");
     writeFileSync(inFolder("empty.arrow"), "");
     writeFileSync(inFolder("magic.arrow"), "ARROW1\0\0");
-    await expect(attempt(inFolder("text.arrow"))).rejects.toThrow(/text\.arrow: not an Arrow file/);
-    await expect(attempt(inFolder("empty.arrow"))).rejects.toThrow(/empty\.arrow: not an Arrow file/);
-    await expect(attempt(inFolder("magic.arrow"))).rejects.toThrow(/magic\.arrow: the Arrow file is damaged/);
-    await expect(attempt(inFolder("none.arrow"))).rejects.toThrow(/none\.arrow: cannot be read: ENOENT/);
+    await expect(attempt(inFolder("text.arrow"))).rejects.toThrow(
+      /text\.arrow is damaged: it is not an Arrow file/,
+    );
+    await expect(attempt(inFolder("empty.arrow"))).rejects.toThrow(
+      /empty\.arrow is damaged: it is not an Arrow file/,
+    );
+    await expect(attempt(inFolder("magic.arrow"))).rejects.toThrow(/magic\.arrow is damaged/);
+    await expect(attempt(inFolder("none.arrow"))).rejects.toThrow(
+      /none\.arrow cannot be read: there is no such/,
+    );
     await expect(attempt(inFolder("none.arrow"))).rejects.toBeInstanceOf(ResultsError);
   });
 
@@ -127,10 +133,10 @@ describe("what is wrong is said in one line", () => {
       writeFileSync(inFolder("copy.arrow"), copy);
       await attempt(inFolder("copy.arrow")).catch((error) => {
         expect(error).toBeInstanceOf(ResultsError);
-        messages.add(error.message.replace(/^.*copy\.arrow: /, ""));
+        messages.add(error.message.replace(/^.*copy\.arrow /, ""));
       });
     }
-    expect(messages).toContain("the Arrow file is damaged or cut off");
+    expect(messages).toContain("is damaged: it is cut off, or not what Arrow files hold");
   });
 
   test("columns of types that quorate never writes", async () => {
@@ -145,14 +151,10 @@ describe("what is wrong is said in one line", () => {
   test("folders that cannot be made", async () => {
     writeFileSync(inFolder("file"), "");
     const { path } = writeSample("a");
-    await expect(attempt(path, inFolder("file", "below"))).rejects.toThrow(
-      /file cannot be made: there is a file of that name/,
-    );
-    await expect(attempt(path, inFolder("file"))).rejects.toThrow(
-      /file cannot be made: there is a file of that name/,
-    );
+    await expect(attempt(path, inFolder("file", "below"))).rejects.toThrow(/file is a file, not a folder/);
+    await expect(attempt(path, inFolder("file"))).rejects.toThrow(/there is a file of that name/);
     await expect(attempt(path, "/proc/none/below")).rejects.toThrow(
-      /cannot be made: it cannot be made in this place/,
+      /output folder: it cannot be made in this place/,
     );
   });
 });

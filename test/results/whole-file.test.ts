@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { WholeFile } from "../../../src/results/export/whole-file.ts";
-import { useTemporaryFolder } from "../temporary-folder.ts";
+import { WholeFile } from "../../src/results/whole-file.ts";
+import { useTemporaryFolder } from "./temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
@@ -9,8 +9,8 @@ test("has its name only when told so, and replaces what had it", () => {
   const path = inFolder("a.csv");
   writeFileSync(path, "before");
   const file = new WholeFile(path);
-  file.writeText("ä");
-  file.writeText("b\n");
+  file.write("ä");
+  file.write("b\n");
   file.finish();
   expect(readFileSync(path, "utf8")).toBe("before");
   file.rename();
@@ -22,9 +22,9 @@ test("has its name only when told so, and replaces what had it", () => {
 test("text longer than what is collected, between bytes, keeps its place", () => {
   const file = new WholeFile(inFolder("a.txt"));
   const long = "€".repeat(700_000);
-  file.writeText(long);
-  file.writeText(long);
-  file.writeText("end");
+  file.write(long);
+  file.write(long);
+  file.write("end");
   file.finish();
   file.rename();
   expect(readFileSync(inFolder("a.txt"), "utf8")).toBe(`${long}${long}end`);
@@ -34,7 +34,7 @@ test("text longer than what is collected, between bytes, keeps its place", () =>
 test("abort leaves what had the name, and may come at any time", () => {
   writeFileSync(inFolder("a.csv"), "before");
   const file = new WholeFile(inFolder("a.csv"));
-  file.writeText("after");
+  file.write("after");
   file.abort();
   file.abort();
   expect(readFileSync(inFolder("a.csv"), "utf8")).toBe("before");
@@ -42,11 +42,13 @@ test("abort leaves what had the name, and may come at any time", () => {
 });
 
 test("says which file cannot be written, and why", () => {
-  expect(() => new WholeFile(inFolder("none", "a.csv"))).toThrow(/none.a\.csv cannot be written: ENOENT/);
+  expect(() => new WholeFile(inFolder("none", "a.csv"))).toThrow(
+    /none.a\.csv cannot be written: there is no such file/,
+  );
   mkdirSync(inFolder("folder.csv"));
   const file = new WholeFile(inFolder("folder.csv"));
   file.finish();
   expect(() => file.rename()).toThrow(/folder\.csv cannot be written: /);
   file.abort();
-  expect(existsSync(inFolder("folder.csv.tmp"))).toBe(false);
+  expect(readdirSync(inFolder())).toEqual(["folder.csv"]);
 });

@@ -1,7 +1,16 @@
 import { type FileHandle, open } from "node:fs/promises";
-import { DataType, type Field, type RecordBatch, RecordBatchReader, type Schema } from "apache-arrow";
-import { ResultsError } from "../results-error.ts";
-import type { ColumnType } from "../table.ts";
+import {
+  type Data,
+  DataType,
+  type Field,
+  type RecordBatch,
+  RecordBatchReader,
+  type Schema,
+} from "apache-arrow";
+import { damaged, ResultsError, reasonOf } from "./results-error.ts";
+import type { ColumnType } from "./table.ts";
+
+const NO_ARROW = "it is cut off, or not what Arrow files hold";
 
 /** A column as the schema of its file tells of it, whether or not this version of quorate knows the table. */
 export interface FileColumn {
@@ -46,7 +55,8 @@ export class ArrowTableFile {
     // One by one, as the library's iterator never ends at a message that is no record batch.
     for (let index = 0; index < this.#reader.numRecordBatches; index++) {
       const batch = await orDamaged(this.path, async () => this.#reader.readRecordBatch(index));
-      if (batch === null) throw damaged(this.path);
+      if (batch === null || !batch.data.children.every((data) => hasRows(data, batch.numRows)))
+        throw damaged(this.path, NO_ARROW);
       yield batch;
     }
   }
@@ -56,31 +66,31 @@ export class ArrowTableFile {
   }
 }
 
-/** What to say of a file whose bytes make no sense. */
-function damaged(path: string, cause?: unknown): ResultsError {
-  return new ResultsError(`${path}: the Arrow file is damaged or cut off`, { cause });
+/** A damaged file can claim more rows than it has values for. */
+function hasRows({ length, values, nullBitmap, nullCount, type }: Data, rows: number): boolean {
+  const held = DataType.isBool(type) ? values.length * 8 : values.length;
+  return length === rows && held >= rows && (nullCount === 0 || nullBitmap.length * 8 >= rows);
 }
 
 async function opened(path: string): Promise<FileHandle> {
   try {
     return await open(path);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ResultsError(`${path}: cannot be read: ${reason}`, { cause: error });
+    throw new ResultsError(`${path} cannot be read: ${reasonOf(error)}`, { cause: error });
   }
 }
 
 /** The library takes bytes without the magic for a stream and may find an empty table in them. */
 async function checkMagic(path: string, handle: FileHandle): Promise<void> {
   const { buffer } = await handle.read({ buffer: Buffer.alloc(6), position: 0 });
-  if (buffer.toString("latin1") !== "ARROW1") throw new ResultsError(`${path}: not an Arrow file`);
+  if (buffer.toString("latin1") !== "ARROW1") throw damaged(path, "it is not an Arrow file");
 }
 
 async function orDamaged<T>(path: string, step: () => Promise<T>): Promise<T> {
   try {
     return await step();
   } catch (error) {
-    throw damaged(path, error);
+    throw damaged(path, NO_ARROW, error);
   }
 }
 

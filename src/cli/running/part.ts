@@ -1,0 +1,54 @@
+/** `--part 3/16`: a share of the work goes into a folder, and nothing is said of services yet. */
+import type { Share } from "../../experiment/parts/job.ts";
+import { shellWord } from "../../report/shell-word.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { ReadScenario } from "../input/scenarios.ts";
+import { type RunArguments, runOptionsOf } from "../options/run.ts";
+import { onInterrupt } from "./interrupt.ts";
+import { type ShowProgress, withProgress } from "./progress.ts";
+
+interface PartArguments {
+  readonly out?: string;
+  readonly quiet?: boolean;
+}
+
+/** `work` tells whether all of the share is there. */
+export async function doPart(
+  { number, of }: Share,
+  { out: folder, quiet }: PartArguments,
+  work: (folder: string, signal: AbortSignal, show: ShowProgress) => Promise<boolean>,
+): Promise<void> {
+  if (folder === undefined) throw new UsageError("--part needs --out: the folder that all parts go to");
+  const interrupt = onInterrupt();
+  const isWhole = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
+  process.stdout.write(
+    isWhole
+      ? `Part ${number} of ${of} is done. When all are: quorate resume ${shellWord(folder)}\n`
+      : `Part ${number} of ${of} was stopped; the same command goes on with it.\n`,
+  );
+  process.exitCode = isWhole ? 0 : interrupt.exitCode;
+}
+
+/** That of a run, or of a comparison. */
+export async function doPartOfRuns(
+  designs: readonly ReadScenario[],
+  part: Share,
+  options: RunArguments,
+): Promise<void> {
+  const { replications } = options;
+  if (replications === undefined)
+    throw new UsageError(
+      "--part needs --replications, those of all parts together; quorate resume --precision can go on from there",
+    );
+  const { runShare } = await import("../../experiment/run/run-job.ts");
+  return doPart(part, options, (folder, signal, show) =>
+    runShare(designs.length === 1 ? "run" : "compare", designs, {
+      ...runOptionsOf(options),
+      replications,
+      part,
+      folder,
+      signal,
+      onProgress: (now, i) => show(now, designs.length === 1 ? "" : `${designs[i].model.name}: `),
+    }),
+  );
+}

@@ -1,0 +1,130 @@
+/** The work of `run`, `compare` or `sweep` in its folder, which is left with a whole result, or with parts to go on from. */
+import { readdirSync } from "node:fs";
+import type { ReplicationRunner } from "../../../workers/task.ts";
+import { formatCount } from "../../format/format.ts";
+import { Output } from "../../results/folder/output.ts";
+import { PART_NAME } from "../../results/folder/part-file.ts";
+import { codeOf, onDisk, ResultsError } from "../../results/results-error.ts";
+import { REQUEST_FILE, writeJson } from "../../results/run-folder.ts";
+import { type Design, Parts } from "./parts.ts";
+import { keyOf, type Request, replicationsHad, withChecksum } from "./request.ts";
+
+/** One of so many equal shares of the replications, from 1. */
+export interface Share {
+  readonly number: number;
+  readonly of: number;
+}
+
+export interface JobOptions {
+  readonly folder: string;
+  /** Of the variants in it. */
+  readonly variants?: readonly string[];
+  readonly signal?: AbortSignal;
+  /** Nothing but parts is made, beside others that do. */
+  readonly part?: Share;
+  /** The result in the folder counts as done, and is replaced only by a complete one that has as much or more. */
+  readonly resumes?: boolean;
+}
+
+export class Job {
+  readonly parts: Parts;
+  /** Replications of each design in the result that it goes on from; undefined without one. */
+  readonly had: number | undefined;
+  readonly #output: Output;
+  readonly #request: Request;
+  readonly #options: JobOptions;
+
+  private constructor(output: Output, request: Request, options: JobOptions) {
+    const key = keyOf(request);
+    this.#output = output;
+    this.#request = request;
+    this.#options = options;
+    this.had = options.resumes ? replicationsHad(output.folder, key) : undefined;
+    if (typeof request.replications === "number" && request.replications < (this.had ?? 0))
+      throw new ResultsError(
+        `${output.folder} has ${formatCount(this.had ?? 0)} replications; ask for as many or more`,
+      );
+    dropOtherParts(output, key);
+    this.parts = new Parts(output.unfinished, key);
+    writeJson(output.unfinished, REQUEST_FILE, withChecksum(request));
+  }
+
+  /** Does the work with the folder to itself. Rejects with a ResultsError when the folder cannot be used, and as the work does. */
+  static async do<T>(request: Request, options: JobOptions, work: (job: Job) => Promise<T>): Promise<T> {
+    const purpose = { makes: options.part ? "part" : "result", key: keyOf(request) } as const;
+    const output = await Output.open(options.folder, purpose, options.variants);
+    return closing(output, async () => {
+      const job = new Job(output, request, options);
+      const done = await closing({ close: () => job.parts.flush() }, () => work(job)).catch((error) => {
+        if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || job.parts.isEmpty) throw error;
+        throw new ResultsError(
+          `${error.message}\nWhat is finished is kept; quorate resume goes on with it.`,
+          { cause: error },
+        );
+      });
+      // Stopped before anything was finished, it leaves the folder as it was.
+      if (job.parts.isEmpty && !options.part && !options.resumes) output.removeUnfinished(() => true);
+      return done;
+    });
+  }
+
+  /** The folder held a result before. */
+  get replaces(): boolean {
+    return this.#output.replaces;
+  }
+
+  /** Makes the folder into which the result is written, up to its run.json, and returns it. */
+  stage(): string {
+    writeJson(this.#output.staged, REQUEST_FILE, this.#request);
+    return this.#output.staged;
+  }
+
+  /** A runner that simulates only what is not there yet. */
+  keeping(runner: ReplicationRunner, design: Omit<Design, "plan">): ReplicationRunner {
+    return { ...runner, kept: this.parts.of({ ...design, plan: runner.plan }) };
+  }
+
+  /** Makes what was staged the result of the folder. Parts stay as long as it is not all that was asked for. */
+  publish(): void {
+    const { signal, resumes } = this.#options;
+    if (signal?.aborted && resumes) return;
+    this.parts.flush();
+    this.#output.publish();
+    if (signal?.aborted) return;
+    // The request goes last: parts are never without it.
+    this.#output.removeUnfinished((name) => name !== REQUEST_FILE);
+    this.#output.removeUnfinished(() => true);
+  }
+}
+
+/** Replications `first` on that are a share of so many. */
+export function shareOf({ number, of }: Share, all: number): { first: number; count: number } {
+  const first = Math.floor(((number - 1) * all) / of);
+  return { first, count: Math.floor((number * all) / of) - first };
+}
+
+/** Closes something when the work is over, however it ends; of two errors the first is told. */
+export async function closing<T>(thing: { close(): void }, work: () => Promise<T>): Promise<T> {
+  const done = await work().catch((error) => {
+    try {
+      thing.close();
+    } catch {}
+    throw error;
+  });
+  thing.close();
+  return done;
+}
+
+/** Those of another run go as its result does; without one they are all there is of that work, and somebody has to say so. */
+function dropOtherParts(output: Output, key: string): void {
+  const { folder, unfinished } = output;
+  const keyOfPart = (name: string) => PART_NAME.exec(name)?.[1] ?? key;
+  const others = new Set(onDisk(unfinished, "read", () => readdirSync(unfinished)).map(keyOfPart));
+  others.delete(key);
+  if ([...others].some((other) => replicationsHad(folder, other) === undefined)) {
+    throw new ResultsError(
+      `${folder} holds an unfinished run of another scenario, seed or method; quorate resume goes on with it, or remove ${unfinished}`,
+    );
+  }
+  output.removeUnfinished((name) => keyOfPart(name) !== key);
+}

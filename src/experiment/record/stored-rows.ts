@@ -1,0 +1,115 @@
+/** The rows of a finished run, as they came from the threads: whole replications, some at a time, in memory that does not grow with the run. */
+import type { Model } from "../../model/model.ts";
+import { checked } from "../../results/folder/checksums.ts";
+import { type ReadTable, readInBatches } from "../../results/read-table.ts";
+import { damaged } from "../../results/results-error.ts";
+import {
+  type ColumnArray,
+  type ColumnBatch,
+  createColumnArray,
+  joinedBatches,
+  slicedBatch,
+  type Table,
+} from "../../results/table.ts";
+import { replicationColumn, rowsBetween } from "./columns.ts";
+import { dictionaries, impossibleIn } from "./possible-rows.ts";
+
+export interface RowsOfRun {
+  readonly folder: string;
+  readonly model: Model;
+  /** Replications in it. */
+  readonly finished: number;
+}
+
+/**
+ * Yields replications `from` to `to` (exclusive) with a batch for each table. Of things with one name, rows name the first. Rejects with a
+ * ResultsError for a table that is not as it was written, or cannot be true.
+ */
+export async function* storedRows(
+  { folder, model, finished }: RowsOfRun,
+  tables: readonly Table[],
+): AsyncGenerator<{ readonly from: number; readonly to: number; readonly batches: ColumnBatch[] }> {
+  const cursors = tables.map((table) => new Cursor(checked(folder, table.file), table, model));
+  try {
+    for (let from = 0; from < finished; ) {
+      let to = finished;
+      for (const cursor of cursors) to = Math.min(to, await cursor.wholeFrom(from));
+      yield { from, to, batches: cursors.map((cursor) => cursor.take(from, to, to === finished)) };
+      from = to;
+    }
+  } finally {
+    for (const cursor of cursors) await cursor.close();
+  }
+}
+
+class Cursor {
+  readonly #path: string;
+  readonly #table: Table;
+  readonly #model: Model;
+  readonly #batches: AsyncGenerator<ReadTable<Table>>;
+  /** Read and not taken. */
+  #rows: ColumnBatch;
+  /** By column of names: the model's code for each of the file. */
+  #codes: (Int32Array | undefined)[] | undefined;
+
+  constructor(path: string, table: Table, model: Model) {
+    this.#path = path;
+    this.#table = table;
+    this.#model = model;
+    this.#batches = readInBatches(path, table);
+    this.#rows = {
+      table: table.name,
+      rows: 0,
+      columns: table.columns.map(({ type }) => createColumnArray(type, 0)),
+    };
+  }
+
+  /** Reads until it has all of a replication; returns the first of which there may be more. */
+  async wholeFrom(replication: number): Promise<number> {
+    const read = [this.#rows];
+    const last = () => replicationColumn(read[read.length - 1], this.#table).at(-1) ?? 0;
+    let isOver = false;
+    while (last() <= replication && !isOver) {
+      const { done = false, value } = await this.#batches.next();
+      if (!done) read.push(this.#coded(value));
+      isOver = done;
+    }
+    if (read.length > 1) this.#rows = joinedBatches(read);
+    return isOver ? Infinity : last();
+  }
+
+  take(from: number, to: number, isLast: boolean): ColumnBatch {
+    const rows = isLast ? this.#rows.rows : rowsBetween(this.#rows, this.#table, 0, to).rows;
+    const taken = slicedBatch(this.#rows, 0, rows);
+    const wrong = impossibleIn(taken, this.#table, this.#model, { from, to });
+    if (wrong !== undefined) throw damaged(this.#path, wrong);
+    this.#rows = slicedBatch(this.#rows, rows);
+    return taken;
+  }
+
+  async close(): Promise<void> {
+    await this.#batches.return(undefined);
+  }
+
+  /** A name that the model lacks gets a code that cannot be. */
+  #coded({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
+    this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {
+      if (dictionary === undefined) return undefined;
+      const codes = new Map(
+        dictionaries(this.#model)
+          [dictionary].map((own, code) => [own, code] as const)
+          .reverse(),
+      );
+      return Int32Array.from(names[name] ?? [], (own) => codes.get(own) ?? UNKNOWN);
+    });
+    const coded = this.#codes.map((codes, i) => {
+      const values: ColumnArray = columns[this.#table.columns[i].name];
+      return codes === undefined
+        ? values
+        : values.map((code) => (code === -1 ? -1 : (codes[code] ?? UNKNOWN)));
+    });
+    return { table: this.#table.name, rows, columns: coded };
+  }
+}
+
+const UNKNOWN = -2;

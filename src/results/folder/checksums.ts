@@ -1,0 +1,101 @@
+/** Which files belong to a result, and that each is as it was written. Those of a comparison include the lists of its variants. */
+import { createHash } from "node:crypto";
+import { closeSync, openSync, readdirSync, readSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { z } from "zod";
+import { damaged, onDisk, ResultsError } from "../results-error.ts";
+import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES, writeJson } from "../run-folder.ts";
+import { writeWhole } from "../whole-file.ts";
+import { isFolder, isThere, sizeOfFile, textOfFile } from "./entries.ts";
+
+/** A file, perhaps in a folder; no name leads elsewhere. */
+const LINE = /^([0-9a-f]{64}) {2}((?:[^./\\][^/\\]*\/)?[\w-][\w.-]*)$/;
+
+/** Writes run.json, and the checksums of all that is then in a new folder. */
+export function completeFolder(folder: string, manifest: unknown): void {
+  writeJson(folder, RUN_FILE, manifest);
+  const names = readdirSync(folder)
+    .sort()
+    .flatMap((entry) => {
+      if (isFolder(join(folder, entry))) return `${entry}/${CHECKSUMS_FILE}`;
+      return RUN_FILES.includes(entry) && entry !== CHECKSUMS_FILE ? entry : [];
+    });
+  const lines = names.map((name) => `${checksumOf(join(folder, name))}  ${name}\n`);
+  writeWhole(join(folder, CHECKSUMS_FILE), lines);
+}
+
+/** By the names of the files. ResultsError if there are none, or they cannot be read. */
+export function checksumsIn(folder: string): Map<string, string> {
+  const path = join(folder, CHECKSUMS_FILE);
+  if (!isThere(path))
+    throw new ResultsError(
+      `${path} is missing: the folder is incomplete, or of an earlier version of quorate`,
+    );
+  const lines = textOfFile(path).trimEnd().split("\n");
+  return new Map(
+    lines.map((line, i) => {
+      const [, checksum, name] = LINE.exec(line) ?? [];
+      if (name === undefined) throw damaged(path, `line ${i + 1} is no checksum of a file`);
+      return [name, checksum];
+    }),
+  );
+}
+
+/** Folders of variants among the files of a result. */
+export function variantsAmong(names: Iterable<string>): string[] {
+  return [...names].filter((name) => name.endsWith(`/${CHECKSUMS_FILE}`)).map(dirname);
+}
+
+/** The path of a file of a result, after all of it was compared with its checksum. ResultsError if it is not as it was written. */
+export function checked(folder: string, name: string): string {
+  const path = join(folder, name);
+  const checksum = checksumsIn(folder).get(name);
+  if (checksum === undefined) throw damaged(join(folder, CHECKSUMS_FILE), `it does not list ${name}`);
+  if (name.includes("/") && !isFolder(dirname(path))) throw damaged(dirname(path), "it is no folder");
+  if (checksumOf(path) !== checksum)
+    throw damaged(
+      path,
+      `it was changed, or is of another run; its checksum is not that in ${CHECKSUMS_FILE}`,
+    );
+  return path;
+}
+
+/** The folder of a variant, if it is the one that the comparison was made with. */
+export function checkedVariant(folder: string, variant: string): string {
+  return dirname(checked(folder, `${variant}/${CHECKSUMS_FILE}`));
+}
+
+/** Reads a JSON file that quorate wrote. ResultsError for anything else, which is not quoted. */
+export function readJson<T>(path: string, schema: z.ZodType<T>): T {
+  const text = textOfFile(path);
+  try {
+    return schema.parse(JSON.parse(text));
+  } catch (error) {
+    const [issue] = (error as Partial<z.ZodError>).issues ?? [];
+    const what = issue?.path.length ? issue.path.join(".").slice(0, 80) : "it";
+    throw damaged(path, `${what} is not what quorate writes`, error);
+  }
+}
+
+/** SHA-256, hex. */
+export function sha256(contents: Iterable<Uint8Array | string>): string {
+  const hash = createHash("sha256");
+  for (const content of contents) hash.update(content);
+  return hash.digest("hex");
+}
+
+function checksumOf(path: string): string {
+  const size = sizeOfFile(path);
+  return onDisk(path, "read", () => sha256(chunksOf(path, size)));
+}
+
+function* chunksOf(path: string, size: number): Generator<Uint8Array> {
+  const chunk = Buffer.allocUnsafe(Math.min(size + 1, 1 << 20));
+  const descriptor = openSync(path, "r");
+  try {
+    for (let read = readSync(descriptor, chunk); read > 0; read = readSync(descriptor, chunk))
+      yield chunk.subarray(0, read);
+  } finally {
+    closeSync(descriptor);
+  }
+}

@@ -1,0 +1,44 @@
+/** Small runs of each kind, and what their folders hold. */
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+
+/** With branches, a rule, a quorum called like its service, and a variant. */
+export const SITE = `horizon: 90d
+domains: {rack: {count: 3, failures: {outage: {mtbf: 2y, repair: 1h..4h}}}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    rebalancing: none
+    hosts: {esx: {count: 4, cpu: 8, memory: 64GiB, in: rack, failures: {crash: {mtbf: 60d}}}}
+    instances: {voter: {count: 3, apart: host, spread: rack}}
+services:
+  etcd: {quorum: {etcd: voter}, objective: 99%}
+variants:
+  five: {clusters.prod.hosts.esx.count: 5}
+`;
+
+/** What to type besides the file and `-n`. */
+export const COMMANDS = {
+  run: ["run"],
+  compare: ["compare"],
+  sweep: ["sweep", "--set", "clusters.prod.hosts.esx.count=4,5,6"],
+};
+
+/** By file of a result: its hash. Without what tells how long it took, and how it was asked for. */
+export function resultIn(folder: string): Record<string, string> {
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).sort();
+  const files = names.filter(
+    (name) =>
+      !/^unfinished|SHA256SUMS|request\.json|\.tmp$/.test(name) && statSync(join(folder, name)).isFile(),
+  );
+  const hashOf = (name: string) => {
+    const bytes = readFileSync(join(folder, name));
+    const content = name.endsWith("run.json")
+      ? JSON.stringify({ ...JSON.parse(String(bytes)), timing: 0 })
+      : bytes;
+    return createHash("sha256").update(content).digest("hex").slice(0, 12);
+  };
+  return Object.fromEntries(files.map((name) => [name, hashOf(name)]));
+}

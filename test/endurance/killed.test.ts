@@ -1,0 +1,115 @@
+/** Real processes, ended in every way there is: what was finished is kept, and going on comes to the run that was never stopped. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { cases, provedTest } from "../cases.ts";
+import {
+  finished,
+  PROGRAM,
+  quorate,
+  rowsWritten,
+  start,
+  twoOfThree,
+  writeScenario,
+} from "../end-to-end/quorate.ts";
+import { found } from "../found.ts";
+import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { uniforms } from "../statistics/random.ts";
+import { resultIn } from "./folders.ts";
+
+const inFolder = useTemporaryFolder();
+const QUIETLY = ["--no-report", "-q", "-w", "1"];
+const runOf = (replications: number, out: string, objective = "99%") => [
+  "run",
+  writeScenario(inFolder("small.yaml"), twoOfThree(objective)),
+  "--method",
+  "plain",
+  "-n",
+  `${replications}`,
+  "-o",
+  out,
+  ...QUIETLY,
+];
+const shell = (line: string, args: string[]) =>
+  spawn("bash", ["-c", line, "bash", process.execPath, PROGRAM, ...args], {
+    cwd: inFolder(),
+    detached: true,
+  });
+const runFile = () => JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
+
+test("kill -9 at moments chosen from a seed, also while it goes on", async () => {
+  const began = performance.now();
+  await finished(start(runOf(1500, "whole"), inFolder()));
+  const takes = performance.now() - began;
+  const uniform = uniforms("kill");
+  const wanted = cases(1) > 1 ? 100 : 2;
+  let [kills, runs] = [0, 0];
+  for (; kills < wanted; runs++) {
+    rmSync(inFolder("out"), { recursive: true, force: true });
+    for (let code: number | null = null; code === null; kills += Number(code === null)) {
+      const isBegun = ["unfinished/request.json", "run.json"].some((name) =>
+        existsSync(inFolder("out", name)),
+      );
+      const child = start(isBegun ? ["resume", "out", ...QUIETLY] : runOf(1500, "out"), inFolder());
+      const timer = setTimeout(() => kills < wanted && child.kill("SIGKILL"), uniform() * takes);
+      const ended = await finished(child);
+      clearTimeout(timer);
+      expect(ended.stderr).toBe("");
+      code = ended.code;
+    }
+    expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
+  }
+  found(`${kills} kills of ${runs} runs`);
+});
+
+/** As a terminal does: to all of a pipeline. */
+const toAll = (signal: NodeJS.Signals) => (child: ChildProcess) =>
+  process.kill(-(child.pid ?? Number.NaN), signal);
+
+async function expectKept(line: string, stop: (child: ChildProcess) => unknown, code: number): Promise<void> {
+  const child = shell(`trap : INT HUP TERM; ${line}; exit \${PIPESTATUS[0]}`, runOf(100_000_000, "out"));
+  const end = finished(child);
+  await rowsWritten(inFolder("out"));
+  const second = await quorate(runOf(5, "out"), inFolder());
+  expect([second.code, second.stderr]).toEqual([
+    2,
+    expect.stringMatching(/^out is in use by process \d+ on /),
+  ]);
+  await stop(child);
+  expect((await end).code).toBe(code);
+  const { interrupted, replications } = runFile();
+  expect([interrupted, replications.finished > 0]).toEqual([true, true]);
+  const all = replications.finished + 10;
+  await quorate(["resume", "out", "-n", `${all}`, ...QUIETLY], inFolder());
+  await quorate(runOf(all, "whole"), inFolder());
+  expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
+}
+
+test("Ctrl-C with a pipe, whose reader ends first, and handed on a second time as npm does", () =>
+  expectKept(
+    '"$@" 2>&1 | tee log',
+    async (child) => {
+      toAll("SIGINT")(child);
+      await sleep(20);
+      toAll("SIGINT")(child);
+    },
+    130,
+  ));
+
+provedTest.each([
+  ["SIGHUP", 129],
+  ["SIGTERM", 143],
+] as const)("%s", (signal, code) => expectKept('"$@" 2>&1 | cat', toAll(signal), code));
+
+test("a reader that is gone changes neither the result nor the exit code", async () => {
+  const args = runOf(200, "out", "99.99%").filter((word) => word !== "--no-report");
+  expect((await finished(shell(`"$@" 2>&1 | true; exit \${PIPESTATUS[0]}`, args))).code).toBe(99);
+  expect(existsSync(inFolder("out", "report.html"))).toBe(true);
+});
+
+test.runIf(existsSync("/dev/full"))("an answer that cannot be written is no success", async () => {
+  const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));
+  expect([code, stderr]).toEqual([2, "quorate: the output cannot be written (ENOSPC)\n"]);
+  expect(runFile().replications.finished).toBe(200);
+});
