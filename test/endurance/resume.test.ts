@@ -1,5 +1,6 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { writeReport } from "../../src/report/page/write.ts";
 import { completeFolder } from "../../src/results/folder/checksums.ts";
 import { stretchesIn, writePart } from "../../src/results/folder/part-file.ts";
 import { provedTest } from "../cases.ts";
@@ -122,6 +123,18 @@ test("branches, ranges, a variant, another horizon and further tables go on as t
   await typed(...asked, "--confidence", "90%", "-n", "5", "-o", "grown");
   await typed("resume", "grown", "-n", "12");
   expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+});
+
+test("a page of one result is not put beside the next", async () => {
+  await plain("run", "-n", "4", "-o", "out");
+  const page = writeReport(inFolder("out"));
+  // Its tables stay, so that reading them goes well.
+  completeFolder(inFolder("out"), {
+    ...JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8")),
+    seed: "2",
+  });
+  await expect(page).rejects.toThrow(/has got another result meanwhile/);
+  expect(existsSync(inFolder("out", "report.html"))).toBe(false);
 });
 
 test("parts of one run are never joined to another, nor dropped for it", async () => {

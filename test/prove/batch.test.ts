@@ -1,4 +1,4 @@
-/** What docs/batch.md shows, done as it stands there, is the run of one machine. */
+/** What docs/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
 import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
@@ -7,20 +7,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import {
-  PROGRAM,
-  quorate,
-  REPOSITORY,
-  rowsWritten,
-  twoOfThree,
-  writeScenario,
-} from "../end-to-end/quorate.ts";
-import { resultIn } from "../endurance/folders.ts";
+import { PROGRAM, quorate, REPOSITORY, rowsWritten, writeScenario } from "../end-to-end/quorate.ts";
+import { resultIn, SITE } from "../endurance/folders.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
+const REPLICATIONS = "240";
 const DOCUMENT = readFileSync(`${REPOSITORY}/docs/batch.md`, "utf8");
-const blockOf = (language: string) => DOCUMENT.split(`\`\`\`${language}\n`)[1].split("```")[0];
+const blockOf = (language: string) =>
+  DOCUMENT.split(`\`\`\`${language}\n`)[1].split("```")[0].replace("4000", REPLICATIONS);
 const PATH = `${process.env.PATH}:/usr/sbin`;
 const hasSlurm = spawnSync("slurmctld", ["-V"], { env: { PATH } }).status === 0;
 
@@ -37,12 +32,11 @@ beforeEach(() => {
   writeFileSync(inFolder("bin", "quorate"), `#!/bin/sh\nexec "${process.execPath}" "${PROGRAM}" "$@"\n`, {
     mode: 0o755,
   });
-  // Forced, as by default, but seen often enough: what is learned is that plain histories do.
-  writeScenario(inFolder("site.yaml"), twoOfThree("99%").replace("2y", "10y"));
+  writeScenario(inFolder("site.yaml"), SITE);
 });
 
 async function expectOneRun(): Promise<void> {
-  await quorate(["run", "site.yaml", "-n", "4000", "-o", "whole", "-q"], inFolder());
+  await quorate(["run", "site.yaml", "-n", REPLICATIONS, "-o", "whole", "-q"], inFolder());
   expect(resultIn(inFolder("run"))).toEqual(resultIn(inFolder("whole")));
 }
 

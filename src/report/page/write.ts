@@ -1,6 +1,7 @@
 /** The page of a run or a comparison: reads its folder, simulates its worst history again, and writes report.html. */
 import { join } from "node:path";
 import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
+import { stillTheSame } from "../../results/folder/checksums.ts";
 import { REPORT_FILE } from "../../results/run-folder.ts";
 import { writeWhole } from "../../results/whole-file.ts";
 import { foldedLines } from "../account/event-text.ts";
@@ -19,11 +20,13 @@ export async function writeReport(
   folder: string,
   file = join(folder, REPORT_FILE),
 ): Promise<{ readonly file: string; readonly size: number }> {
+  const check = stillTheSame(folder);
   const results = await readResults(folder);
   const text =
     results.kind === "run"
       ? runPage(await told(results.run, commandsForRun(results.run)))
       : comparisonPage(await several(results, folder));
+  check();
   writeWhole(file, [text]);
   return { file, size: Buffer.byteLength(text) };
 }

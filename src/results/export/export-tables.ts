@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { ArrowTableFile } from "../arrow-table-file.ts";
+import { stillTheSame } from "../folder/checksums.ts";
 import { isFolder, isThere, makeFolders, removeIfEmpty } from "../folder/entries.ts";
 import { onDisk, ResultsError } from "../results-error.ts";
 import { WholeFile } from "../whole-file.ts";
@@ -42,6 +43,7 @@ export async function exportTables(
   tables: readonly RunTable[],
   { format, folder, signal, onProgress }: ExportOptions,
 ): Promise<ExportedTable[]> {
+  const checks = tables.map(({ path }) => stillTheSame(dirname(path)));
   const made: string[] = [];
   const files: WholeFile[] = [];
   const exported: ExportedTable[] = [];
@@ -55,6 +57,7 @@ export async function exportTables(
       const rows = await exportTable(table, file, { format, folder, signal, onProgress });
       exported.push({ path: file.path, rows, bytes: file.bytes });
     }
+    for (const check of checks) check();
     // So that those of an earlier export are never beside new ones.
     for (const { path } of files) onDisk(path, "written", () => rmSync(path, { force: true }));
     for (const file of files) file.rename();

@@ -65,6 +65,16 @@ export function checkedVariant(folder: string, variant: string): string {
   return dirname(checked(folder, `${variant}/${CHECKSUMS_FILE}`));
 }
 
+/** For what is made from a result and put beside it. Returns a check, which throws a ResultsError if the folder has another result by then. */
+export function stillTheSame(folder: string): () => void {
+  const path = join(folder, CHECKSUMS_FILE);
+  const now = () => isThere(path) && textOfFile(path);
+  const before = now();
+  return () => {
+    if (now() !== before) throw new ResultsError(`${folder} has got another result meanwhile; do it again`);
+  };
+}
+
 /** Reads a JSON file that quorate wrote. ResultsError for anything else, which is not quoted. */
 export function readJson<T>(path: string, schema: z.ZodType<T>): T {
   const text = textOfFile(path);
