@@ -1,27 +1,26 @@
 /** `quorate fit`: lifetime and repair-time distributions from a log of failures. */
 import { writeFileSync } from "node:fs";
 import { type Command, Option } from "commander";
-import type { Column, GivenColumns, Role } from "../fit/columns.ts";
+import type { GivenColumns } from "../fit/columns.ts";
 import type { Reading } from "../fit/observed.ts";
-import type { Table } from "../fit/table.ts";
-import type { Timestamp } from "../fit/timestamp.ts";
 import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { UsageError } from "../usage-error.ts";
+import { fromLogFile } from "./input/log.ts";
+import { readScenarios } from "./input/scenarios.ts";
+import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
 import {
   parsePercentage,
   parsePopulation,
   parseSeed,
   parseSimulations,
-  parseTimestampText,
   parseUnitOfTime,
 } from "./options/values.ts";
 
-interface FitArguments extends GivenColumns {
+interface FitArguments extends GivenColumns, LogArguments {
   readonly unit?: string;
-  readonly from?: Timestamp;
-  readonly until?: Timestamp;
+  readonly scenario?: string;
   readonly population?: number;
   readonly confidence: number;
   readonly seed: string;
@@ -31,15 +30,12 @@ interface FitArguments extends GivenColumns {
 }
 
 export function register(program: Command): void {
-  program
+  const command = program
     .command("fit")
     .description("fit lifetime and repair-time distributions to a log of failures")
-    .argument("<file>", "CSV file with a header line")
-    .option("--start <column>", "log of outages: when each began (ISO 8601 or epoch)")
-    .option("--end <column>", "log of outages: when each ended; empty: not yet")
-    .option("--part <column>", "log of outages: what failed")
-    .option("--from <time>", "when all parts were put into operation", parseTimestampText)
-    .option("--until <time>", "end of observation (default: last time in the log)", parseTimestampText)
+    .argument("<file>", "tickets or durations as CSV, a range of Prometheus, a status page's incidents.json");
+  addLogOptions(command, "when all parts were put into operation")
+    .option("--scenario <file>", "only its hosts count; with --from, those that never failed too")
     .option("--population <number>", "parts in all, with those that never failed", parsePopulation)
     .option("--column <column>", "durations instead of a log of outages")
     .option("-u, --unit <unit>", "unit of durations without one: s, min, h, d, y", parseUnitOfTime)
@@ -59,18 +55,18 @@ export function register(program: Command): void {
 }
 
 const HELP = `
-Columns that are not named are found by usual names. What is computed:
-docs/fitting.md.
+Columns that are not named are found by usual names. What is read: docs/logs.md.
+What is computed: docs/fitting.md.
 
 Examples:
   quorate fit examples/synthetic-outages.csv
+  quorate fit tickets.csv --zone CET --scenario my-site.yaml --from 2023-01-01
   quorate fit outages.csv --start down_at --end up_at --part host
   quorate fit disks.csv --column ttf --unit h --censored running`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
-  const { readTable } = await import("../fit/table.ts");
   const { analyse } = await import("../fit/analysis.ts");
-  const reading = await read(readTable(file), options);
+  const reading = await read(file, options);
   const { confidence, seed, simulations, fragment } = options;
   tellIfLong(reading);
   const analyses = reading.observed
@@ -105,12 +101,21 @@ function tellIfLong({ observed }: Reading): void {
   );
 }
 
-const OUTAGE_OPTIONS = ["start", "end", "part", "from", "until", "population"] as const;
+const OUTAGE_OPTIONS = [
+  "start",
+  "end",
+  "part",
+  "zone",
+  "dates",
+  "from",
+  "until",
+  "scenario",
+  "population",
+] as const;
 const DURATION_OPTIONS = ["column", "censored", "count", "unit"] as const;
 
 /** A log of outages when it has a start and an end; else durations. */
-async function read(table: Table, options: FitArguments): Promise<Reading> {
-  const { columnOf } = await import("../fit/columns.ts");
+async function read(file: string, options: FitArguments): Promise<Reading> {
   const outageOption = OUTAGE_OPTIONS.find((name) => options[name] !== undefined);
   const durationOption = DURATION_OPTIONS.find((name) => options[name] !== undefined);
   if (outageOption !== undefined && durationOption !== undefined) {
@@ -118,34 +123,21 @@ async function read(table: Table, options: FitArguments): Promise<Reading> {
       `--${outageOption} is for a log of outages, --${durationOption} for a column of durations; give one or the other`,
     );
   }
-  const column = (role: Role): Column | undefined => columnOf(table, role, given(options));
-  if (durationOption === undefined) {
-    const start = column("start");
-    const end = column("end");
-    if (start !== undefined && end !== undefined) {
-      const { readOutages } = await import("../fit/outages.ts");
-      const { from, until, population } = options;
-      return readOutages(table, { start, end, part: column("part") }, { from, until, population });
-    }
-    if (outageOption !== undefined) throw missing(table, start === undefined ? "start" : "end");
-  }
-  const durations = column("column");
-  if (durations === undefined) throw missing(table, undefined);
   const { readDurations } = await import("../fit/durations.ts");
-  return readDurations(table, durations, given(options), options.unit);
-}
-
-function given({ start, end, part, column, censored, count }: FitArguments): GivenColumns {
-  return { start, end, part, column, censored, count };
-}
-
-function missing({ file, csv }: Table, role: "start" | "end" | undefined): UsageError {
-  const names = `columns: ${csv.header.cells.join(", ")}`;
-  return new UsageError(
-    role === undefined
-      ? `${file}: no column has a usual name; say --start and --end for a log of outages, or --column for durations (${names})`
-      : `${file}: which column is the ${role} of an outage? --${role} says it (${names})`,
-  );
+  const { readOutages } = await import("../fit/outages.ts");
+  const { LogError } = await import("../logs/problems.ts");
+  const { readLog } = await import("../logs/read.ts");
+  const { scenario, population, column, censored, count, unit } = options;
+  const [site] = await readScenarios(scenario === undefined ? [] : [scenario], {}, { variant: undefined });
+  const fleet = { ...periodOf(options), population, hosts: site?.model.hosts };
+  return fromLogFile(file, (text) => {
+    try {
+      if (durationOption === undefined) return readOutages(readLog(text, logOptionsOf(options)), fleet);
+    } catch (error) {
+      if (!(error instanceof LogError && error.isNoLog) || outageOption !== undefined) throw error;
+    }
+    return readDurations(text, { column, censored, count }, unit);
+  });
 }
 
 function write(file: string, text: string): void {

@@ -4,14 +4,15 @@ import { formatCount } from "../format/format.ts";
 import { StateArrays } from "../kernel/arrays.ts";
 import * as kernel from "../kernel/distributions.ts";
 import { Streams } from "../kernel/streams.ts";
+import { WITHIN_RANGE } from "../scenario/unknowns/range.ts";
 import type { FamilyName, Point } from "../statistics/fit/family.ts";
-import { type Fit, fitFamilies, isBounded } from "../statistics/fit/fit.ts";
+import { type Fit, fitFamilies, fitFamily, isBounded } from "../statistics/fit/fit.ts";
 import {
   type GoodnessOfFit,
   goodnessOfFit,
   type SimulationDraws,
 } from "../statistics/fit/goodness-of-fit.ts";
-import { type Lifetimes, lifetimes, totalTime } from "../statistics/fit/lifetimes.ts";
+import { type Lifetimes, lifetimes, longestOf, totalTime } from "../statistics/fit/lifetimes.ts";
 import type { Interval } from "../statistics/interval.ts";
 import { poissonRateInterval } from "../statistics/rate.ts";
 import type { Observed } from "./observed.ts";
@@ -38,6 +39,8 @@ export type Verdict =
   | { readonly kind: "too-few"; readonly take: TestedFit }
   /** `take` fits, and so do those of `others` that the data hardly tell from it */
   | { readonly kind: "fits"; readonly take: TestedFit; readonly others: readonly TestedFit[] }
+  /** the mean of `best` lies in a tail that nobody saw: the exponential is taken, whose mean the data do tell */
+  | { readonly kind: "beyond"; readonly take: TestedFit; readonly best: TestedFit }
   /** no family is compatible with the data; `take` is the nearest */
   | { readonly kind: "none-fits"; readonly take: TestedFit };
 
@@ -66,6 +69,10 @@ export const FITS_ABOVE = 0.05;
 /** Differences of AIC: up to the first a family is about as good, beyond the second there is nothing for it. */
 const AIC_CLOSE = 2;
 const AIC_HOPELESS = 10;
+
+/** A mean is believed up to so many times the longest time seen, or the time under observation for each failure. */
+const BEYOND_LONGEST = 10;
+const BEYOND_EXPONENTIAL = 3;
 
 /** With fewer different durations than this share of all, they have been rounded so much that the test notices. */
 const FEW_DISTINCT = 0.5;
@@ -159,9 +166,19 @@ export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): Verdict 
   const isFitting = (fit: TestedFit) => !(fit.goodness.p <= FITS_ABOVE);
   const [best] = fits;
   const take = fits.find((fit) => isFitting(fit) && fit.aic - best.aic <= AIC_HOPELESS);
+  if (isBeyond(take ?? best, exponential, data))
+    return { kind: "beyond", take: exponential, best: take ?? best };
   if (take === undefined) return { kind: "none-fits", take: best };
   const others = fits.filter((fit) => fit !== take && isFitting(fit) && fit.aic - take.aic <= AIC_CLOSE);
   return { kind: "fits", take, others };
+}
+
+/** Whether a family's mean may be far above all times seen, and far above what a constant hazard gives. */
+function isBeyond({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
+  const most = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
+  if (family.parameters === 1) return false;
+  // At a confidence of its own, so that what is proposed does not hang on how intervals are shown.
+  return !((fitFamily(family, data, WITHIN_RANGE)?.mean ?? mean).upper <= most);
 }
 
 /** The distribution as the simulator draws from it. */

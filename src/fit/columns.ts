@@ -1,32 +1,18 @@
-/** Which column holds what: as told, else by the names that such columns usually have. */
+/** Which column of a table of durations holds what: as told, else by the names that such columns usually have. */
 
-import { suggestion } from "../text/nearest.ts";
-import { UsageError } from "../usage-error.ts";
-import type { Table } from "./table.ts";
+import type { Column as Named } from "../logs/log.ts";
 
-export type Role = "start" | "end" | "part" | "column" | "censored" | "count";
+export type Role = "column" | "censored" | "count";
 
-/** What the person said on the command line: `--start`, `--column` and so on. */
+/** What the person said on the command line: `--column` and so on. */
 export type GivenColumns = Partial<Record<Role, string>>;
 
-export interface Column {
-  readonly role: Role;
-  readonly name: string;
+export interface Column extends Named {
   readonly index: number;
-  /** found by its name rather than told */
-  readonly isGuessed: boolean;
 }
 
 /** Usual names, likely ones first; compared in lower case with anything but letters and digits as `_`. */
 const USUAL_NAMES: Readonly<Record<Role, readonly string[]>> = {
-  start:
-    words(`start started start_time started_at start_date start_timestamp begin began begin_time outage_start
-    failure_start downtime_start failed_at failure_time down_at down_since went_down opened opened_at from fail_time`),
-  end: words(`end ended end_time ended_at end_date end_timestamp finish finished outage_end failure_end downtime_end
-    repaired repaired_at restored restored_at resolved resolved_at recovered recovered_at up_at came_up closed closed_at
-    until to fix_time`),
-  part: words(`part component host hostname host_name node node_name nodename nodenum server machine machine_id device
-    unit serial serial_number asset asset_id instance vm disk system name`),
   column:
     words(`ttf tbf time_to_failure time_between_failures lifetime life time_to_event survival uptime operating_time
     ttr time_to_repair time_to_restore time_to_recover time_to_recovery repair_time repair restore_time recovery_time
@@ -67,15 +53,12 @@ const UNIT_NAMES: Readonly<Record<string, string>> = {
   years: "y",
 };
 
-/** The column of a role, or undefined when none was told and none has a usual name. UsageError for one that is not there. */
-export function columnOf({ file, csv }: Table, role: Role, given: GivenColumns): Column | undefined {
-  const names = csv.header.cells;
+/** The column of a role, or undefined when none has the name that was told, or a usual one. */
+export function columnOf(names: readonly string[], role: Role, given: GivenColumns): Column | undefined {
   const told = given[role];
   if (told !== undefined) {
     const index = names.indexOf(told);
-    if (index >= 0) return { role, name: told, index, isGuessed: false };
-    const known = suggestion(told, names);
-    throw new UsageError(`${file} has no column ${JSON.stringify(told)} (--${role}); ${known}`);
+    return index < 0 ? undefined : { role, name: told, index, isGuessed: false };
   }
   const taken = new Set(Object.values(given));
   const plain = names.map((name) => (role === "column" ? withoutUnit(name).name : normal(name)));
@@ -88,7 +71,8 @@ export function columnOf({ file, csv }: Table, role: Role, given: GivenColumns):
 
 /** The unit that a column's name says: `s` of `downtime_s`, `h` of `hours` and `TTF (h)`. */
 export function unitOfName(name: string): string | undefined {
-  return withoutUnit(name).unit ?? UNIT_NAMES[normal(name)];
+  const plain = normal(name);
+  return withoutUnit(name).unit ?? (Object.hasOwn(UNIT_NAMES, plain) ? UNIT_NAMES[plain] : undefined);
 }
 
 export function isRepairColumn(name: string): boolean {

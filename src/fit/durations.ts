@@ -1,9 +1,10 @@
 /** A column of durations, with what was cut off and how often each was seen. */
 
 import { formatCount } from "../format/format.ts";
-import type { CsvRow } from "../text/csv.ts";
+import { BEGINNING, type Cell, Problems, quoted } from "../logs/problems.ts";
+import { type CsvRow, parseCsv } from "../text/csv.ts";
 import { parseUnit, YEAR } from "../text/units.ts";
-import { UsageError } from "../usage-error.ts";
+import { shortened } from "../text/visible.ts";
 import {
   type Column,
   columnOf,
@@ -13,7 +14,6 @@ import {
   unitOfName,
 } from "./columns.ts";
 import type { Reading } from "./observed.ts";
-import { CellProblems, type Table } from "./table.ts";
 
 /** Most durations, as many as an `empirical` distribution may have. */
 export const OBSERVATIONS_MAX = 1_000_000;
@@ -21,42 +21,54 @@ export const OBSERVATIONS_MAX = 1_000_000;
 /** s; longer ones are mistakes in the unit. */
 const DURATION_MAX = 30_000 * YEAR;
 
-const NUMBER = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
+const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 
-export function readDurations(
-  table: Table,
-  column: Column,
-  given: GivenColumns,
-  givenUnit: string | undefined,
-): Reading {
-  const censoring = columnOf(table, "censored", given);
-  const counting = columnOf(table, "count", given);
+/** No duration has more characters. */
+const LENGTH_MAX = 40;
+
+/** Throws LogError, which is of no log if there is no column of durations. */
+export function readDurations(text: string, given: GivenColumns, givenUnit: string | undefined): Reading {
+  const problems = new Problems(text, "command");
+  const csv = parseCsv(text, (names) => columnOf(names, "column", given) !== undefined);
+  if ("message" in csv) throw problems.fatal({ text: "", offset: csv.offset }, csv.message);
+  const names = csv.header.cells;
+  const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
+    const [found, told] = [columnOf(names, role, given), given[role]];
+    if (found === undefined && told !== undefined) throw problems.noColumn(told, names);
+    return found;
+  });
+  if (column === undefined) {
+    const remedy = "say --start and --end for a log of outages, or --column for durations";
+    throw problems.fatal(BEGINNING, `no column has a usual name; ${remedy}`, true);
+  }
+  if (csv.rows.length === 0) throw problems.fatal(BEGINNING, "there are no rows below the header");
   const unit = givenUnit ?? unitOfName(column.name);
-  const problems = new CellProblems(table);
   const ended: number[] = [];
   const censored: number[] = [];
-  for (const row of table.csv.rows) {
-    const duration = durationIn(row, column, unit, problems);
-    const isCensored = censoring !== undefined && censoredIn(row, censoring, problems);
-    const count = counting === undefined ? 1 : countIn(row, counting, problems);
+  for (const row of csv.rows) {
+    const duration = durationIn(cellOf(row, column), unit, problems);
+    const isCensored = censoring !== undefined && censoredIn(cellOf(row, censoring), problems);
+    const count = counting === undefined ? 1 : countIn(cellOf(row, counting), problems);
     const target = isCensored ? censored : ended;
-    if (ended.length + censored.length + count > OBSERVATIONS_MAX) {
-      throw new UsageError(`${table.file} has more than ${formatCount(OBSERVATIONS_MAX)} durations`);
-    }
+    if (ended.length + censored.length + count > OBSERVATIONS_MAX)
+      throw problems.fatal(
+        cellOf(row, column),
+        `there are more than ${formatCount(OBSERVATIONS_MAX)} durations`,
+      );
     for (let i = 0; i < count; i++) target.push(duration);
   }
   problems.check();
-  if (ended.length + censored.length === 0) throw new UsageError(`all counts in ${table.file} are 0`);
+  if (ended.length + censored.length === 0) throw problems.fatal(BEGINNING, "all counts are 0");
   const isRepair = isRepairColumn(column.name);
   const total = ended.length + censored.length;
   return {
     summary: `${formatCount(total)} duration${total === 1 ? "" : "s"}`,
     columns: [column, censoring, counting].flatMap((one) => one ?? []),
-    notes: notesOn(table, column, censoring, givenUnit, unit),
+    notes: notesOn(names, column, censoring, givenUnit, unit),
     observed: [
       {
         key: isRepair ? "repair" : "lifetime",
-        title: column.name,
+        title: shortened(column.name, LENGTH_MAX),
         ended,
         censored,
         unit: unit ?? "s",
@@ -69,7 +81,7 @@ export function readDurations(
 }
 
 function notesOn(
-  table: Table,
+  names: readonly string[],
   column: Column,
   censoring: Column | undefined,
   givenUnit: string | undefined,
@@ -79,63 +91,57 @@ function notesOn(
   if (givenUnit === undefined && unit !== undefined) {
     notes.push(`Numbers are taken in ${unit}, as the column's name says; --unit says otherwise.`);
   }
-  const event = table.csv.header.cells.find((name) => name !== column.name && isEventColumn(name));
+  const event = names.find((name) => name !== column.name && isEventColumn(name));
   if (censoring === undefined && event !== undefined) {
     notes.push(
-      `The column ${JSON.stringify(event)} is not used: all durations are taken as ended. What was still running belongs in a column of true or 1 for --censored.`,
+      `The column ${quoted(event)} is not used: all durations are taken as ended. What was still running belongs in a column of true or 1 for --censored.`,
     );
   }
   return notes;
 }
 
+function cellOf({ cells, offsets }: CsvRow, { index }: Column): Cell {
+  return { text: cells[index] ?? "", offset: offsets[index] ?? offsets[0] };
+}
+
 /** In s; NaN after a problem. */
-function durationIn(
-  row: CsvRow,
-  { index }: Column,
-  unit: string | undefined,
-  problems: CellProblems,
-): number {
-  const text = row.cells[index] ?? "";
+function durationIn(cell: Cell, unit: string | undefined, problems: Problems): number {
+  const { text } = cell;
   const fail = (message: string) => {
-    problems.add(row, index, message);
+    problems.add(cell, message);
     return Number.NaN;
   };
   if (text === "") return fail("the duration is missing");
+  const noDuration = () =>
+    fail(`${quoted(text)} is not a duration; write a number and a unit: 90min, 3h, 2d`);
+  if (text.length > LENGTH_MAX) return noDuration();
   if (/^\d+,\d+$/.test(text)) return fail(`${text} has a comma; write ${text.replace(",", ".")}`);
   const isNumber = NUMBER.test(text);
   if (isNumber && unit === undefined)
     return fail(`${text} has no unit; say which with --unit, such as --unit h`);
   const parsed = parseUnit(isNumber ? `${text}${unit}` : text, "duration");
-  if ("problem" in parsed) return fail(parsed.problem);
-  if (parsed.value < 0) return fail(`${text} is negative; a duration is 0 or more`);
-  return parsed.value > DURATION_MAX ? fail(`${text} is too long; the most is 30,000 years`) : parsed.value;
+  if ("problem" in parsed) return noDuration();
+  if (parsed.value < 0) return fail(`${quoted(text)} is negative; a duration is 0 or more`);
+  return parsed.value > DURATION_MAX
+    ? fail(`${quoted(text)} is too long; the most is 30,000 years`)
+    : parsed.value;
 }
 
 const YES = ["true", "t", "yes", "y", "1", "censored", "running", "suspended", "s", "c"];
 const NO = ["false", "f", "no", "n", "0", ""];
 
-function censoredIn(row: CsvRow, { index }: Column, problems: CellProblems): boolean {
-  const text = row.cells[index] ?? "";
-  if (YES.includes(text.toLowerCase())) return true;
-  if (!NO.includes(text.toLowerCase())) {
-    const said = JSON.stringify(text);
-    problems.add(
-      row,
-      index,
-      `${said} does not say whether it is censored; write true, yes or 1, or false, no or 0`,
-    );
+function censoredIn(cell: Cell, problems: Problems): boolean {
+  const word = cell.text.toLowerCase();
+  if (!YES.includes(word) && !NO.includes(word)) {
+    const remedy = "write true, yes or 1, or false, no or 0";
+    problems.add(cell, `${quoted(cell.text)} does not say whether it is censored; ${remedy}`);
   }
-  return false;
+  return YES.includes(word);
 }
 
-function countIn(row: CsvRow, { index }: Column, problems: CellProblems): number {
-  const text = row.cells[index] ?? "";
-  const count = Number(text);
-  if (text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
-  problems.add(
-    row,
-    index,
-    `${JSON.stringify(text)} is not a count; a whole number from 0 to ${OBSERVATIONS_MAX}`,
-  );
+function countIn(cell: Cell, problems: Problems): number {
+  const count = Number(cell.text);
+  if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
+  problems.add(cell, `${quoted(cell.text)} is not a count; a whole number from 0 to ${OBSERVATIONS_MAX}`);
   return 0;
 }

@@ -3,6 +3,9 @@
 import { RATIO_MAX, WITHIN_RANGE } from "../scenario/unknowns/range.ts";
 import { normalQuantile } from "../statistics/distributions.ts";
 import { type Fit, fitFamily } from "../statistics/fit/fit.ts";
+import { totalTime } from "../statistics/fit/lifetimes.ts";
+import { poissonRateInterval } from "../statistics/rate.ts";
+import { YEAR } from "../text/units.ts";
 import type { Analysis } from "./analysis.ts";
 
 /** Digits of a parameter: enough that rounding is nothing beside the interval of any log of failures. */
@@ -98,12 +101,28 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
     if (analysis.verdict.kind === "nothing-ended")
       return [`# ${key}: nothing was seen to end, so nothing can be fitted`];
     if (value === undefined) return [`# ${key}: the fitted distribution is beyond what a scenario accepts`];
+    const share = key === "lifetime" ? yearlyShare(analysis) : undefined;
     // A log has the times from repair to failure, whatever was restarted between them.
-    const lines = [`${key}: ${value}`, ...(key === "lifetime" ? ["renewed: repair"] : [])];
+    const renewed = key === "lifetime" ? ["renewed: repair"] : [];
+    const lines = share === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${share}`];
     if (analysis.verdict.kind === "none-fits") return [`# no family fits; this is the nearest`, ...lines];
     if (analysis.verdict.kind === "too-few") return ["# too few to tell which family is right", ...lines];
+    if (analysis.verdict.kind === "beyond") return ["# too short a log to tell more than a rate", ...lines];
     return lines;
   });
+}
+
+/** Nobody has seen anything last so long, s. */
+const LIFETIME_MAX = 200 * YEAR;
+
+/** Of many parts of which few failed the data tell what share fails in a year, not how long one lasts; undefined of others. */
+function yearlyShare({ verdict, data }: Analysis): string | undefined {
+  if (!("take" in verdict) || data === undefined) return undefined;
+  if (!((fitFamily(verdict.take.family, data, WITHIN_RANGE)?.mean.upper ?? 0) > LIFETIME_MAX))
+    return undefined;
+  const { lower, upper } = poissonRateInterval(data.ended.length, totalTime(data) / YEAR, WITHIN_RANGE);
+  const [least, most] = [lower, upper].map((rate) => Number((-100 * Math.expm1(-rate)).toPrecision(3)));
+  return `{unknown: ${least}%..${most}%}`;
 }
 
 /** `213.4d`: a number and a unit that a scenario reads, to so many digits. */

@@ -1,3 +1,5 @@
+import type { Column } from "../logs/log.ts";
+
 /** What a file tells of one kind of time, before anything is fitted. Times in s, 0 allowed. */
 export interface Observed {
   /** the key of a scenario that takes its distribution */
@@ -16,7 +18,7 @@ export interface Observed {
 export interface Reading {
   /** `84 outages of 12 parts`, one line */
   readonly summary: string;
-  readonly columns: readonly { readonly role: string; readonly name: string; readonly isGuessed: boolean }[];
+  readonly columns: readonly Column[];
   readonly notes: readonly string[];
   readonly observed: readonly Observed[];
 }

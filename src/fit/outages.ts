@@ -1,72 +1,68 @@
-/** A log of outages: start and end of each, by part. Gives operating times between failures, and repair times. */
+/** A log of outages as operating times between failures, and repair times. */
 
 import { formatCount } from "../format/format.ts";
-import type { CsvRow } from "../text/csv.ts";
+import { formatMoment } from "../format/moment.ts";
+import { counted, type Log, type Period } from "../logs/log.ts";
+import { namesIn, type Outage, outagesByPart } from "../logs/outages.ts";
+import { partFinder } from "../logs/part-names.ts";
+import { someQuoted } from "../logs/problems.ts";
+import type { Host } from "../model/hosts.ts";
+import { hostSpellings } from "../text/host-names.ts";
 import { UsageError } from "../usage-error.ts";
-import type { Column } from "./columns.ts";
 import type { Reading } from "./observed.ts";
-import { CellProblems, type Table } from "./table.ts";
-import { parseTimestamp, type Timestamp, timestampText } from "./timestamp.ts";
 
-export interface OutageColumns {
-  readonly start: Column;
-  readonly end: Column;
-  readonly part: Column | undefined;
+/** What was observed, as far as a person says it; times in s since 1970. */
+export interface Fleet {
+  /** When all parts were put into operation, and the end of observation. */
+  readonly from?: number;
+  readonly until?: number;
+  /** How many parts there were, those included that never failed. */
+  readonly population?: number;
+  /** Those of a scenario: nothing else counts. */
+  readonly hosts?: readonly Pick<Host, "name" | "cluster">[];
 }
 
-export interface ObservationWindow {
-  /** when all parts were put into operation, if that is known */
-  readonly from: Timestamp | undefined;
-  /** end of observation; undefined: the last time in the log */
-  readonly until: Timestamp | undefined;
-  /** how many parts there were, those included that never failed */
-  readonly population: number | undefined;
+interface Times {
+  readonly ended: number[];
+  readonly censored: number[];
 }
 
-interface Outage {
-  readonly row: CsvRow;
-  readonly part: string;
-  readonly start: number;
-  /** Infinity: not yet over */
-  readonly end: number;
-}
-
-/** What happened to the outages of one part that needs telling. */
-interface Tally {
-  merged: number;
-  late: number;
-}
-
-export function readOutages(table: Table, columns: OutageColumns, window: ObservationWindow): Reading {
-  if (window.population !== undefined && window.from === undefined) {
+/** UsageError for what does not fit together. */
+export function readOutages(log: Log, fleet: Fleet): Reading {
+  if (fleet.population !== undefined && fleet.from === undefined && log.watched === undefined)
     throw new UsageError("--population needs --from: when its parts were put into operation");
+  const { byPart, watched, unknown, notes } = outagesByPart(log, partOf(log, fleet));
+  if (byPart.size === 0)
+    throw new UsageError(`no name in the log is a host of the scenario: ${someQuoted(unknown)}`);
+  const from = fleet.from ?? (watched === undefined ? -Infinity : log.first);
+  const until = fleet.until ?? log.last;
+  const uptimes: Times = { ended: [], censored: [] };
+  const repairs: Times = { ended: [], censored: [] };
+  let [count, outside, failed] = [0, 0, 0];
+  for (const [part, outages] of byPart) {
+    const own = watched?.get(part) ?? { from, until };
+    const period = { from: Math.max(from, own.from), until: Math.min(until, own.until) };
+    const history = outages.filter(({ start }) => start >= period.from && start <= period.until);
+    addHistory(history, period, uptimes, repairs);
+    count += history.length;
+    outside += outages.length - history.length;
+    failed += Math.min(1, history.length);
   }
-  const problems = new CellProblems(table);
-  const { outages, times } = readRows(table, columns, problems);
-  problems.check();
-  const until = window.until?.seconds ?? times.last;
-  const tally: Tally = { merged: 0, late: 0 };
-  const histories = byComponent(outages).map((own) => merged(own, until, columns, problems, tally));
-  checkWindow(outages, columns, window, problems);
-  problems.check();
-
-  const uptimes = { ended: [] as number[], censored: [] as number[] };
-  const repairs = { ended: [] as number[], censored: [] as number[] };
-  for (const history of histories) addHistory(history, window.from?.seconds, until, uptimes, repairs);
-  const seen = histories.filter((history) => history.length > 0).length;
-  const population = window.population ?? seen;
-  if (population < seen) {
-    throw new UsageError(
-      `--population ${population} is less than the ${seen} parts that failed in ${table.file}`,
-    );
-  }
-  for (let i = seen; i < population; i++) uptimes.censored.push(until - (window.from?.seconds ?? until));
-  const count = histories.reduce((total, history) => total + history.length, 0);
-  const isAnyOpen = repairs.censored.length > 0;
+  const population = fleet.population ?? populationOf(byPart, fleet, log);
+  if (population < byPart.size)
+    throw new UsageError(`--population ${population} is less than the ${byPart.size} parts in the log`);
+  for (let i = byPart.size; i < population && from < until; i++) uptimes.censored.push(until - from);
   return {
-    summary: `${counted(count, "outage")} of ${counted(seen, "part")}${population > seen ? ` out of ${formatCount(population)}` : ""}, until ${timestampText(until)}`,
-    columns: [columns.start, columns.end, columns.part].flatMap((one) => one ?? []),
-    notes: notesOn(columns, window, times.withoutZone, tally, seen, isAnyOpen),
+    summary: `${counted(count, "outage")} of ${counted(failed, "part")}${population > failed ? ` out of ${formatCount(population)}` : ""}, until ${formatMoment(until)}`,
+    columns: log.columns.filter(({ role }) => role !== "cause"),
+    notes: [
+      ...log.notes,
+      ...namesNotes(log, byPart.size, unknown),
+      ...notes,
+      ...(outside > 0 ? [`Left out: ${counted(outside, "outage")} before or after the time observed.`] : []),
+      ...(from === -Infinity ? [UNKNOWN_AGE] : []),
+      ...log.assumed,
+    ],
     observed: [
       {
         key: "lifetime",
@@ -86,143 +82,54 @@ export function readOutages(table: Table, columns: OutageColumns, window: Observ
   };
 }
 
-function readRows(table: Table, columns: OutageColumns, problems: CellProblems) {
-  const { start: startColumn, end: endColumn, part: partColumn } = columns;
-  const outages: Outage[] = [];
-  let last = -Infinity;
-  let withoutZone = false;
-  const timeIn = (row: CsvRow, { index }: Column): number => {
-    const parsed = parseTimestamp(row.cells[index] ?? "");
-    if (typeof parsed === "string") {
-      problems.add(row, index, parsed);
-      return Number.NaN;
-    }
-    last = Math.max(last, parsed.seconds);
-    withoutZone ||= !parsed.hasZone;
-    return parsed.seconds;
-  };
-  for (const row of table.csv.rows) {
-    const part = partColumn === undefined ? "" : (row.cells[partColumn.index] ?? "");
-    if (partColumn !== undefined && part === "") {
-      problems.add(row, partColumn.index, "the part is missing");
-    }
-    const start = timeIn(row, startColumn);
-    const isOpen = (row.cells[endColumn.index] ?? "") === "";
-    const end = isOpen ? Infinity : timeIn(row, endColumn);
-    if (end < start) problems.add(row, endColumn.index, "the end is before the start");
-    outages.push({ row, part, start, end });
-  }
-  return { outages, times: { last, withoutZone } };
+const UNKNOWN_AGE =
+  "The time before the first failure of each part is left out, as it is not known when it began; --from says when all were put into operation. Parts that never failed are not in the log; with --from, --population or --scenario counts them.";
+
+/** A host of the scenario by its number; without one, the spelling that stands for all of a host. */
+function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
+  if (hosts !== undefined) return partFinder(hosts.map(({ name }) => name));
+  const spellings = hostSpellings(namesIn(log));
+  return (name) => spellings.get(name);
 }
 
-function byComponent(outages: readonly Outage[]): Outage[][] {
-  const groups = new Map<string, Outage[]>();
-  for (const outage of outages) {
-    const group = groups.get(outage.part);
-    if (group === undefined) groups.set(outage.part, [outage]);
-    else group.push(outage);
-  }
-  return [...groups.values()].map((group) => group.sort((a, b) => a.start - b.start || a.end - b.end));
-}
-
-/** The outages of one part before `until`, those that overlap as one. */
-function merged(
-  outages: readonly Outage[],
-  until: number,
-  { end: endColumn }: OutageColumns,
-  problems: CellProblems,
-  tally: Tally,
-): Outage[] {
-  const kept: Outage[] = [];
-  for (const outage of outages) {
-    const before = kept.at(-1);
-    if (outage.start > until) tally.late++;
-    else if (before === undefined || outage.start >= before.end) kept.push(outage);
-    else if (before.end === Infinity) {
-      problems.add(before.row, endColumn.index, "the end is missing, though the part fails again later");
-    } else {
-      kept[kept.length - 1] = { ...before, end: Math.max(before.end, outage.end) };
-      tally.merged++;
-    }
-  }
-  return kept;
-}
-
-function checkWindow(
-  outages: readonly Outage[],
-  { start: startColumn }: OutageColumns,
-  { from, until }: ObservationWindow,
-  problems: CellProblems,
-): void {
-  if (from === undefined) return;
-  if (until !== undefined && until.seconds <= from.seconds) {
-    throw new UsageError("--until must be later than --from");
-  }
-  for (const { row, start } of outages) {
-    if (start < from.seconds) problems.add(row, startColumn.index, "this is before --from");
-  }
-}
-
-interface Times {
-  readonly ended: number[];
-  readonly censored: number[];
+/** A log of tickets is taken to be of all hosts of the clusters that it names. */
+function populationOf(
+  byPart: ReadonlyMap<string | number, unknown>,
+  { hosts, from }: Fleet,
+  log: Log,
+): number {
+  if (hosts === undefined || from === undefined || log.watched !== undefined) return byPart.size;
+  const clusters = new Set([...byPart.keys()].map((host) => hosts[Number(host)].cluster));
+  return hosts.filter(({ cluster }) => clusters.has(cluster)).length;
 }
 
 /**
- * The times of one part. Its first operating time counts when it is known to have begun with `from`; else nobody knows
- * how old the part was, and its times count from its first repair. What is not over at `until` is censored there.
+ * The times of one part. Its first operating time counts when it is known to have begun with the period; else nobody knows
+ * how old the part was, and its times count from its first repair. What is not over at the period's end is censored there.
  */
 function addHistory(
   history: readonly Outage[],
-  from: number | undefined,
-  until: number,
+  { from, until }: Period,
   uptimes: Times,
   repairs: Times,
 ): void {
   let upSince = from;
-  for (const { start, end } of history) {
-    if (upSince !== undefined) uptimes.ended.push(start - upSince);
+  for (const { start, end, isEndGuessed } of history) {
+    if (upSince > -Infinity) uptimes.ended.push(start - upSince);
+    upSince = end;
+    if (isEndGuessed) continue;
     if (end <= until) repairs.ended.push(end - start);
     else repairs.censored.push(until - start);
-    upSince = end;
   }
-  if (upSince !== undefined && upSince < until) uptimes.censored.push(until - upSince);
+  if (upSince > -Infinity && upSince < until) uptimes.censored.push(until - upSince);
 }
 
-function notesOn(
-  { part }: OutageColumns,
-  { from }: ObservationWindow,
-  withoutZone: boolean,
-  { merged: mergedCount, late }: Tally,
-  parts: number,
-  isAnyOpen: boolean,
-): string[] {
-  const notes: string[] = [];
-  if (part === undefined) {
-    notes.push(
-      "No column of parts was found: all outages are taken as those of one; --part names the column.",
-    );
-  }
-  if (from === undefined) {
-    notes.push(
-      `The time before the first failure of ${parts === 1 ? "the part" : "each part"} is left out, as it is not known when it began; --from says when all were put into operation. Parts that never failed are not in the log; with --from, --population counts them.`,
-    );
-  }
-  if (withoutZone) notes.push("Times without a zone are taken as UTC.");
-  if (mergedCount > 0) {
-    notes.push(
-      `${counted(mergedCount, "outage")} began before the one before had ended, and count${mergedCount === 1 ? "s" : ""} as part of it.`,
-    );
-  }
-  if (late > 0)
-    notes.push(
-      `${counted(late, "outage")} after the end of observation ${late === 1 ? "is" : "are"} left out.`,
-    );
-  if (isAnyOpen)
-    notes.push("Outages without an end, or beyond the end of observation, count as repairs not finished.");
-  return notes;
-}
-
-function counted(count: number, word: string): string {
-  return `${formatCount(count)} ${word}${count === 1 ? "" : "s"}`;
+function namesNotes(log: Log, parts: number, unknown: readonly string[]): string[] {
+  if (!log.columns.some(({ role }) => role === "part"))
+    return ["No column of parts was found: all outages are taken as those of one; --part names the column."];
+  const names = namesIn(log).length - unknown.length;
+  return [
+    ...(names > parts ? [`${counted(names, "name")} are spellings of ${counted(parts, "part")}.`] : []),
+    ...(unknown.length > 0 ? [`Left out, as no host of the scenario: ${someQuoted(unknown)}.`] : []),
+  ];
 }

@@ -1,7 +1,8 @@
 /**
- * Comma-separated values (RFC 4180): a header line, quoted cells, a byte order mark and either line ending allowed. Cells
- * may as well be separated by semicolons or tabs: what separates the cells of the header separates all. White space
- * around a cell that is not quoted is dropped, and so are lines without any text.
+ * Comma-separated values (RFC 4180): a header line, quoted cells, a byte order mark and any line ending allowed. Cells
+ * may as well be separated by semicolons, tabs or bars: what separates the cells of the header separates all. White space
+ * around a cell that is not quoted is dropped, and so are lines without any text. Columns may have the same name, as Jira's do.
+ * Time is linear in the text, and no message quotes it.
  */
 
 export interface Csv {
@@ -24,82 +25,106 @@ export interface CsvProblem {
   readonly message: string;
 }
 
-export function parseCsv(text: string): Csv | CsvProblem {
+const LINE_END = /\r\n?|\n/g;
+
+/** Lines among which the header is looked for: reports have a title above it. */
+const HEADER_WITHIN = 20;
+
+/**
+ * The header is the first line of which `isHeader` holds. If there is none near the top, the file is not what was looked for: the
+ * first line with any text is given as its header, and no rows.
+ */
+export function parseCsv(
+  text: string,
+  isHeader: (cells: readonly string[]) => boolean = () => true,
+): Csv | CsvProblem {
+  const top = linesAtTop(text);
+  if (top.length === 0) return { offset: 0, message: "the file is empty; a header line is needed" };
+  const header = top.find(({ cells }) => isHeader(cells));
+  if (header === undefined) return { text, header: { cells: top[0].cells, offsets: [], line: 1 }, rows: [] };
+  const { offset, separator } = header;
   const rows: CsvRow[] = [];
-  const separator = separatorOf(text);
-  const cell = cellPattern(separator);
-  let line = 1;
-  cell.lastIndex = text.startsWith("\uFEFF") ? 1 : 0;
-  while (cell.lastIndex < text.length) {
-    const start = cell.lastIndex;
-    const row = readRow(text, cell, separator);
+  let { line } = positionIn(text, offset);
+  for (let start = offset; start < text.length; ) {
+    const row = readRow(text, start, separator);
     if ("message" in row) return row;
-    if (row.cells.some((one) => one !== "")) rows.push({ ...row, line });
-    line += text.slice(start, cell.lastIndex).split("\n").length - 1;
-  }
-  if (rows.length === 0) return { offset: 0, message: "the file is empty; a header line is needed" };
-  const [header, ...body] = rows;
-  const twice = header.cells.findIndex((name, i) => name !== "" && header.cells.indexOf(name) !== i);
-  if (twice >= 0) {
-    const message = `the column ${JSON.stringify(header.cells[twice])} is there twice; names must be unique`;
-    return { offset: header.offsets[twice], message };
-  }
-  for (const { cells, offsets } of body) {
-    const extra = cells.findIndex((cell, i) => i >= header.cells.length && cell !== "");
+    const { cells, offsets, next } = row;
+    const width = rows[0]?.cells.length ?? cells.length;
+    const extra = cells.findIndex((cell, i) => i >= width && cell !== "");
     if (extra >= 0) {
-      const message = `this row has ${cells.length} cells, the header has ${header.cells.length}; a cell with ${JSON.stringify(separator)} in it needs quotes`;
+      const message = `this row has ${cells.length} cells, the header has ${width}; a cell with ${JSON.stringify(separator)} in it needs quotes`;
       return { offset: offsets[extra], message };
     }
+    if (cells.some((cell) => cell !== "")) rows.push({ cells, offsets, line });
+    line += text.slice(start, next).match(LINE_END)?.length ?? 0;
+    start = next;
   }
-  return { text, header, rows: body };
+  return { text, header: rows[0], rows: rows.slice(1) };
 }
 
 /** Line and column of an offset, from 1. */
 export function positionIn(text: string, offset: number): { line: number; column: number } {
   let line = 1;
   let start = text.startsWith("\uFEFF") ? 1 : 0;
-  for (;;) {
-    const end = text.indexOf("\n", start);
-    if (end < 0 || end >= offset) return { line, column: Math.max(1, offset - start + 1) };
-    start = end + 1;
+  for (const { 0: end, index } of text.slice(0, offset).matchAll(LINE_END)) {
+    start = index + end.length;
     line++;
   }
+  return { line, column: Math.max(1, offset - start + 1) };
 }
 
-/** The one of comma, semicolon and tab that the first line has most of, outside quotes. */
-function separatorOf(text: string): string {
-  const [line] = /^.*$/m.exec(text.trimStart()) ?? [""];
+/** The first lines with any text, each read as if it were the header. Excel's `sep=;` is none. */
+function linesAtTop(text: string): { offset: number; separator: string; cells: readonly string[] }[] {
+  const lines = [];
+  for (const { 0: line, index: offset } of text.matchAll(/[^\uFEFF\r\n][^\r\n]*/g)) {
+    if (!/[^\s,;|"]/.test(line) || /^"?sep=."?$/.test(line)) continue;
+    const separator = separatorOf(line);
+    const row = readRow(text, offset, separator);
+    if (lines.push({ offset, separator, cells: "cells" in row ? row.cells : [] }) === HEADER_WITHIN) break;
+  }
+  return lines;
+}
+
+/** The one that a line has most of, outside quotes. */
+function separatorOf(line: string): string {
   const bare = line.replaceAll(/"[^"]*"/g, "");
   const count = (separator: string) => bare.split(separator).length;
-  return [",", ";", "\t"].reduce((best, next) => (count(next) > count(best) ? next : best));
+  return [",", ";", "\t", "|"].reduce((best, next) => (count(next) > count(best) ? next : best));
 }
 
-/** Blanks, a cell in quotes (two within stand for one) or without them, and what ends it. */
-function cellPattern(separator: string): RegExp {
-  const blanks = separator === "\t" ? " *" : "[ \\t]*";
-  const quoted = `"([^"]*(?:""[^"]*)*)"${blanks}`;
-  const bare = `((?!")[^${separator}\\r\\n]*)`;
-  return new RegExp(`(${blanks})(?:${quoted}|${bare})(${separator}|\\r\\n?|\\n|$)`, "y");
-}
-
-/** The row that begins where `cell`, the pattern of its cells, is at; it is then at the next. */
-function readRow(text: string, cell: RegExp, separator: string): Omit<CsvRow, "line"> | CsvProblem {
+/** The row that begins at an offset, and where the next one does. */
+function readRow(
+  text: string,
+  start: number,
+  separator: string,
+): { cells: string[]; offsets: number[]; next: number } | CsvProblem {
   const cells: string[] = [];
   const offsets: number[] = [];
-  for (;;) {
-    const start = cell.lastIndex;
-    const match = cell.exec(text);
-    if (match === null) return wrongQuotes(text, text.indexOf('"', start), separator);
-    const [, blanks, quoted, bare, end] = match;
-    cells.push(quoted === undefined ? bare.trim() : quoted.replaceAll('""', '"'));
-    offsets.push(start + blanks.length);
-    if (end !== separator) return { cells, offsets };
+  const isBlank = (at: number) => (text[at] === " " || text[at] === "\t") && text[at] !== separator;
+  const isEnd = (at: number) =>
+    at >= text.length || text[at] === separator || text[at] === "\n" || text[at] === "\r";
+  for (let at = start; ; at++) {
+    while (isBlank(at)) at++;
+    const offset = at;
+    offsets.push(offset);
+    if (text[at] === '"') {
+      const close = closingQuote(text, at);
+      if (close < 0) return { offset, message: "this quote is not closed" };
+      cells.push(text.slice(at + 1, close).replaceAll('""', '"'));
+      for (at = close + 1; isBlank(at); ) at++;
+      const message = `after a quoted cell comes ${JSON.stringify(separator)} or the end of the line`;
+      if (!isEnd(at)) return { offset: at, message };
+    } else {
+      while (!isEnd(at)) at++;
+      cells.push(text.slice(offset, at).trim());
+    }
+    if (text[at] !== separator) return { cells, offsets, next: at + (text.startsWith("\r\n", at) ? 2 : 1) };
   }
 }
 
-function wrongQuotes(text: string, offset: number, separator: string): CsvProblem {
-  const [cell] = /^"[^"]*(?:""[^"]*)*"\s*/.exec(text.slice(offset)) ?? [];
-  if (cell === undefined) return { offset, message: "this quote is not closed" };
-  const message = `after a quoted cell comes ${JSON.stringify(separator)} or the end of the line`;
-  return { offset: offset + cell.length, message };
+/** Two quotes within stand for one; -1 if there is none. */
+function closingQuote(text: string, opening: number): number {
+  let at = text.indexOf('"', opening + 1);
+  while (at >= 0 && text[at + 1] === '"') at = text.indexOf('"', at + 2);
+  return at;
 }

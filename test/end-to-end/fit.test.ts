@@ -71,6 +71,27 @@ test("text for a person: sentences, tables, pictures, what to paste; nothing wid
   expect(plain.stdout).not.toContain("\u001b");
 });
 
+test("an export as PowerShell saves it, against the hosts of a scenario", async () => {
+  const tickets = readFileSync(`${REPOSITORY}/examples/backtest/tickets.csv`, "utf8").replaceAll(
+    "\n",
+    "\r\n",
+  );
+  writeFileSync(inFolder("tickets.csv"), `\uFEFF${tickets}`, "utf16le");
+  const site = [
+    "--scenario",
+    `${REPOSITORY}/examples/backtest/site.yaml`,
+    "--from",
+    "2025-01-01",
+    "--zone",
+    "CET",
+  ];
+  const { stdout } = await quorate(
+    ["fit", "tickets.csv", ...site, "--simulations", "19", "--json"],
+    inFolder(),
+  );
+  expect(JSON.parse(stdout).summary).toBe("18 outages of 13 parts out of 24, until 2025-12-31 15:12 UTC");
+});
+
 test("the same seed gives the same bytes", async () => {
   const run = async (seed: string) =>
     (await quorate(["fit", EXAMPLE, "--seed", seed, "--simulations", "19", "--json"], inFolder())).stdout;
@@ -81,10 +102,23 @@ test("the same seed gives the same bytes", async () => {
 
 describe("wrong input: exit code 2, and what is wrong where", () => {
   test.each<[string, string, string[], RegExp]>([
-    ["a bad cell", "ttf_h\n1\nx\n", [], /^bad\.csv:3:1 "x" is not a duration[\s\S]*\^\n$/],
+    ["a bad cell", "ttf_h\n1\nx\n", [], /^bad\.csv:3:1 "x" is not a duration.*\n$/],
     ["no usual name", "a,b\n1,2\n", [], /no column has a usual name; say --start and --end/],
     ["an unknown column", "ttf_h\n1\n", ["--column", "tff_h"], /did you mean "ttf_h"\?/],
     ["a log without ends", "start,x\n2026-01-01,1\n", ["--start", "start"], /which column is the end/],
+    [
+      "dates of either order",
+      "start,end\n1/2/26,1/3/26\n",
+      [],
+      /^bad\.csv:2:1 .*--dates us or --dates european/,
+    ],
+    ["no zone", "start,end\n", ["--zone", "Mars/Olympus"], /Zones: Europe\/Berlin/],
+    [
+      "a period backwards",
+      "start,end\n",
+      ["--from", "2026-01-01", "--until", "2025-01-01"],
+      /later than --from/,
+    ],
     ["both kinds", "ttf_h\n1\n", ["--column", "ttf_h", "--from", "2026-01-01"], /give one or the other/],
     ["an unknown unit", "ttf\n1\n", ["--unit", "fortnights"], /Units: us, ms, s, min, h, d, w, y/],
     ["too few simulations", "ttf_h\n1\n", ["--simulations", "5"], /from 19 to 100000/],

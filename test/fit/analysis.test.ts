@@ -205,3 +205,31 @@ test("the same seed gives the same result, another seed another", () => {
   expect(p("1")).toEqual(p("1"));
   expect(p("1")).not.toEqual(p("2"));
 });
+
+describe("from five years of data no mean of thousands of years is proposed", () => {
+  const YEAR = 365 * 86_400;
+  const proposed = (years: number[], running: number) => {
+    const observed: Observed = {
+      key: "lifetime",
+      title: "",
+      ended: years.map((time) => time * YEAR),
+      censored: Array.from({ length: running }, () => 5 * YEAR),
+      unit: "h",
+      words: { ended: ["failure", "failures"], censored: "still running" },
+    };
+    const analysis = analyse(observed, { confidence: 0.95, seed: "1", simulations: 19 });
+    return { analysis, lines: fragmentLines([analysis]).filter((line) => !line.startsWith("#")) };
+  };
+
+  test("where failures came early, and a falling hazard would go on for ever", () => {
+    const { analysis, lines } = proposed([0.001, 0.002, 0.01, 0.02, 0.05, 0.1, 0.2, 0.4, 0.8, 1.5, 3, 4], 48);
+    expect(analysis.fits[0].mean.estimate).toBeGreaterThan(10_000 * YEAR);
+    expect(verdictText(analysis)).toMatch(/far longer than any that was seen/);
+    // 12 failures in 250 years of running.
+    expect(lines[0]).toMatch(/^lifetime: \{exponential: \{unknown: 13\.\d+y\.\.34\.\d+y\}\}$/);
+  });
+
+  test("where two of 400 parts failed: a share a year, by Poisson's limits of 0.355 and 6.296", () => {
+    expect(proposed([2, 3], 399).lines).toEqual(["afr: {unknown: 0.0178%..0.314%}"]);
+  });
+});

@@ -1,21 +1,8 @@
-import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { columnOf, type GivenColumns, isRepairColumn, unitOfName } from "../../src/fit/columns.ts";
+import { type GivenColumns, isRepairColumn, unitOfName } from "../../src/fit/columns.ts";
 import { readDurations } from "../../src/fit/durations.ts";
-import type { Reading } from "../../src/fit/observed.ts";
-import { readTable } from "../../src/fit/table.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
-const inFolder = useTemporaryFolder();
-
-function read(text: string, given: GivenColumns = {}, unit?: string): Reading {
-  const file = inFolder("durations.csv");
-  writeFileSync(file, text);
-  const table = readTable(file);
-  const column = columnOf(table, "column", given);
-  if (column === undefined) throw new Error("no column of durations");
-  return readDurations(table, column, given, unit);
-}
+const read = (text: string, given: GivenColumns = {}, unit?: string) => readDurations(text, given, unit);
 
 test("numbers with the unit told, what was running, and counts", () => {
   const { observed, columns } = read(
@@ -69,27 +56,27 @@ describe("names", () => {
 
 describe("bad data", () => {
   test.each<[string, string, RegExp]>([
-    ["no unit", "ttf\n5\n", /:2:1 5 has no unit; say which with --unit/],
-    ["no number", "id,ttf_h\n1,x\n", /:2:3 "x" is not a duration/],
+    ["no unit", "ttf\n5\n", /^2:1 5 has no unit; say which with --unit/],
+    ["no number", "id,ttf_h\n1,x\n", /^2:3 "x" is not a duration/],
     ["a comma", "ttf_h;x\n7,5;1\n", /7,5 has a comma; write 7.5/],
-    ["negative", "ttf_h\n-1\n", /:2:1 -1 is negative/],
-    ["missing", "id,ttf_h\n1,\n", /:2:3 the duration is missing/],
+    ["negative", "ttf_h\n-1\n", /^2:1 "-1" is negative/],
+    ["missing", "id,ttf_h\n1,\n", /^2:3 the duration is missing/],
     ["too long", "ttf_h\n1e300\n", /too long/],
-    ["neither yes nor no", "ttf_h,censored\n1,perhaps\n", /:2:3 "perhaps" does not say/],
-    ["half a failure", "ttf_h,count\n1,0.5\n", /:2:3 "0.5" is not a count/],
-    ["counts of 0 only", "ttf_h,count\n1,0\n", /all counts in .* are 0/],
+    ["neither yes nor no", "ttf_h,censored\n1,perhaps\n", /^2:3 "perhaps" does not say/],
+    ["half a failure", "ttf_h,count\n1,0.5\n", /^2:3 "0.5" is not a count/],
+    ["counts of 0 only", "ttf_h,count\n1,0\n", /all counts are 0/],
     ["too many", "ttf_h,count\n1,1000000\n2,1\n", /more than 1,000,000/],
     ["no rows", "ttf_h\n", /no rows/],
   ])("%s", (_, text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 
-  test("all of it at once, to the tenth", () => {
+  test("all of it at once, to the fifth", () => {
     const text = `ttf_h\n${"x\n".repeat(15)}`;
-    expect(() => read(text)).toThrow(/:2:1[\s\S]*:11:1 .*\(and 5 more\)/);
+    expect(() => read(text)).toThrow(/^2:1[\s\S]*\n6:1 .*\(and 10 more\)/);
   });
 
   test("a column that is not there", () => {
-    expect(() => read("ttf_h\n1\n", { column: "ttf" })).toThrow(/no column "ttf" \(--column\)/);
+    expect(() => read("ttf_h\n1\n", { column: "ttf" })).toThrow(/no column "ttf"/);
   });
 });

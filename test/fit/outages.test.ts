@@ -1,34 +1,23 @@
-import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { columnOf } from "../../src/fit/columns.ts";
 import type { Reading } from "../../src/fit/observed.ts";
-import { type ObservationWindow, readOutages } from "../../src/fit/outages.ts";
-import { readTable } from "../../src/fit/table.ts";
+import { type Fleet, readOutages } from "../../src/fit/outages.ts";
 import { StateArrays } from "../../src/kernel/arrays.ts";
 import { lognormal, sample, weibull } from "../../src/kernel/distributions.ts";
 import { Streams } from "../../src/kernel/streams.ts";
+import { readLog } from "../../src/logs/read.ts";
 import { FAMILIES, fitFamily } from "../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../src/text/iso-time.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { range } from "../logs/prometheus.ts";
 import { lifetimesOf } from "../statistics/fit/data.ts";
 
-const inFolder = useTemporaryFolder();
 const HOUR = 3600;
 
-function read(text: string, given: Partial<Record<keyof ObservationWindow, string | number>> = {}): Reading {
-  const file = inFolder("log.csv");
-  writeFileSync(file, text);
-  const table = readTable(file);
-  const column = (role: "start" | "end" | "part") => columnOf(table, role, {});
-  const [start, end] = [column("start"), column("end")];
-  if (start === undefined || end === undefined) throw new Error("no columns");
-  const time = (value: string | number | undefined) =>
-    value === undefined ? undefined : parseIsoTime(String(value));
-  return readOutages(
-    table,
-    { start, end, part: column("part") },
-    { from: time(given.from), until: time(given.until), population: given.population as number | undefined },
-  );
+function read(
+  text: string,
+  given: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
+): Reading {
+  const [from, until] = [given.from, given.until].map((time) => parseIsoTime(time ?? "")?.seconds);
+  return readOutages(readLog(text, { namedBy: "command" }), { ...given, from, until });
 }
 
 function hours(reading: Reading, key: "lifetime" | "repair") {
@@ -64,7 +53,7 @@ describe("a log of two parts", () => {
     const reading = read(LOG, { until: "2026-01-02T12:30Z" });
     expect(hours(reading, "lifetime")).toEqual({ ended: [24], censored: [25] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 2], censored: [0.5] });
-    expect(reading.notes.join(" ")).toMatch(/1 outage after the end of observation is left out/);
+    expect(reading.notes.join(" ")).toMatch(/Left out: 1 outage before or after/);
   });
 });
 
@@ -100,22 +89,46 @@ test("times with zones, without, and as epoch", () => {
   expect(hours(read("start,end\n1700000000000,1700003600000\n"), "repair").ended).toEqual([1]);
 });
 
-test.each([
-  ["end before start", "a,2026-01-02,2026-01-01", /:2:14 the end is before the start/],
-  ["no such day", "a,2026-02-30,2026-03-01", /:2:3 "2026-02-30" is not a time/],
-  ["a date without hyphens", "a,20260101,20260102", /looks like a date; write 2026-01-01/],
-  ["no start", "a,,2026-01-01", /:2:3 the time is missing/],
-  ["no part", ",2026-01-01,2026-01-02", /:2:1 the part is missing/],
-  ["open, and failing again", "a,2026-01-01,\na,2026-01-02,2026-01-03", /:2:14 the end is missing/],
-])("bad data: %s", (_, rows, message) => {
-  expect(() => read(`part,start,end\n${rows}\n`)).toThrow(message);
-});
-
-test("before --from, and too small a population", () => {
-  expect(() => read(LOG, { from: "2026-01-01T10:30Z" })).toThrow(/:2:3 this is before --from/);
+test("what is before --from is left out; too small a population", () => {
+  const late = read(LOG, { from: "2026-01-01T10:30Z" });
+  expect(hours(late, "lifetime").ended).toEqual([0.5, 25.5, 36.5]);
+  expect(late.notes.join(" ")).toMatch(/Left out: 1 outage before/);
   expect(() => read(LOG, { from: "2026-01-01", population: 1 })).toThrow(/less than the 2 parts/);
   expect(() => read(LOG, { population: 3 })).toThrow(/needs --from/);
-  expect(() => read(LOG, { from: "2026-01-01", until: "2025-01-01" })).toThrow(/later than --from/);
+});
+
+describe("hosts that are spelled in several ways", () => {
+  const log = `Host Name,Created At,Resolved At
+esx07,2026-01-01 00:00,2026-01-01 01:00
+ESX07,2026-01-02 01:00,2026-01-02 02:00
+printer,2026-01-02 01:00,2026-01-02 02:00
+esx07.corp.example.com,2026-01-04 02:00,2026-01-04 03:00
+`;
+
+  test("are one", () => {
+    expect(hours(read(log), "lifetime").ended).toEqual([24, 48]);
+    expect(read(log).notes).toContain("4 names are spellings of 2 parts.");
+  });
+
+  test("with a scenario only its hosts count, and those of their cluster that never failed", () => {
+    const hosts = ["a/esx-07", "a/esx-08", "b/kvm-01"].map((name) => ({ name, cluster: name.charCodeAt(0) }));
+    const reading = read(log, { hosts, from: "2025-12-31", until: "2026-01-05" });
+    expect(hours(reading, "lifetime")).toEqual({ ended: [24, 24, 48], censored: [21, 120] });
+    expect(reading.notes.join(" ")).toMatch(/no host of the scenario: "printer"/);
+    expect(() => read(log, { hosts: hosts.slice(1) })).toThrow(/no name in the log is a host/);
+  });
+});
+
+test("a ticket that was never closed is a failure, but no repair", () => {
+  const reading = read("host,start,end\na,0h,2h\na,10h,\na,100h,102h\n");
+  expect(hours(reading, "repair")).toEqual({ ended: [2, 2], censored: [] });
+  expect(hours(reading, "lifetime").ended).toEqual([8, 88]);
+});
+
+test("Prometheus tells how long each part was watched, those that never failed too", () => {
+  const series = range({ a: "1100111", b: "1111111", late: "....101", "down-before": "0011111" }, HOUR);
+  expect(hours(read(series), "lifetime")).toEqual({ ended: [1, 2], censored: [1, 3, 5, 7] });
+  expect(hours(read(series), "repair").ended).toEqual([1, 2]);
 });
 
 describe("logs written from known distributions give these back: intervals hold the truth in 95 % of 200 logs", () => {

@@ -88,13 +88,22 @@ describe("cells", () => {
   });
 });
 
+test("the header can be below a title, and below Excel's line on the separator", () => {
+  const csv = parseCsv("sep=;\nIncidents, 2025\n\nhost;start\na;1,5\n", (cells) => cells.includes("start"));
+  expect(csv).toMatchObject({
+    header: { cells: ["host", "start"] },
+    rows: [{ cells: ["a", "1,5"], line: 5 }],
+  });
+  expect(cellsOf("sep=;\na;a\n")).toEqual([["a", "a"]]);
+});
+
 describe("problems, with their place", () => {
   test.each<[string, string, RegExp, number, number]>([
     ["nothing", "", /empty/, 1, 1],
     ["a quote that is not closed", 'a,b\n1,"2\n3,4\n', /not closed/, 2, 3],
     ["text after a quoted cell", 'a\n"1"2\n', /after a quoted cell/, 2, 4],
     ["one cell too many", "a\n1\n1,5\n", /2 cells, the header has 1/, 3, 3],
-    ["two columns of one name", "a,b,a\n1,2,3\n", /there twice/, 1, 5],
+    ["lines that end as on old Macs", "a\r1\r1,5\r", /2 cells/, 3, 3],
   ])("%s", (_, text, message, line, column) => {
     const csv = parseCsv(text);
     if (!("message" in csv)) throw new Error("no problem found");

@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
+import { range } from "../logs/prometheus.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { rowsOf } from "../simulate.ts";
 import { modelOf, type Part } from "./story.ts";
@@ -86,3 +87,75 @@ describe("a recorded trace", () => {
     ]);
   });
 });
+
+describe("a log as it was exported", () => {
+  const tickets = `Number,Created At,Resolved At,Host Name
+INC1,03/01/2026 00:00,03/01/2026 02:00,HOST01.corp.example.com
+INC2,03/02/2026 00:00,03/02/2026 01:00,
+INC3,03/10/2026 00:00,,host-02
+`;
+  const period = { from: "2026-03-01", until: "2026-03-11", zone: "CET", dates: "us" };
+
+  it("is played in its zone, with its names, and what is open until its end", () => {
+    expect(played(tickets, period).outages).toEqual([
+      [0, 2],
+      [216, 24],
+    ]);
+  });
+
+  it("may be a range of Prometheus", () => {
+    const series = range(
+      { "host-01:9100": `110${"1".repeat(7)}`, "host-02:9100": "1".repeat(10) },
+      24 * HOUR,
+    );
+    expect(played(series).outages).toEqual([[48, 24]]);
+  });
+
+  it("with thousands of names that are not there says which, in three lines; or they are skipped", () => {
+    const strangers = Array.from(
+      { length: 3000 },
+      (_, i) => `x,3/3/26,3/4/26,\u001b[2Jprinter-${i}${"!".repeat(500)}`,
+    );
+    const log = `${tickets}${strangers.join("\n")}`;
+    const message = errorOf(log, period);
+    expect(message).toMatch(
+      /3000 names in it are no single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
+    );
+    expect(message.split("\n")).toHaveLength(3);
+    expect(played(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
+  });
+
+  it.each([
+    ["no log", "secret:x:0:0\nsecret,secret,secret\n", /outages.csv:1:1 which column/],
+    [
+      "other columns",
+      "secret,token\nsecret,secret\n",
+      /outages.csv:1:1 which column is the start.*start: NAME/,
+    ],
+    ["no parts", "start,end,secret\n1h,2h,secret\n", /which column says what was down/],
+    ["no time", "host,start,end\nsecret,secret,secret\n", /outages.csv:2:8 this is not a time/],
+    ["no JSON", '{"secret": secret}', /not JSON/],
+    ["other JSON", '{"secret": "secret"}', /neither a list of incidents/],
+  ])("that is wrong is never quoted: %s", (_, text, what) => {
+    expect(errorOf(text)).toMatch(what);
+    expect(errorOf(text)).not.toMatch(/secret/);
+  });
+
+  it("says at `names` what is wrong with them", () => {
+    expect(errorOf(tickets, { ...period, names: { host01: "prod" } })).toMatch(
+      /names.host01: "prod" stands for several/,
+    );
+    expect(errorOf(tickets, { ...period, names: { host01: "rak" } })).toMatch(
+      /names.host01: .*did you mean "rack"/,
+    );
+  });
+});
+
+function errorOf(log: string, more: Part = {}): string {
+  try {
+    played(log, more);
+  } catch (error) {
+    return (error as Error).message;
+  }
+  return "";
+}

@@ -2,7 +2,6 @@
 import { InvalidArgumentError } from "commander";
 import type { Share } from "../../experiment/parts/job.ts";
 import { POINTS_MAX } from "../../experiment/sweep/outcome.ts";
-import { parseTimestamp, type Timestamp } from "../../fit/timestamp.ts";
 import { parseUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;
@@ -53,17 +52,16 @@ export function parseSimulations(text: string): number {
   return parseWhole(text, " of simulations", SIMULATIONS_MAX, SIMULATIONS_MIN);
 }
 
+/** Histories behind a backtest: with fewer than 100 hardly any log can be far enough off. */
+export function parseHistories(text: string): number {
+  return parseWhole(text, " of histories", SIMULATIONS_MAX, 100);
+}
+
 /** A unit of durations, kept as text. */
 export function parseUnitOfTime(text: string): string {
   const parsed = parseUnit(`1${text}`, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError("Units: us, ms, s, min, h, d, w, y.");
   return text;
-}
-
-export function parseTimestampText(text: string): Timestamp {
-  const parsed = parseTimestamp(text);
-  if (typeof parsed === "string") throw new InvalidArgumentError(sentence(parsed));
-  return parsed;
 }
 
 function parseWhole(text: string, what: string, maximum: number, minimum = 1): number {

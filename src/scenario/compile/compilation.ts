@@ -110,14 +110,14 @@ export class Compilation {
   }
 
   /** Reports a name that is not there, with the one probably meant. */
-  reportUnknown(path: Path, kind: string, name: string, known: Iterable<string>, prefix = ""): void {
+  reportUnknown(path: Path, kind: string, name: string, known: Iterable<string>): void {
     const names = [...known];
     // `az` is another word for zones.
     const place = names.find((one) => one === kindOfName(name));
     const remedy =
       remedyFor(name) ??
       (place === undefined ? suggestion(name, names) : `did you mean ${JSON.stringify(place)}?`);
-    this.report(path, `${prefix}there is no ${kind} ${JSON.stringify(name)}; ${remedy}`);
+    this.report(path, `there is no ${kind} ${JSON.stringify(name)}; ${remedy}`);
   }
 
   /** Index of a cause, added when new. */

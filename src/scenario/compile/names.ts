@@ -17,8 +17,6 @@ export interface Found {
 
 /** Who asks for a name, and how. */
 interface Asking {
-  /** Before a message: where in a file the name is. */
-  readonly prefix?: string;
   /** A service, which does not mean itself. */
   readonly asker?: string;
   /** So many of them are wanted. */
@@ -84,7 +82,7 @@ export class Names {
     words: string,
     asking: Asking = {},
   ): Found | undefined {
-    const { prefix = "", asker, isSome = false } = asking;
+    const { asker, isSome = false } = asking;
     const all = this.#called(name, kinds);
     const promised = ["service", "quorum"].flatMap(
       (kind) => all.find((one) => one.kind === kind && !(kind === "service" && name === asker)) ?? [],
@@ -93,13 +91,13 @@ export class Names {
     if (promised.length > 0 && (!isSome || parts.length === 0)) return promised[0];
     if (parts.length === 1) return parts[0];
     if (parts.length === 0) {
-      this.#compilation.reportUnknown(path, words, name, this.#namesOf(kinds), prefix);
+      this.#compilation.reportUnknown(path, words, name, this.#namesOf(kinds));
       return undefined;
     }
     const full = [...this.#known.keys()].filter((one) => one.endsWith(`/${name}`));
     const which = full.length > 1 ? `write ${full.join(isSome ? " + " : " or ")}` : "rename one of them";
     const both = [...new Set(parts.map(({ kind }) => KINDS[kind]))].join(" and ");
-    this.#compilation.report(path, `${prefix}${JSON.stringify(name)} is the name of ${both}; ${which}`);
+    this.#compilation.report(path, `${JSON.stringify(name)} is the name of ${both}; ${which}`);
     return undefined;
   }
 

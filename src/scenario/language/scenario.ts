@@ -73,7 +73,7 @@ export const scenario = map({
     named(counted(service), "services by name, such as {shop: {needs: 80% of worker}}"),
     "what is reported: there while all it needs is",
   ),
-  script: optional(script, "what is made to happen at given times, or recorded outages in a CSV file"),
+  script: optional(script, "what is made to happen at given times, or recorded outages in a log"),
   variants: optional(
     named(anything),
     "scenarios to compare with this one: what each changes, by path (clusters.prod.hosts.esx.count: 16); null takes a key away",

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
+import { decoded } from "../../text/decoded.ts";
 import { type FileTexts, type Resolved, readScenario, writtenIn } from "./load.ts";
 import { allRight, type Source, scenarioError } from "./problems.ts";
 import { takeVariants } from "./variants.ts";
@@ -33,7 +34,7 @@ export function ownNameOf(fileName: string): string {
 /** The text of a file that is named in a scenario and lies beside it. */
 function textOf(name: string, source: Source): string {
   try {
-    return readFileSync(resolve(dirname(source.fileName), name), "utf8");
+    return decoded(readFileSync(resolve(dirname(source.fileName), name)));
   } catch (error) {
     const message = `${JSON.stringify(name)} cannot be read (${(error as NodeJS.ErrnoException).code})`;
     throw scenarioError(source, [{ path: ["script", "file"], message }]);

@@ -4,6 +4,7 @@ import type { Analysis, TestedFit } from "../../../fit/analysis.ts";
 import { fragmentLines } from "../../../fit/fragment.ts";
 import type { Reading } from "../../../fit/observed.ts";
 import { type Formatted, formatCount, formatDuration, formatExactPercent } from "../../../format/format.ts";
+import { quoted } from "../../../logs/problems.ts";
 import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
@@ -41,9 +42,7 @@ function heading(
   look: Appearance,
 ): string {
   const { colors, width } = look;
-  const named = columns.map(
-    ({ role, name }) => `${role === "column" ? "durations" : role} ${JSON.stringify(name)}`,
-  );
+  const named = columns.map(({ role, name }) => `${role === "column" ? "durations" : role} ${quoted(name)}`);
   const areGuessed = columns.some(({ isGuessed }) => isGuessed);
   const how = areGuessed ? ", found by their names" : "";
   const lines = [

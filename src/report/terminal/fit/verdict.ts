@@ -26,6 +26,8 @@ export function verdictText(analysis: Analysis): string {
     }
     case "too-few":
       return `${count === 1 ? `1 ${one} is` : `${count} ${several} are`} too few to tell which family is right (${FAILURES_TO_TELL} are the least). The exponential needs no more than a mean; mind its interval.${verdict.take.goodness.p <= FITS_ABOVE ? ` Even so few are hardly exponential, though (${pText(verdict.take)}).` : ""}`;
+    case "beyond":
+      return `The ${named(verdict.best)} distribution comes nearest, but its mean hangs on times far longer than any that was seen. The exponential is proposed: as many ${several} as there were in the time under observation.`;
     case "none-fits":
       return `No family fits: the data are farther from even the best, ${named(verdict.take)}, than chance explains (${pText(verdict.take)}). ${distanceText(verdict.take)} Often several causes are mixed: fit each by itself, or let the scenario draw from the observations (empirical).`;
     case "fits":
@@ -37,8 +39,8 @@ function fitsText({ fits, observed }: Analysis, take: TestedFit, others: readonl
   const [best] = fits;
   const rank =
     take === best
-      ? `A ${named(take)} distribution describes the data best (Akaike weight ${percent(take.weight)}) and fits them (${pText(take)}).`
-      : `A ${named(best)} distribution ranks first but does not fit (${pText(best)}); a ${named(take)} one does (${pText(take)}).`;
+      ? `${take.family.name === "exponential" ? "An" : "A"} ${named(take)} distribution describes the data best (Akaike weight ${percent(take.weight)}) and fits them (${pText(take)}).`
+      : `The ${named(best)} distribution ranks first but does not fit (${pText(best)}); the ${named(take)} one does (${pText(take)}).`;
   const close = others.length === 0 ? "" : ` The data hardly tell it from ${others.map(named).join(" or ")}.`;
   return `${rank}${close}${observed.key === "lifetime" ? hazardText(take) : ""}`;
 }

@@ -1,0 +1,133 @@
+/** A log with a row for each incident, as ticket systems, PagerDuty and status pages keep it. */
+import { type Role, toldColumns, usualColumns, zoneOfColumn } from "./columns.ts";
+import { type Column, counted, type Entry, type Log, type LogOptions } from "./log.ts";
+import { BEGINNING, type Cell, type Problems } from "./problems.ts";
+import { type TimeCell, Timekeeper } from "./timekeeper.ts";
+
+/** The rows of a CSV file, or the records of a list in JSON. */
+export interface Rows {
+  readonly names: readonly string[];
+  readonly length: number;
+  cell(row: number, column: number): Cell;
+  /** What was left out before, in sentences. */
+  readonly notes?: readonly string[];
+}
+
+type Columns = Readonly<Record<Role, readonly number[]>>;
+
+interface Ticket {
+  readonly parts: readonly string[];
+  readonly start: TimeCell;
+  readonly end: TimeCell | undefined;
+  readonly cause: string;
+}
+
+/** What programs and people write for nothing. */
+const NOTHING = /^(|-+|–|—|\?|null|nil|none|n\/?a|#n\/a|nan|nat|unknown|\(empty\))$/i;
+const NO_END = /^(open|ongoing|unresolved|0|000[01]-.*|1970-01-01([T ]00:00.*)?|9999-.*)$/i;
+const NO_INCIDENT = /^(cancell?ed|rejected|declined|duplicate)$/i;
+const OVER = /^(closed|resolved|done|completed?|fixed)$/i;
+
+/** Why rows are skipped, as it is told. */
+const SKIPPED = {
+  part: "without a host or other part",
+  time: "without any time",
+  cancelled: "of cancelled tickets",
+  closed: "closed without saying when",
+};
+
+/** Whether a line names the columns that a log cannot do without. */
+export function isHeaderOfLog(names: readonly string[], options: LogOptions): boolean {
+  return columnsFor(names, "start", options.start).length * columnsFor(names, "end", options.end).length > 0;
+}
+
+/** Throws LogError. */
+export function readTickets(rows: Rows, options: LogOptions, problems: Problems): Log {
+  const columns = columnsOf(rows.names, options, problems);
+  const { tickets, skipped } = ticketsIn(rows, columns, problems);
+  const notes = [...(rows.notes ?? []), ...skipped];
+  const cells = tickets.flatMap(({ start, end }) => (end === undefined ? [start] : [start, end]));
+  const times = new Timekeeper(cells, options, problems);
+  const entries = tickets.flatMap(({ parts, cause, ...ticket }): Entry[] => {
+    const start = times.read(ticket.start);
+    const end = ticket.end === undefined ? Infinity : times.read(ticket.end, start);
+    if (end < start) problems.add(ticket.end as Cell, "the end is before the start");
+    return parts.map((part) => ({ part, start, end, cause }));
+  });
+  problems.check();
+  if (entries.length === 0)
+    throw problems.fatal(BEGINNING, ["there is no outage in it", ...notes].join(". "));
+  const open = tickets.filter(({ end }) => end === undefined).length;
+  if (open > 0) notes.push(`${counted(open, "outage has", "outages have")} no end: taken as still running.`);
+  entries.sort((a, b) => a.start - b.start);
+  return {
+    entries,
+    columns: (["start", "end", "part", "cause"] as const).flatMap((role): Column[] =>
+      columns[role].slice(0, 1).map((i) => ({ role, name: rows.names[i], isGuessed: !options[role] })),
+    ),
+    first: entries[0].start,
+    last: times.last,
+    resolution: times.resolution,
+    isSampled: false,
+    notes,
+    assumed: times.assumed(),
+  };
+}
+
+function columnsFor(names: readonly string[], role: Role, told: string | undefined): number[] {
+  return told === undefined ? usualColumns(names, role) : toldColumns(names, told);
+}
+
+function columnsOf(names: readonly string[], options: LogOptions, problems: Problems): Columns {
+  const [start, end, part, cause] = (["start", "end", "part", "cause"] as const).map((role) => {
+    const told = options[role];
+    const columns = columnsFor(names, role, told);
+    if (told !== undefined && columns.length === 0) throw problems.noColumn(told, names);
+    if (columns.length === 0 && (role === "start" || role === "end")) {
+      const usual = role === "start" ? '"start", "Created", "opened_at"' : '"end", "Resolved", "closed_at"';
+      const message = `which column is the ${role} of an outage? None has a usual name (${usual}); say ${problems.option(role, "NAME")}`;
+      throw problems.fatal(BEGINNING, message, true);
+    }
+    return columns;
+  });
+  const service = options.withServices && options.part === undefined ? usualColumns(names, "service") : [];
+  return { start, end, part, cause, service, status: usualColumns(names, "status") };
+}
+
+function ticketsIn(
+  rows: Rows,
+  columns: Columns,
+  problems: Problems,
+): { tickets: Ticket[]; skipped: string[] } {
+  const zones = new Map([...columns.start, ...columns.end].map((i) => [i, zoneOfColumn(rows.names[i])]));
+  const tickets: Ticket[] = [];
+  const skipped = new Map<string, number>();
+  const skip = (why: string) => skipped.set(why, (skipped.get(why) ?? 0) + 1);
+  for (let row = 0; row < rows.length; row++) {
+    const filled = (role: Role): TimeCell[] =>
+      columns[role]
+        .map((column) => ({ ...rows.cell(row, column), zone: zones.get(column) }))
+        .filter(({ text }) => !NOTHING.test(text));
+    const [start] = filled("start");
+    // Exports that were joined have the header again.
+    if (start?.text.replace("\uFEFF", "") === rows.names[columns.start[0]]) continue;
+    const end = filled("end").find(({ text }) => !NO_END.test(text));
+    const status = filled("status")[0]?.text ?? "";
+    const named = [filled("part"), filled("service")].map(partsIn).find(({ length }) => length > 0);
+    const parts = columns.part.length === 0 ? [""] : named;
+    if (parts === undefined) skip(SKIPPED.part);
+    else if (NO_INCIDENT.test(status)) skip(SKIPPED.cancelled);
+    else if (start === undefined && end === undefined) skip(SKIPPED.time);
+    else if (start === undefined) problems.add(rows.cell(row, columns.start[0]), "the start is missing");
+    else if (end === undefined && OVER.test(status)) skip(SKIPPED.closed);
+    else tickets.push({ parts, start, end, cause: filled("cause")[0]?.text ?? "" });
+  }
+  const told = [...skipped].map(([why, count]) => `${counted(count, "row")} ${why}`);
+  return { tickets, skipped: told.length === 0 ? [] : [`Skipped: ${told.join(", ")}.`] };
+}
+
+/** A ticket may name several: `esx01, esx02`. */
+function partsIn(cells: readonly Cell[]): string[] {
+  const names = cells.flatMap(({ text }) => text.split(/[,;|\n]/)).map((name) => name.trim());
+  return [...new Set(names)].filter((name) => name !== "");
+}
