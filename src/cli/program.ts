@@ -20,6 +20,7 @@ const COMMANDS = [
   import("./platforms.ts"),
   import("./field-data.ts"),
   import("./fit.ts"),
+  import("./backtest.ts"),
   import("./convert.ts"),
   import("./schema.ts"),
   import("./completion.ts"),

@@ -78,6 +78,7 @@ async function valuesOf(
   if (choices !== undefined) return choices.map((text) => ({ text }));
   switch (what) {
     case "file":
+    case "log":
     case "run":
     case "run|file":
       return "files";

@@ -96,7 +96,8 @@ export class ContingencyPool {
   }
 }
 
-function threads<Task, Result>(file: string, setup: unknown, workers: number): Piscina<Task, Result> {
+/** Exactly so many threads that run a file of workers/, each given `setup` once. */
+export function threads<Task, Result>(file: string, setup: unknown, workers: number): Piscina<Task, Result> {
   return new Piscina({
     filename: workerFile(file),
     minThreads: workers,

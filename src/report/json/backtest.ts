@@ -1,0 +1,53 @@
+/** What `quorate backtest --json` prints; times in s. What is not known or has no end is null. */
+import { type Backtest, EXPECTED, FALSE_ALARMS, type TestedSubject } from "../../backtest/backtest.ts";
+import type { Measure } from "../../logs/figures.ts";
+import { mtbfRange } from "../brief/backtest.ts";
+
+const KEYS: Readonly<Record<Measure, string>> = {
+  count: "failures",
+  median: "median_duration_s",
+  total: "down_s",
+  together: "several_together",
+  most: "most_at_once",
+};
+
+export function backtestJson(scenario: string, log: string, seed: string, backtest: Backtest) {
+  const { period, histories, subjects, chance, isAlarm, shortest, withPlanned, notes } = backtest;
+  return {
+    version: 1,
+    scenario,
+    log,
+    from: new Date(period.from * 1000).toISOString(),
+    until: new Date(period.until * 1000).toISOString(),
+    seed,
+    histories,
+    shortest_s: shortest,
+    planned: withPlanned,
+    alarm: isAlarm,
+    chance,
+    false_alarms: FALSE_ALARMS,
+    expected_share: EXPECTED,
+    subjects: subjects.map((subject) => subjectJson(subject, histories)),
+    notes,
+  };
+}
+
+function subjectJson(subject: TestedSubject, histories: number) {
+  const { name, kind, parts, figures, mtbf, began } = subject;
+  const entries = figures.map(({ measure, had, expected, chance, chanceOfAny, isAlarm, factor }) => [
+    KEYS[measure],
+    { had, expected, chance, chance_of_any: chanceOfAny, alarm: isAlarm, factor: factor ?? null },
+  ]);
+  return {
+    name,
+    kind,
+    parts: parts.length,
+    figures: Object.fromEntries(entries),
+    mtbf_s: mtbf,
+    mtbf: mtbfRange(subject) ?? null,
+    began_with: {
+      log: began.inLog,
+      model: began.inModel.map(({ cause, count }) => ({ cause, count: count / histories })),
+    },
+  };
+}

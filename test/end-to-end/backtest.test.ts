@@ -1,0 +1,54 @@
+import { writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { plainSite } from "../backtest/logs.ts";
+import { range } from "../logs/prometheus.ts";
+import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+const EXAMPLE = ["examples/backtest/site.yaml", "examples/backtest/tickets.csv"];
+
+test("the example: one screen, the answer first, and exit code 99", async () => {
+  const year = ["--from", "2025-01-01", "--until", "2026-01-01"];
+  const { code, stdout, stderr } = await quorate(
+    ["backtest", ...EXAMPLE, ...year, "-n", "400", "-q"],
+    REPOSITORY,
+  );
+  expect([code, stderr]).toEqual([99, ""]);
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines[1]).toMatch(/^! The model does not explain this log/);
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
+    /kubernetes-api outages: expected 0 to \d, had 10: more than the model explains; 8 began with "deployment"/,
+  );
+  expect(stdout).toMatch(/^host failures +1\d to \d\d +18 +\d\d % +0\.\d+x\.\.1\.\dx$/m);
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
+});
+
+test("JSON is the same on any number of threads, and its mtbf is one that a scenario takes", async () => {
+  writeScenario(inFolder("site.yaml"), plainSite("4d"));
+  writeFileSync(inFolder("up.json"), range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600));
+  const run = (workers: string) =>
+    quorate(["backtest", "site.yaml", "up.json", "--json", "-q", "-n", "200", "-w", workers], inFolder());
+  const { code, stdout } = await run("1");
+  expect((await run("2")).stdout).toBe(stdout);
+  const { alarm, subjects } = JSON.parse(stdout);
+  expect([code, alarm]).toEqual([0, false]);
+  expect(subjects).toMatchObject([
+    { name: "hosts", parts: 1, figures: { failures: { had: 2 }, down_s: { had: 14_400 } } },
+  ]);
+  writeScenario(inFolder("fitted.yaml"), plainSite(subjects[0].mtbf));
+  expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
+});
+
+test.each<[string[], RegExp]>([
+  [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],
+  [[EXAMPLE[0], EXAMPLE[0]], /^examples\/backtest\/site\.yaml:\d+:\d+ /],
+  [[...EXAMPLE, "--name", "esx"], /esx07=prod\/esx-07/],
+  [[...EXAMPLE, "--from", "2025"], /Write 2026-03-01/],
+  [[...EXAMPLE, "--from", "2030-01-01"], /when was the log kept/],
+])("wrong input: %j", async (args, message) => {
+  const { code, stdout, stderr } = await quorate(["backtest", ...args], REPOSITORY);
+  expect([code, stdout]).toEqual([2, ""]);
+  expect(stderr).toMatch(message);
+});
