@@ -113,7 +113,7 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
 }
 
 /** Nobody has seen anything last so long, s. */
-const LIFETIME_MAX = 200 * YEAR;
+export const LIFETIME_MAX = 200 * YEAR;
 
 /** Of many parts of which few failed the data tell what share fails in a year, not how long one lasts; undefined of others. */
 function yearlyShare({ verdict, data }: Analysis): string | undefined {

@@ -41,6 +41,17 @@ test("JSON is the same on any number of threads, and its mtbf is one that a scen
   expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
 });
 
+test("of many subjects one screen has those with an alarm, and proposes no mean of millennia", async () => {
+  const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
+  writeScenario(inFolder("site.yaml"), plainSite("1y", services));
+  writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
+  const told = ["--from", "2025-01-01", "--until", "2026-01-01", "--of", "hosts,services", "-n", "200", "-q"];
+  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...told], inFolder());
+  expect(stdout).toMatch(/^host failures .* !.*\n[\s\S]*^all outages .* !.*\n[\s\S]*^Not shown: 7 more/m);
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("an mtbf above 4.2y would fit");
+});
+
 test.each<[string[], RegExp]>([
   [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],
   [[EXAMPLE[0], EXAMPLE[0]], /^examples\/backtest\/site\.yaml:\d+:\d+ /],

@@ -6,7 +6,7 @@ import {
   type TestedFigure,
   type TestedSubject,
 } from "../../backtest/backtest.ts";
-import { durationText } from "../../fit/fragment.ts";
+import { durationText, LIFETIME_MAX } from "../../fit/fragment.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../format/format.ts";
 import { formatMoment } from "../../format/moment.ts";
 import { fromTo, PLAIN, rough, roughChance, TIME } from "../../format/rough.ts";
@@ -16,6 +16,7 @@ import { type Brief, type Cell, paragraphOf, type Sentence, tableOf } from "./br
 
 /** How many rows of figures, and alarms in words, are told. */
 export const ONE_SCREEN = { rows: 11, alarms: 2 };
+const ALARM_LINES = 3;
 
 export function backtestTitle(name: string, file: string, { period }: Backtest): string {
   const [from, until] = [period.from, period.until].map((time) => formatMoment(time).slice(0, 10));
@@ -23,7 +24,9 @@ export function backtestTitle(name: string, file: string, { period }: Backtest):
 }
 
 export function backtestBrief(backtest: Backtest, most = ONE_SCREEN): Brief {
-  const shown = subjectsToTell(backtest, most.rows);
+  // A second alarm in words takes the place of some rows.
+  const isCrowded = backtest.subjects.flatMap(alarmOf).length > 1;
+  const shown = subjectsToTell(backtest, most.rows - (isCrowded ? ALARM_LINES : 0));
   const rows = shown.flatMap((subject) => subject.figures.map((figure) => ({ subject, figure })));
   const others = backtest.subjects.length - shown.length;
   return [
@@ -41,23 +44,24 @@ export function backtestBrief(backtest: Backtest, most = ONE_SCREEN): Brief {
     ]),
     ...paragraphOf([
       ...backtest.notes.map((text): Sentence => ({ text, tone: "warn" })),
-      ...(others > 0 ? [{ text: `Not shown, and less far off: ${others} more; --full has all.` }] : []),
+      ...(others > 0 ? [{ text: `Not shown: ${others} more; --full has all.` }] : []),
       { text: howText(backtest) },
     ]),
   ];
 }
 
-/** In the order of the scenario; where not all have room, those that are furthest off. */
+/** Hosts and services before the rest; where not all have room, those with the worst alarms first. */
 function subjectsToTell({ subjects }: Backtest, rows: number): TestedSubject[] {
-  const least = ({ figures }: TestedSubject) => Math.min(...figures.map(({ chanceOfAny }) => chanceOfAny));
+  const urgency = ({ figures }: TestedSubject) =>
+    Math.min(...figures.map(({ isAlarm, chanceOfAny }) => (isAlarm ? chanceOfAny : 1)));
+  const told = new Set<TestedSubject>();
   let room = rows;
-  const told = subjects
-    .toSorted((a, b) => least(a) - least(b))
-    .filter(({ figures }) => {
-      room -= figures.length;
-      return room >= 0;
-    });
-  return subjects.filter((subject) => told.includes(subject));
+  for (const subject of subjects.toSorted((a, b) => urgency(a) - urgency(b))) {
+    if (subject.figures.length > room) continue;
+    told.add(subject);
+    room -= subject.figures.length;
+  }
+  return subjects.filter((subject) => told.has(subject));
 }
 
 function verdict({ isAlarm, chance }: Backtest): Sentence {
@@ -112,9 +116,9 @@ function mtbfText(subject: TestedSubject): string {
   return `Of all causes together, ${value} would fit.`;
 }
 
-/** As a scenario writes it; undefined where the log gives no two ends. */
+/** As a scenario writes it; undefined where the log gives no upper end that anybody could see. */
 export function mtbfRange({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
-  if (!(lower > 0 && upper < Infinity)) return undefined;
+  if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
   return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;
 }
 
