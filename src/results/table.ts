@@ -119,3 +119,8 @@ export function joinedBatches(batches: readonly ColumnBatch[]): ColumnBatch {
 export function slicedBatch(batch: ColumnBatch, start: number, end = batch.rows): ColumnBatch {
   return { ...batch, rows: end - start, columns: batch.columns.map((column) => column.subarray(start, end)) };
 }
+
+/** In bytes. */
+export function sizeOf(batches: readonly ColumnBatch[]): number {
+  return batches.flatMap(({ columns }) => columns).reduce((sum, { byteLength }) => sum + byteLength, 0);
+}

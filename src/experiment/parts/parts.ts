@@ -10,7 +10,6 @@ import { grouped } from "../../format/grouped.ts";
 import type { Model } from "../../model/model.ts";
 import { sha256 } from "../../results/folder/checksums.ts";
 import {
-  bytesOf,
   damagedPart,
   PART_NAME,
   type StoredStretch,
@@ -19,7 +18,7 @@ import {
   writePart,
 } from "../../results/folder/part-file.ts";
 import { onDisk } from "../../results/results-error.ts";
-import { type ColumnBatch, joinedBatches, type Table } from "../../results/table.ts";
+import { type ColumnBatch, joinedBatches, sizeOf, type Table } from "../../results/table.ts";
 import { batchOf, rowsBetween } from "../record/columns.ts";
 import { impossibleIn } from "../record/possible-rows.ts";
 
@@ -95,7 +94,7 @@ export class Parts {
 
   #keep(stretch: Stretch): void {
     this.#underWay.push(stretch);
-    this.#bytes += bytesOf(stretch.batches).reduce((sum, { length }) => sum + length, 0);
+    this.#bytes += sizeOf(stretch.batches);
     const now = performance.now();
     const due = Math.min(LONGEST, Math.max(SHORTEST, (now - this.#began) / 10));
     if (this.#bytes >= BYTES_MAX || now - this.#written >= due) this.flush();

@@ -5,6 +5,8 @@
 
 /** What a task should take, s. */
 const TARGET = 0.25;
+/** Bytes of rows that a task should give at most, as several wait for each thread. */
+const BYTES_MAX = 1 << 21;
 /** Tasks grow at most by this factor, as the first replications of a thread are slow and tell little. */
 const GROWTH = 8;
 
@@ -24,10 +26,11 @@ export class BatchSize {
     return Math.min(this.#size, Math.max(1, Math.ceil(remaining / (2 * workers))));
   }
 
-  /** A task of so many replications took `seconds`. */
-  observe(replications: number, seconds: number): void {
+  /** A task of so many replications took `seconds`, and gave `bytes`. */
+  observe(replications: number, seconds: number, bytes = 0): void {
     if (this.#fixed !== undefined) return;
     const wanted = seconds > 0 ? Math.round((TARGET / seconds) * replications) : this.#size * GROWTH;
-    this.#size = Math.min(Math.max(1, wanted), this.#size * GROWTH);
+    const fitting = Math.floor((BYTES_MAX / bytes) * replications);
+    this.#size = Math.max(1, Math.min(wanted, fitting, this.#size * GROWTH));
   }
 }

@@ -6,6 +6,7 @@ import {
   type ReplicationRunner,
   type ReplicationTask,
 } from "../../../workers/task.ts";
+import { sizeOf } from "../../results/table.ts";
 import { BatchSize } from "./batch-size.ts";
 import { inOrder } from "./in-order.ts";
 
@@ -92,7 +93,7 @@ async function simulate(
   let delivered = 0;
   for await (const batch of inOrder(nextTask, run, TASKS_PER_WORKER * runner.workers)) {
     if (batch === undefined) break;
-    batchSize.observe(batch.to - batch.from, batch.busy);
+    batchSize.observe(batch.to - batch.from, batch.busy, sizeOf(batch.batches));
     deliver(batch);
     delivered += batch.to - batch.from;
   }

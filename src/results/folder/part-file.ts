@@ -95,7 +95,7 @@ export function damagedPart(path: string): Error {
   return damaged(path, "remove it, and what it held is simulated again");
 }
 
-export function bytesOf(batches: readonly ColumnBatch[]): Uint8Array[] {
+function bytesOf(batches: readonly ColumnBatch[]): Uint8Array[] {
   const bytes = ({ buffer, byteOffset, byteLength }: ColumnArray) =>
     new Uint8Array(buffer, byteOffset, byteLength);
   return batches.flatMap(({ columns }) => columns.map(bytes));

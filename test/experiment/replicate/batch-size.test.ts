@@ -36,3 +36,12 @@ describe("BatchSize", () => {
     expect(size.next(3, 2)).toBe(3);
   });
 });
+
+test("quick replications with many rows make tasks of 2 MiB", () => {
+  const size = new BatchSize();
+  for (let task = 0; task < 5; task++) {
+    const replications = size.next(1e6, 1);
+    size.observe(replications, replications * 1e-6, replications * 2 ** 17);
+  }
+  expect(size.next(1e6, 1)).toBe(16);
+});
