@@ -82,7 +82,7 @@ export function loadScenario(path: string, changes: Changes = {}): LoadedScenari
   return new LoadedScenario(readFileSync(path, "utf8"), path, changes);
 }
 
-/** The same for a text; `fileName` is for messages, and CSV files it names are looked for beside it. */
+/** The same for a text; `fileName` is for messages, and files it names are looked for beside it. */
 export function parseScenario(
   text: string,
   fileName = "scenario.yaml",

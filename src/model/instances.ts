@@ -73,4 +73,6 @@ export interface InstanceGroup {
 export interface Instance {
   readonly name: string;
   readonly group: number;
+  /** A history begins with it on one of these hosts, if rules and room allow that; it is free to move. */
+  readonly beginsOn?: readonly number[];
 }

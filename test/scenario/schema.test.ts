@@ -5,7 +5,7 @@ import { compile, jsonSchema, loadScenario, scenarioHash } from "../../src/scena
 test("the schema requires what has no default, and describes units", () => {
   const schema = jsonSchema();
   expect(schema.$schema).toBe("https://json-schema.org/draft/2020-12/schema");
-  expect(schema.required).toEqual(["clusters"]);
+  expect(schema).toMatchObject({ if: { required: ["include"] }, else: { required: ["clusters"] } });
   const properties = schema.properties as Record<string, { pattern: string; description: string }>;
   expect("2.5y").toMatch(new RegExp(properties.horizon.pattern));
   expect("1h30m").toMatch(new RegExp(properties.horizon.pattern));

@@ -1,6 +1,6 @@
 /** What can stand at the end of a command line. */
 import { readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Argument, Command, Option } from "commander";
 import { SCENARIO_FILE } from "../../results/run-folder.ts";
 
@@ -108,7 +108,9 @@ async function namesIn(section: string, given: readonly string[]): Promise<Candi
   const file = given.flatMap((word) => [word, join(word, SCENARIO_FILE)]).find(isFile);
   if (file === undefined) return [];
   const { parseDocument } = await import("yaml");
-  const scenario = parseDocument(readFileSync(file, "utf8")).toJS();
-  const names = Object.keys(scenario?.[section] ?? {});
+  const read = (path: string) => parseDocument(readFileSync(path, "utf8")).toJS();
+  const scenario = read(file);
+  const included = join(dirname(file), String(scenario?.include ?? ""));
+  const names = Object.keys({ ...(isFile(included) && read(included)?.[section]), ...scenario?.[section] });
   return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
 }

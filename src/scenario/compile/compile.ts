@@ -23,7 +23,7 @@ import { checkNesting } from "./nesting.ts";
 import { compileCrews } from "./people.ts";
 import { numberOf } from "./per.ts";
 import { compileOutages } from "./recorded-outages.ts";
-import { compileRules } from "./rules.ts";
+import { addBeginnings, compileRules } from "./rules.ts";
 import { compileScript } from "./script.ts";
 import { addServices, finishedServices, serviceNames } from "./services.ts";
 import { addSharedFailures } from "./shared-failures.ts";
@@ -180,6 +180,7 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
   groupsOf(scenario, name).forEach((group, i) => {
     const members = instances.filter((one) => compilation.instances[one].group === first + i);
     compilation.rules.push(...compileRules(compilation, scope, group, members));
+    addBeginnings(compilation, scope, group, members);
   });
   for (const { storage, witness } of stores) {
     const store = compileStore(compilation, scope, cluster, storage, witness);

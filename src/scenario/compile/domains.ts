@@ -3,7 +3,7 @@ import { mean } from "../../kernel/distributions.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
 import type { Domain as Given } from "../language/domains.ts";
 import { KINDS } from "../language/kinds.ts";
-import type { Places } from "../language/places.ts";
+import { NO_PLACE, type Places } from "../language/places.ts";
 import type { Reference } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
@@ -173,6 +173,7 @@ export function placesOf(
   { index, of, place }: Member,
   isCounted: boolean,
 ): number[] {
+  if (place?.name === NO_PLACE) return [];
   const all = place === undefined ? (places?.dealt ?? []) : [place];
   return all.flatMap((one) => {
     const found = compilation.names.find(one, ["domain"], "domain")?.indices;

@@ -90,25 +90,41 @@ export function placesOf(
 }
 
 /** 1 for each host that the instances may be on; undefined when they may be on all. */
-function allowedHosts(
-  compilation: Compilation,
-  scope: RuleScope,
-  { in: places }: Instances,
-): Uint8Array | undefined {
+function allowedHosts(compilation: Compilation, scope: RuleScope, given: Instances): Uint8Array | undefined {
+  const places = given.in?.only ?? [];
   const { hosts, closed } = scope;
-  if (places === undefined && closed.length === 0) return undefined;
+  if (places.length === 0 && closed.length === 0) return undefined;
   const allowed = new Uint8Array(compilation.hosts.length);
-  if (places === undefined) {
+  if (places.length === 0) {
     for (const host of hosts) allowed[host] = closed.includes(host) ? 0 : 1;
     return allowed;
   }
-  for (const place of places) {
-    const some = hostsAt(compilation, scope, place)?.hosts;
-    if (some?.length === 0)
-      compilation.report(place.path, `no host of the cluster is in ${JSON.stringify(place.name)}`);
-    for (const host of some ?? []) allowed[host] = 1;
-  }
+  for (const place of places) for (const host of someHostsAt(compilation, scope, place)) allowed[host] = 1;
   return allowed;
+}
+
+/** Gives the first of a group's instances the hosts on one of which each begins; a variant may have more of them, or fewer. */
+export function addBeginnings(
+  compilation: Compilation,
+  scope: RuleScope,
+  { given }: Group,
+  members: readonly number[],
+): void {
+  const { instances } = compilation;
+  let next = 0;
+  for (const { place, count } of given.in?.begin ?? []) {
+    const beginsOn = someHostsAt(compilation, scope, place);
+    for (const one of members.slice(next, next + count)) instances[one] = { ...instances[one], beginsOn };
+    next += count;
+  }
+}
+
+/** It is reported if there are none. */
+function someHostsAt(compilation: Compilation, scope: RuleScope, place: Name): number[] {
+  const some = hostsAt(compilation, scope, place)?.hosts;
+  if (some?.length === 0)
+    compilation.report(place.path, `no host of the cluster is in ${JSON.stringify(place.name)}`);
+  return some ?? [];
 }
 
 /** Hosts of the cluster that a name stands for, or that are in a domain, and the domains; undefined, and reported, if it is none. */

@@ -199,10 +199,10 @@ export function clusterSchema(): Type<Cluster>["schema"] {
   const own = ["platform", "recovery", "rebalancing", "storage"];
   const keysIn = (platform: Platform) => typeOn(platform).schema.properties as Record<string, object>;
   const properties = { ...keysIn(PLATFORMS[0]), ...Object.fromEntries(own.map((key) => [key, {}])) };
+  const { required: _, ...schema } = typeOn(PLATFORMS[0]).schema;
   return {
-    ...typeOn(PLATFORMS[0]).schema,
+    ...schema,
     properties: { ...properties, platform: { anyOf: [{ enum: PLATFORM_NAMES }, { type: "object" }] } },
-    required: ["platform", "hosts"],
     allOf: PLATFORMS.map((platform) => {
       const { name } = platform;
       const mine = keysIn(platform);

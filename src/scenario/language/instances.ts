@@ -7,8 +7,8 @@ import { isMap } from "../paths.ts";
 import { choiceOf, storageOn } from "./choices.ts";
 import { failuresOf } from "./failures.ts";
 import { Wrong } from "./given.ts";
+import { instancePlaces } from "./places.ts";
 import { bandwidth, capacity, durationOrNever, parseQuantity, size } from "./quantities.ts";
-import { names } from "./reference.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -86,7 +86,10 @@ const settingsOn = ({ storage, recovery }: Platform) =>
     cpu: setting(number(0.001, 100_000), "vCPUs of each"),
     memory: setting(size, "memory of each"),
     reserved: optional(capacity, "guaranteed to each"),
-    in: optional(names, "the hosts, groups of hosts or domains they must be on"),
+    in: optional(
+      instancePlaces,
+      "the hosts, groups of hosts or domains they must be on; with numbers, where they begin: {esx01: 2, esx02: 1}",
+    ),
     apart: optional(place, "never two in one place: host, rack, room, ..."),
     spread: optional(spread, "as evenly as possible over these: host, rack, room, ..."),
     per: optional(text, "so many for each of the services of this name"),

@@ -1,8 +1,8 @@
 /** Where things stand: dealt out evenly and in order over places, or told place by place. */
 import { isMap } from "../paths.ts";
 import { type Given, Wrong } from "./given.ts";
-import { type Name, names, namesBetween } from "./reference.ts";
-import { shown, type Type } from "./type.ts";
+import { type Name, name, names, namesBetween } from "./reference.ts";
+import { either, list, shortText, shown, type Type } from "./type.ts";
 
 export interface Places {
   /** Each member is in one of each of these. */
@@ -26,6 +26,40 @@ export const places: Type<Places> = {
     return { dealt: [], told };
   },
 };
+
+/** In place of a place: things that have names of their own, and of which it is not known where they are. */
+export const NO_PLACE = "none";
+
+/** So many instances are at a place when a history begins. */
+export interface Beginning {
+  readonly place: Name;
+  readonly count: number;
+}
+
+const beginnings: Type<readonly Beginning[]> = {
+  words: "how many begin at each: {esx01: 2, esx02: 1}",
+  schema: { type: "object", additionalProperties: { type: "integer", minimum: 1 } },
+  read: (given) => {
+    given.tell(shortText(given.value));
+    return Object.entries(given.value as object).map(([name, count]) => {
+      if (!Number.isInteger(count) || count < 1) throw new Wrong(`say ${beginnings.words}`);
+      return { place: { name, path: [...given.path, name] }, count };
+    });
+  },
+};
+
+const limitsAndBeginnings = list(either(name, beginnings, (written) => !isMap(written)));
+
+/** Where instances must be, `room-1`; where they begin, `{esx01: 2, esx02: 1}`; or both in a list. */
+export const instancePlaces: Type<{ readonly only: readonly Name[]; readonly begin: readonly Beginning[] }> =
+  {
+    words: limitsAndBeginnings.words,
+    schema: limitsAndBeginnings.schema,
+    read: (given) => {
+      const all = (limitsAndBeginnings.read(given) ?? []).flat();
+      return { only: all.filter((one) => "name" in one), begin: all.filter((one) => "place" in one) };
+    },
+  };
 
 function membersOf(written: unknown): number | string[] {
   if (typeof written === "number" && Number.isInteger(written) && written >= 0) return written;

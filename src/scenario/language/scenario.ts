@@ -3,6 +3,7 @@ import { fact } from "../../field-data/fact.ts";
 import { change } from "./changes.ts";
 import { cluster, clusterSchema } from "./clusters.ts";
 import { domain } from "./domains.ts";
+import { Wrong } from "./given.ts";
 import { hours } from "./hours.ts";
 import { money } from "./money.ts";
 import { duration, positiveDuration, UNKNOWN_SCHEMA } from "./quantities.ts";
@@ -37,7 +38,13 @@ const people = map({
 
 const anything = value("a map of what is changed, by path", { type: "object" }, (written) => written);
 
+/** The file is read before the scenario is: what is left of the key was set by a variant, or from outside. */
+const included = value("the name of a file", { type: "string" }, (): undefined => {
+  throw new Wrong("what is included is the same in all variants; compare two files that include one each");
+});
+
 export const scenario = map({
+  include: optional(included, "a scenario in a file beside it, to which this one adds"),
   title: optional(text, "one line for reports"),
   horizon: setting(
     positiveDuration,
@@ -83,9 +90,14 @@ export const scenario = map({
 /** A scenario that was read: SI units, every default filled in. */
 export type Scenario = ValueOf<typeof scenario>;
 
+const CLUSTER_NEEDS = ["platform", "hosts"];
+
 /** The language as JSON Schema (draft 2020-12), for editors. */
 export function jsonSchema(): Record<string, unknown> {
-  const { properties, ...schema } = scenario.schema as { properties: Record<string, object> };
+  const { properties, required, ...schema } = scenario.schema as {
+    properties: Record<string, object>;
+    required: string[];
+  };
   const clusters = { ...properties.clusters, additionalProperties: clusterSchema() };
   return {
     $schema: "https://json-schema.org/draft/2020-12/schema",
@@ -93,6 +105,9 @@ export function jsonSchema(): Record<string, unknown> {
     description: "A platform, its failures and its services. Every number has a unit.",
     ...schema,
     properties: { ...properties, clusters },
+    // What is needed may stand in the file that is included.
+    if: { required: ["include"] },
+    else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
     $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },
   };
 }

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { decoded } from "../../text/decoded.ts";
+import type { Path } from "../paths.ts";
 import { type FileTexts, type Resolved, readScenario, writtenIn } from "./load.ts";
 import { allRight, type Source, scenarioError } from "./problems.ts";
 import { takeVariants } from "./variants.ts";
@@ -12,7 +13,7 @@ export function loadScenario(path: string): Resolved {
   return parseScenario(readFileSync(path, "utf8"), path);
 }
 
-/** `readScenario` of one whose CSV files lie beside `fileName`, unless they are among `files`. */
+/** `readScenario` of one whose other files lie beside `fileName`, unless they are among `files`. */
 export function parseScenario(
   text: string,
   fileName: string,
@@ -32,12 +33,12 @@ export function ownNameOf(fileName: string): string {
 }
 
 /** The text of a file that is named in a scenario and lies beside it. */
-function textOf(name: string, source: Source): string {
+function textOf(name: string, source: Source, path: Path): string {
   try {
     return decoded(readFileSync(resolve(dirname(source.fileName), name)));
   } catch (error) {
     const message = `${JSON.stringify(name)} cannot be read (${(error as NodeJS.ErrnoException).code})`;
-    throw scenarioError(source, [{ path: ["script", "file"], message }]);
+    throw scenarioError(source, [{ path, message }]);
   }
 }
 

@@ -5,8 +5,9 @@ import { type ExplainedValue, type Finding, Given, Reading } from "../language/g
 import { managementOf } from "../language/management.ts";
 import { type Scenario, scenario as scenarioType } from "../language/scenario.ts";
 import { shortText } from "../language/type.ts";
-import { isMap, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { isMap, type Path, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
 import { type LevelOf, type WrittenRange, withNumbers } from "../unknowns/ranges.ts";
+import { includedName, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { errorAt, ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
@@ -45,8 +46,8 @@ export interface Resolved {
 }
 
 interface ReadOptions {
-  /** Is asked for files that are not among its own. */
-  readonly textOf?: (name: string, source: Source) => string;
+  /** Is asked for files that are not among its own; `path` is where the scenario names them. */
+  readonly textOf?: (name: string, source: Source, path: Path) => string;
   /** Ranges have their middle values unless given. */
   readonly levelOf?: LevelOf;
 }
@@ -59,7 +60,12 @@ export function readScenario(
   { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
   { textOf = notAtHand, levelOf = () => 0.5 }: ReadOptions = {},
 ): Resolved {
-  const { file, data } = writtenIn(text, fileName);
+  const files = { ...fileTexts };
+  const textAt = (name: string, source: Source, path: Path) => {
+    if (!Object.hasOwn(files, name)) files[name] = textOf(name, source, path);
+    return files[name];
+  };
+  const { file, data } = wholeOf(writtenIn(text, fileName), textAt);
   const { base, variants, findings: wrongVariants } = takeVariants(data, ownName);
   const changes = variant === undefined ? {} : variants.get(variant);
   if (changes === undefined) throw new RangeError(`${fileName} has no variant ${JSON.stringify(variant)}`);
@@ -75,9 +81,7 @@ export function readScenario(
   const findings = [...wrongVariants, ...reading.findings];
   if (findings.length > 0) throw wrongAs(source, [...findings, ...strangersIn(reading, written)]);
   const recorded = scenario.script?.record;
-  const files = { ...fileTexts };
-  if (recorded !== undefined) files[recorded.file] ??= textOf(recorded.file, source);
-  const record = recorded && readOutages(recorded, files[recorded.file]);
+  const record = recorded && readOutages(recorded, textAt(recorded.file, source, ["script", "file"]));
   if (Array.isArray(record)) throw scenarioError(source, record);
   return {
     name: String(name),
@@ -96,6 +100,14 @@ export function readScenario(
   };
 }
 
+/** A scenario with what it includes. */
+function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
+  const name = includedName(own);
+  if (name === undefined) return own;
+  const text = textOf(name, own.file, ["include"]);
+  return withIncluded(own, name, (fileName) => writtenIn(text, fileName));
+}
+
 /** A value that holds ranges is told as it is written, and the numbers that stand for them beside it. */
 function withRanges(told: ExplainedValue, ranges: readonly WrittenRange[], written: RawMap): ExplainedValue {
   if (!ranges.some(({ path }) => `${pathText(path)}.`.startsWith(`${told.path}.`))) return told;
@@ -103,13 +115,13 @@ function withRanges(told: ExplainedValue, ranges: readonly WrittenRange[], writt
   return { ...told, value, standsFor: `${told.value} in the middle` };
 }
 
-function notAtHand(name: string, source: Source): string {
+function notAtHand(name: string, source: Source, path: Path): string {
   const message = `${JSON.stringify(name)} is not among the files that came with the scenario`;
-  throw scenarioError(source, [{ path: ["script", "file"], message }]);
+  throw scenarioError(source, [{ path, message }]);
 }
 
 /** What a file holds, in whatever words: maps, lists and scalars. ScenarioError when it is no YAML, or no map. */
-export function writtenIn(text: string, fileName: string): { file: Source; data: RawMap } {
+export function writtenIn(text: string, fileName: string): Parsed {
   const lines = new LineCounter();
   const options = { lineCounter: lines, prettyErrors: false, merge: true, stringKeys: true };
   const document = parseDocument(text, options);

@@ -24,6 +24,8 @@ export interface Problem {
   readonly message: string;
   /** It is wrong only in this variant, though it does not stand there. */
   readonly variant?: string;
+  /** Its file is one that the scenario includes, of which no line is quoted. */
+  readonly included?: true;
 }
 
 /** A scenario's text and what is needed to point into it. */
@@ -35,6 +37,9 @@ export interface Source {
   readonly variant?: string;
   /** Where a person wrote what is at a path; as it is unless given. */
   readonly writtenAt?: (path: Path) => Path;
+  /** The included file, if that is where a path is written. */
+  readonly includedAt?: (path: Path) => Source | undefined;
+  readonly isIncluded?: boolean;
 }
 
 /** The scenario is wrong; the message is the text for a person, with the first ten problems. */
@@ -71,8 +76,8 @@ export function allRight<T>(makers: readonly (() => T)[]): T[] {
       if (!(error instanceof ScenarioError)) throw error;
       text = error.text;
       for (const problem of error.problems) {
-        const { line, column, message } = problem;
-        const key = `${line}:${column} ${message}`;
+        const { file, line, column, message } = problem;
+        const key = `${file}:${line}:${column} ${message}`;
         if (!problems.has(key)) problems.set(key, problem);
       }
       return [];
@@ -83,7 +88,7 @@ export function allRight<T>(makers: readonly (() => T)[]): T[] {
 }
 
 function inOrder(a: Problem, b: Problem): number {
-  return a.line - b.line || a.column - b.column;
+  return Number(a.included ?? false) - Number(b.included ?? false) || a.line - b.line || a.column - b.column;
 }
 
 /** Findings with positions, in the order of the file. */
@@ -131,10 +136,18 @@ function positionOf({ lines }: Source, offset: number): { line: number; column: 
 
 function place(source: Source, { path: found, message, atKey }: Finding): Problem {
   const path = source.writtenAt?.(found) ?? found;
-  const position = positionOf(source, offsetOf(source, path, atKey ?? false));
-  const { fileName: file, variant } = source;
+  const written = source.includedAt?.(path) ?? source;
+  const position = positionOf(written, offsetOf(written, path, atKey ?? false));
+  const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";
-  return { file, ...position, path: pathText(path), message, ...(isElsewhere && { variant }) };
+  return {
+    file: written.fileName,
+    ...position,
+    path: pathText(path),
+    message,
+    ...(isElsewhere && { variant }),
+    ...(written.isIncluded && { included: true }),
+  };
 }
 
 /** Where a path is in the text; where it ends early (a key is missing), the key of what should hold it. */
@@ -171,11 +184,11 @@ const PATH_MAX = 120;
 const MESSAGE_MAX = 320;
 
 /** `file:line:col path: message`, the source line, and a caret under the column. */
-function printed({ file, line, column, path, message, variant }: Problem, text: string): string {
+function printed({ file, line, column, path, message, variant, included }: Problem, text: string): string {
   const where = variant === undefined ? "" : `in the variant ${variant}: `;
   const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
   const sourceLine = text.split(/\r?\n/)[line - 1];
-  if (sourceLine === undefined || sourceLine.trim() === "") return head;
+  if (included || sourceLine === undefined || sourceLine.trim() === "") return head;
   const gutter = `${String(line).padStart(5)} | `;
   const first = Math.max(0, Math.min(column - QUOTED / 2, sourceLine.length - QUOTED));
   const quoted = shortened(first === 0 ? sourceLine : `…${sourceLine.slice(first + 1)}`, QUOTED);

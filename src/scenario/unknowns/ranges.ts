@@ -32,8 +32,8 @@ export function withNumbers(written: RawMap, source: Source, levelOf: LevelOf) {
       if (isChosen(path))
         throw new Wrong("this is chosen, not found out: write one value, or try several with quorate sweep");
       // What an alias repeats stands in one place, and is one input.
-      const [{ line, column }] = scenarioError(source, [{ path: place, message: "" }]).problems;
-      const spot = `${line}:${column} ${text}`;
+      const [{ file, line, column }] = scenarioError(source, [{ path: place, message: "" }]).problems;
+      const spot = `${file}:${line}:${column} ${text}`;
       const input = inputs.get(spot) ?? pathText(name);
       inputs.set(spot, input);
       const range = { ...rangeOf(text, path), path, text: String(text), input };

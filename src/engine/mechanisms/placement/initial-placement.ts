@@ -1,7 +1,7 @@
 /**
- * The state a replication begins with: every instance placed, group by group in the scenario's order, on the host with
- * the most room, as far as admission control lets it be powered on. What finds no place waits as stranded. Clusters
- * come before those that run inside them.
+ * The state a replication begins with: every instance placed, group by group in the scenario's order, where it is told to
+ * begin or else on the host with the most room, as far as admission control lets it be powered on. What finds no place
+ * waits as stranded. Clusters come before those that run inside them.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/nesting.ts";
@@ -23,11 +23,17 @@ export function placeAll(
   for (const cluster of outermostFirst(model)) {
     closeUnplaced(context, cluster);
     for (const instance of model.clusters[cluster].instances) {
-      const host = admission.admits(instance) ? placement.choose(instance, ORDINARY, ANY_HOST) : NONE;
+      const host = admission.admits(instance) ? firstHost(context, placement, instance) : NONE;
       if (host >= 0) instances.beginOn(instance, host);
       else state.setPhase(instance, LOST);
     }
   }
+}
+
+function firstHost({ model }: Context, placement: Placement, instance: number): number {
+  const { beginsOn } = model.instances[instance];
+  const told = beginsOn ? placement.choose(instance, ORDINARY, (host) => beginsOn.includes(host)) : NONE;
+  return told >= 0 ? told : placement.choose(instance, ORDINARY, ANY_HOST);
 }
 
 /** Hosts that are instances which found no place begin down. */
