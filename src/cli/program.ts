@@ -6,6 +6,7 @@ import { printError } from "./running/print-error.ts";
 /** In the order of the help. */
 const COMMANDS = [
   import("./init.ts"),
+  import("./import.ts"),
   import("./run.ts"),
   import("./compare.ts"),
   import("./sweep.ts"),

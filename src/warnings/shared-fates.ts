@@ -62,6 +62,35 @@ export function sharedFates(model: Model): string[] {
     : [...sentences, `Nothing stands in for ${nameList(nowhere, NAMES_MAX)}.`];
 }
 
+/** One host or domain, and one thing that it takes too many of. */
+export interface SingleFate {
+  readonly point: string;
+  /** Things are in it; otherwise they need it. */
+  readonly isPlace: boolean;
+  /** The quorum or service. */
+  readonly of: string;
+  /** "2 of 3 voters of etcd" */
+  readonly loss: string;
+  /** The scenario says where all the parts begin: it is not the engine that put them together. */
+  readonly isKnown: boolean;
+}
+
+/** The same one by one, to be compared; without arrays. */
+export function singleFates(model: Model): SingleFate[] {
+  const points = new SinglePoints(model);
+  return redundantIn(model)
+    .flatMap((of) => fatesOf(of, points, model))
+    .map((fate) => ({
+      point: points.nameOf(fate.point),
+      isPlace: points.isPlace(fate.point),
+      of: fate.of.name,
+      loss: lossesInWords([fate])[0],
+      isKnown: fate.of.parts.every(
+        ({ kind, index }) => kind !== "instance" || model.instances[index].beginsOn !== undefined,
+      ),
+    }));
+}
+
 function redundantIn({ quorums, services }: Model): Redundant[] {
   const voters = quorums.map(({ name, members: parts }) => ({
     name,

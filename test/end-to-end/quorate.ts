@@ -9,7 +9,7 @@ export const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
 if (!existsSync(PROGRAM)) throw new Error("dist is missing: npm run build");
 
 /** Commands that have worker threads. */
-const SIMULATING = new Set(["run", "compare", "sweep", "resume", "contingency", "backtest"]);
+const SIMULATING = new Set(["run", "compare", "sweep", "resume", "contingency", "backtest", "import"]);
 
 export interface Finished {
   readonly code: number | null;

@@ -26,7 +26,7 @@ export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, 
   return run.objectives.some(({ verdict }) => verdict === "missed" || verdict === failOn);
 }
 
-const METHOD = new Option(
+export const METHOD = new Option(
   "--method <name>",
   "forced: make what is rare fail, and count it as seldom as it comes; plain: wait for it",
 )

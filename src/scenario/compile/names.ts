@@ -155,7 +155,8 @@ export class Names {
   }
 }
 
-function asCompared(name: string): string {
+/** `rack 2` and `rack-02` are `rack-2`. */
+export function asCompared(name: string): string {
   return name.trim().replace(/[\s-]+0*(\d+)$/, "-$1");
 }
 

@@ -1,0 +1,195 @@
+/** `govc object.collect -json /DC/host/CLUSTER configurationEx`: the rules, HA and DRS of a cluster that RVTools lists. */
+import { basename } from "node:path";
+import { z } from "zod";
+import { isMap, type RawMap } from "../../scenario/paths.ts";
+import { UsageError } from "../../usage-error.ts";
+import { itemsOf } from "../files/listing.ts";
+import { asHeading } from "../files/table.ts";
+import { type Cluster, most, type Rule } from "../inventory.ts";
+import type { Format } from "./format.ts";
+import { clusterSettings, restartSettings } from "./vsphere.ts";
+
+const text = z.string().optional();
+const flag = z.boolean().optional();
+const id = z.object({ value: z.string() }).transform(({ value }) => value);
+const ids = z.array(id).optional();
+
+const CONFIG = z.object({
+  dasConfig: z.object({
+    enabled: flag,
+    hostMonitoring: text,
+    vmMonitoring: text,
+    vmComponentProtecting: text,
+    admissionControlEnabled: flag,
+    admissionControlPolicy: z
+      .object({
+        failoverLevel: z.number().optional(),
+        failoverHosts: ids,
+        memoryFailoverResourcesPercent: z.number().optional(),
+        autoComputePercentages: flag,
+      })
+      .optional(),
+    defaultVmSettings: z
+      .object({
+        isolationResponse: text,
+        vmComponentProtectionSettings: z.object({ vmStorageProtectionForAPD: text }).optional(),
+      })
+      .optional(),
+  }),
+  dasVmConfig: z
+    .array(z.object({ key: id, dasSettings: z.object({ restartPriority: text }).optional() }))
+    .default([]),
+  drsConfig: z.object({ enabled: flag, defaultVmBehavior: text, vmotionRate: z.number().optional() }),
+  rule: z
+    .array(
+      z.object({
+        _typeName: text,
+        name: z.string(),
+        enabled: flag,
+        mandatory: flag,
+        vm: ids,
+        vmGroupName: text,
+        affineHostGroupName: text,
+        antiAffineHostGroupName: text,
+      }),
+    )
+    .default([]),
+  group: z.array(z.object({ name: z.string(), vm: ids, host: ids })).default([]),
+});
+
+type Config = z.infer<typeof CONFIG>;
+
+const isConfig = (item: RawMap) => (item.name ?? item.Name) === "configurationEx";
+
+export const govc: Format = {
+  title: "govc",
+  knowsListing: ({ items }) => items.some(isConfig),
+  read({ listings }, { clusters }) {
+    for (const listing of listings) {
+      const [{ val: config }] = itemsOf(
+        [listing],
+        isConfig,
+        z.preprocess(inCamelCase, z.object({ val: CONFIG })),
+      );
+      const cluster = clusterOf(config, listing.file, clusters);
+      cluster.settings = settingsOf(config, cluster);
+      cluster.rules = rulesOf(config, cluster);
+      const priorities = new Map(
+        config.dasVmConfig.map(({ key, dasSettings }) => [key, dasSettings?.restartPriority]),
+      );
+      for (const { ids, settings } of cluster.vms)
+        Object.assign(settings, restartSettings(priorities.get(ids[0])));
+    }
+  },
+};
+
+/** Before version 0.32 keys began with a capital, and what was not set was null or empty. */
+function inCamelCase(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(inCamelCase);
+  if (!isMap(value)) return value;
+  const set = Object.entries(value).filter(([, inner]) => inner !== null && inner !== "");
+  return Object.fromEntries(
+    set.map(([key, inner]) => [key.replace(/^./, (first) => first.toLowerCase()), inCamelCase(inner)]),
+  );
+}
+
+/** The answer does not name it: it is the one that the file is called after, that has the VMs and hosts in it, or the only one. */
+function clusterOf(
+  { rule, group, dasVmConfig }: Config,
+  file: string,
+  clusters: readonly Cluster[],
+): Cluster {
+  const ids = new Set([
+    ...rule.flatMap(({ vm = [] }) => vm),
+    ...group.flatMap(({ vm = [], host = [] }) => [...vm, ...host]),
+    ...dasVmConfig.map(({ key }) => key),
+  ]);
+  const shared = ({ vms, hosts }: Cluster) =>
+    [...vms.map((vm) => vm.ids[0]), ...hosts.map((host) => host.id ?? "")].filter((one) => ids.has(one))
+      .length;
+  const named = clusters.filter(({ name }) => asHeading(`${name}json`) === asHeading(basename(file)));
+  const among = named.length > 0 ? named : clusters;
+  const best = most(among, shared);
+  const found = among.filter((cluster) => shared(cluster) === best);
+  if (found.length === 1 && (best > 0 || ids.size === 0)) return found[0];
+  if (clusters.length === 0)
+    throw new UsageError(
+      `${file}: govc tells the rules of a cluster, not its hosts and VMs; name the export of RVTools too`,
+    );
+  if (ids.size > 0 && best === 0)
+    throw new UsageError(
+      `${file}: none of its VMs and hosts is in the export of RVTools, by the columns "VM ID" and "Object ID"`,
+    );
+  throw new UsageError(
+    `${file}: it does not say which cluster it is of; call the file as the cluster is called, with .json`,
+  );
+}
+
+function settingsOf({ dasConfig: das, drsConfig: drs }: Config, cluster: Cluster): RawMap {
+  const { isolationResponse, vmComponentProtectionSettings: protection } = das.defaultVmSettings ?? {};
+  return clusterSettings({
+    ha: das.enabled,
+    hostMonitoring: das.hostMonitoring,
+    isolation: isolationResponse,
+    vmMonitoring: das.vmMonitoring,
+    storageLoss: das.vmComponentProtecting === "enabled" ? protection?.vmStorageProtectionForAPD : undefined,
+    admission: das.admissionControlEnabled,
+    spare: spareOf(das.admissionControlPolicy, cluster.hosts.length),
+    drs: drs.enabled,
+    behavior: drs.defaultVmBehavior,
+    rate: drs.vmotionRate,
+  });
+}
+
+/** The three policies are told apart by their keys, as older answers name no types. */
+function spareOf(
+  policy: Config["dasConfig"]["admissionControlPolicy"],
+  hosts: number,
+): number | RawMap | undefined {
+  if (policy === undefined) return undefined;
+  const {
+    failoverLevel,
+    failoverHosts = [],
+    memoryFailoverResourcesPercent: percent,
+    autoComputePercentages,
+  } = policy;
+  if (failoverHosts.length > 0) return { dedicated: failoverHosts.length };
+  if (percent === undefined) return { slots: failoverLevel || 1 };
+  return autoComputePercentages && failoverLevel ? failoverLevel : Math.round((percent / 100) * hosts);
+}
+
+function rulesOf({ rule, group }: Config, cluster: Cluster): Rule[] {
+  const groupCalled = (name?: string) => group.find((one) => one.name === name);
+  return rule
+    .filter(({ enabled }) => enabled !== false)
+    .map(
+      ({
+        _typeName: type,
+        name,
+        mandatory: must = false,
+        vm,
+        vmGroupName,
+        affineHostGroupName: on,
+        antiAffineHostGroupName: off,
+      }) => {
+        const ids = new Set(vm ?? groupCalled(vmGroupName)?.vm);
+        const vms = cluster.vms.filter((one) => ids.has(one.ids[0]));
+        if (vmGroupName === undefined) {
+          // Without types both kinds look alike, and RVTools tells which it is.
+          const isApart =
+            type?.includes("AntiAffinity") ??
+            cluster.rules.find((one) => one.name === name)?.kind === "apart";
+          return { name, kind: isApart ? "apart" : "together", must, vms };
+        }
+        const named = new Set(groupCalled(on ?? off)?.host);
+        const isKnown = cluster.hosts.some(({ id = "" }) => named.has(id));
+        return {
+          name,
+          kind: "on",
+          must,
+          vms,
+          hosts: cluster.hosts.filter(({ id = "" }) => isKnown && named.has(id) === (on !== undefined)),
+        };
+      },
+    );
+}

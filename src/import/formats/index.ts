@@ -1,0 +1,23 @@
+import type { Format } from "./format.ts";
+import { govc } from "./govc.ts";
+import { kubernetesNodes } from "./kubernetes-nodes.ts";
+import { kubevirt } from "./kubevirt.ts";
+import { netbox } from "./netbox.ts";
+import { nutanix } from "./nutanix.ts";
+import { openstack } from "./openstack.ts";
+import { places } from "./places.ts";
+import { proxmox } from "./proxmox.ts";
+import { rvtools } from "./rvtools.ts";
+
+/** In the order in which they are read: govc adds to what RVTools has, and KubeVirt's hosts are among the nodes. */
+export const FORMATS: readonly Format[] = [
+  rvtools,
+  govc,
+  kubernetesNodes,
+  kubevirt,
+  openstack,
+  proxmox,
+  nutanix,
+  netbox,
+  places,
+];

@@ -1,0 +1,90 @@
+/** `kubectl get nodes -o json`: one file for each Kubernetes cluster. */
+import { basename } from "node:path";
+import { z } from "zod";
+import { UsageError } from "../../usage-error.ts";
+import { itemsOf } from "../files/listing.ts";
+import { asShown } from "../files/table.ts";
+import type { KubernetesNode } from "../inventory.ts";
+import type { Format } from "./format.ts";
+import { isOfKind, METADATA, QUANTITY } from "./kubernetes.ts";
+
+const NODE = z.object({
+  metadata: METADATA,
+  spec: z.object({ providerID: z.string().optional() }).optional(),
+  status: z
+    .object({
+      capacity: z.object({ cpu: QUANTITY, memory: QUANTITY }).optional(),
+      nodeInfo: z.object({ systemUUID: z.string().optional() }).optional(),
+    })
+    .optional(),
+});
+
+type Node = z.infer<typeof NODE>;
+
+const isNode = isOfKind("Node");
+
+export const kubernetesNodes: Format = {
+  title: "Kubernetes nodes",
+  knowsListing: (listing) =>
+    listing.items.some((item) => isNode(item, listing)) &&
+    !listing.items.some(({ kind }) => /^VirtualMachine/.test(String(kind))),
+  read({ listings }, { kubernetes }) {
+    const fileOf = new Map<string, string>();
+    for (const listing of listings) {
+      const { file } = listing;
+      const items = itemsOf([listing], isNode, NODE);
+      for (const { metadata } of items) {
+        const other = fileOf.get(metadata.uid ?? "");
+        if (other !== undefined && other !== file)
+          throw new UsageError(
+            `${other} and ${file} both have the node ${asShown(metadata.name)}; name only the newer one`,
+          );
+        if (metadata.uid) fileOf.set(metadata.uid, file);
+      }
+      const told = items
+        .map(({ metadata }) => metadata.annotations["cluster.x-k8s.io/cluster-name"])
+        .find(Boolean);
+      kubernetes.push({ name: told ?? nameOfFile(file), nodes: nodesOf(items) });
+    }
+  },
+};
+
+/** The nodes among the items of a file that has other things too. */
+export function nodesIn(listings: Parameters<typeof itemsOf>[0]): KubernetesNode[] {
+  return nodesOf(itemsOf(listings, isNode, NODE));
+}
+
+/** `prod` of prod-nodes-2026-01-31.json: the name is to stay from night to night. */
+export function nameOfFile(file: string): string {
+  return basename(file).replace(/\.\w+$|\d{4}-?\d\d-?\d\d|nodes|resources/gi, "");
+}
+
+function nodesOf(all: readonly Node[]): KubernetesNode[] {
+  const items = [...new Map(all.map((node) => [node.metadata.name, node])).values()];
+  const has = ({ metadata: { labels } }: Node, ...roles: string[]) =>
+    roles.some(
+      (role) =>
+        (labels[`node-role.kubernetes.io/${role}`] ?? "false") !== "false" ||
+        labels["kubernetes.io/role"] === role,
+    );
+  // Where no node says that it has etcd, it is on the control planes.
+  const isEtcdTold = items.some((node) => has(node, "etcd"));
+  return items.map((node) => {
+    const { metadata, spec, status } = node;
+    const serves = has(node, "control-plane", "controlplane", "master");
+    const votes = isEtcdTold ? has(node, "etcd") : serves;
+    return {
+      name: metadata.name,
+      // vsphere://UUID, openstack:///ID, proxmox://region/100, harvester://UID
+      ids: [spec?.providerID?.split("/").at(-1), status?.nodeInfo?.systemUUID].flatMap((id) => id || []),
+      isVm: /^(vsphere|openstack|nutanix|proxmox|kubevirt|harvester):/.test(spec?.providerID ?? ""),
+      labels: metadata.labels,
+      cores: status?.capacity?.cpu,
+      memory: status?.capacity?.memory,
+      zone:
+        metadata.labels["topology.kubernetes.io/zone"] ??
+        metadata.labels["failure-domain.beta.kubernetes.io/zone"],
+      role: votes ? (serves ? "control-plane" : "etcd-member") : serves ? "api-server" : "worker",
+    };
+  });
+}

@@ -1,0 +1,82 @@
+/** NetBox's REST API: `/api/dcim/devices/`, and with them `racks/` and `power-feeds/`. It tells where hosts are, not what they have. */
+import { basename } from "node:path";
+import { z } from "zod";
+import { grouped } from "../../format/grouped.ts";
+import type { RawMap } from "../../scenario/paths.ts";
+import { UsageError } from "../../usage-error.ts";
+import { itemsOf } from "../files/listing.ts";
+import type { Format } from "./format.ts";
+
+const named = z.object({ id: z.number(), name: z.string() });
+const status = z.object({ value: z.string() }).nullish();
+
+/** Before version 3.6 a role was a `device_role`. */
+const DEVICE = z.object({
+  name: z.string().nullish(),
+  role: named.nullish(),
+  device_role: named.nullish(),
+  site: named.nullish(),
+  location: named.nullish(),
+  rack: named.nullish(),
+  status,
+});
+const RACK = z.object({ id: z.number(), location: named.nullish() });
+const FEED = z.object({ power_panel: named, rack: named.nullish(), status });
+
+const isDevice = (item: RawMap) => "site" in item && "rack" in item;
+const isRack = (item: RawMap) => "site" in item && "location" in item && !("rack" in item);
+const isFeed = (item: RawMap) => "power_panel" in item;
+const isActive = (one: { status?: { value: string } | null }) => (one.status?.value ?? "active") === "active";
+
+const TOP_OF_RACK = /\btor\b|top.of.rack|leaf/i;
+
+export const netbox: Format = {
+  title: "NetBox",
+  knowsListing: ({ items }) => items.some((item) => isDevice(item) || isRack(item) || isFeed(item)),
+  read({ listings }, { places, notes }) {
+    const devices = itemsOf(listings, isDevice, DEVICE);
+    if (devices.length === 0)
+      throw new UsageError(
+        `${listings[0].file}: it does not say which host is in which rack; add NetBox's /api/dcim/devices/`,
+      );
+    const locations = new Map(itemsOf(listings, isRack, RACK).map(({ id, location }) => [id, location]));
+    const inRacks = <T extends { rack?: { id: number } | null }>(all: T[]) =>
+      new Map(
+        grouped(
+          all.filter(({ rack }) => rack),
+          ({ rack }) => rack?.id,
+        ),
+      );
+    // Feeds of one panel share its fate.
+    const feeds = inRacks(itemsOf(listings, isFeed, FEED).filter(isActive));
+    const switches = inRacks(
+      devices.filter((one) => isActive(one) && TOP_OF_RACK.test((one.role ?? one.device_role)?.name ?? "")),
+    );
+    for (const { name: host, site, location, rack } of devices) {
+      const { name: within } = location ?? locations.get(rack?.id ?? -1) ?? {};
+      const place = {
+        site: site?.name,
+        [/^row\b/i.test(within ?? "") ? "row" : "room"]: within,
+        rack: rack?.name,
+        feed: feeds.get(rack?.id)?.map(({ power_panel: panel }) => panel.name),
+        switch: switches.get(rack?.id)?.flatMap(({ name }) => name ?? []),
+      };
+      if (host) places.push({ host, place });
+    }
+    if (feeds.size + switches.size > 0)
+      notes.push({
+        kind: "assumed",
+        text: () =>
+          "a host needs one of the power panels that feed its rack, and one of the top-of-rack switches in it",
+      });
+    for (const is of [isDevice, isRack, isFeed]) {
+      const pages = listings.filter(({ items }) => items.some(is));
+      if (pages.length > 0 && pages.every(({ envelope }) => envelope.next))
+        notes.push({
+          kind: "check",
+          text: () => "NetBox has more pages than were named; add them",
+          names: [basename(pages[0].file)],
+        });
+    }
+  },
+};

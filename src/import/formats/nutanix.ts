@@ -1,0 +1,100 @@
+/** Nutanix, API v4: the pages of `/vmm/v4.0/ahv/config/vms` and `/clustermgmt/v4.0/config/hosts`. */
+import { basename } from "node:path";
+import { z } from "zod";
+import { type RawMap, valueAt } from "../../scenario/paths.ts";
+import { itemsOf, type Listing } from "../files/listing.ts";
+import { addCluster, addVm, type Cluster, hostCalled, type Inventory } from "../inventory.ts";
+import type { Format } from "./format.ts";
+
+const text = z.string().optional();
+const number = z.number().positive().optional();
+const reference = z.object({ extId: z.string() }).nullish();
+
+const HOST = z.object({
+  extId: z.string(),
+  hostName: z.string(),
+  cluster: z.object({ uuid: z.string(), name: text }),
+  numberOfCpuCores: number,
+  memorySizeBytes: number,
+});
+
+const VM = z.object({
+  extId: z.string(),
+  name: z.string(),
+  biosUuid: text,
+  cluster: reference,
+  host: reference,
+  powerState: text,
+  numSockets: number,
+  numCoresPerSocket: number,
+  numThreadsPerCore: number,
+  memorySizeBytes: number,
+  isAgentVm: z.boolean().optional(),
+  isLiveMigrateCapable: z.boolean().optional(),
+});
+
+const isHost = (item: RawMap) => "extId" in item && "hostName" in item;
+const isVm = (item: RawMap) => "extId" in item && "numSockets" in item;
+
+export const nutanix: Format = {
+  title: "Nutanix",
+  knowsListing: ({ items }) => items.some((item) => isHost(item) || isVm(item)),
+  read({ listings }, inventory) {
+    const clusters = new Map<string, Cluster>();
+    const clusterOf = (id: string, name = `nutanix-${id.slice(-6)}`) => {
+      const sizesIn = { hosts: "/api/clustermgmt/v4.0/config/hosts" };
+      const cluster = clusters.get(id) ?? addCluster(inventory, { name, platform: "nutanix", sizesIn });
+      clusters.set(id, cluster);
+      return cluster;
+    };
+    for (const { extId: id, hostName: name, cluster, ...size } of allPages(listings, isHost, HOST, inventory))
+      clusterOf(cluster.uuid, cluster.name).hosts.push({
+        name,
+        id,
+        cores: size.numberOfCpuCores,
+        memory: size.memorySizeBytes,
+        place: {},
+      });
+    for (const one of allPages(listings, isVm, VM, inventory)) {
+      const { numSockets = 1, numCoresPerSocket = 1, numThreadsPerCore = 1, isAgentVm } = one;
+      const runs = one.powerState === "ON";
+      const cluster = runs && one.cluster ? clusterOf(one.cluster.extId) : undefined;
+      const id = one.host?.extId;
+      const vm = {
+        name: one.name,
+        ids: [one.extId, one.biosUuid ?? one.extId],
+        host:
+          cluster && id
+            ? (cluster.hosts.find((host) => host.id === id) ?? hostCalled(cluster, `host-${id.slice(0, 8)}`))
+            : undefined,
+        cpu: numSockets * numCoresPerSocket * numThreadsPerCore,
+        memory: one.memorySizeBytes,
+        // An agent VM stays with its host.
+        settings: {
+          recovery: isAgentVm ? "none" : undefined,
+          migration: isAgentVm || one.isLiveMigrateCapable === false ? "none" : undefined,
+        },
+      };
+      addVm(inventory, cluster, vm, runs ? undefined : "powered off");
+    }
+  },
+};
+
+/** Each once; it is noted if pages are missing. */
+function allPages<T extends { extId: string }>(
+  listings: readonly Listing[],
+  isMeant: (item: RawMap) => boolean,
+  shape: z.ZodType<T>,
+  { notes }: Inventory,
+): T[] {
+  const items = [...new Map(itemsOf(listings, isMeant, shape).map((item) => [item.extId, item])).values()];
+  const page = listings.find((one) => one.items.some(isMeant));
+  const all = Number(valueAt(page?.envelope, ["metadata", "totalAvailableResults"]));
+  if (page !== undefined && all > items.length)
+    notes.push({
+      kind: "check",
+      text: () => `Nutanix has ${all} entries and the files ${items.length}; add the other pages`,
+      names: [basename(page.file)],
+    });
+  return items;
+}

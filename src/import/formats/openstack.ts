@@ -1,0 +1,160 @@
+/** `openstack ... list --long -f json` of hypervisors, servers, flavors, server groups and aggregates: one cloud. */
+import { z } from "zod";
+import type { RawMap } from "../../scenario/paths.ts";
+import { hostFinder } from "../../text/host-names.ts";
+import { UsageError } from "../../usage-error.ts";
+import { itemsOf, type Listing } from "../files/listing.ts";
+import {
+  addCluster,
+  addVm,
+  type Cluster,
+  type Host,
+  hostCalled,
+  type Inventory,
+  MIB,
+  noteOn,
+  type Vm,
+} from "../inventory.ts";
+import type { Format } from "./format.ts";
+
+const id = z.union([z.string(), z.number()]).transform(String);
+const text = z
+  .string()
+  .nullish()
+  .transform((one) => one || undefined);
+/** From microversion 2.88 on a hypervisor has no sizes. */
+const size = z
+  .union([z.number(), z.literal("")])
+  .nullish()
+  .transform((one) => one || undefined);
+/** Older clients join lists with commas. */
+const list = z
+  .union([z.array(z.string()), z.string().transform((all) => all.split(/,\s*/))])
+  .nullish()
+  .transform((all) => all ?? []);
+
+function listOf<T>(mark: (item: RawMap) => boolean, shape: z.ZodType<T>) {
+  // Lists that were asked for in pages, or by project, may overlap.
+  const once = (items: T[]) => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+  return { mark, in: (listings: readonly Listing[]) => once(itemsOf(listings, mark, shape)) };
+}
+
+const HYPERVISORS = listOf(
+  (item) => "Hypervisor Hostname" in item,
+  z.object({
+    "Hypervisor Hostname": z.string(),
+    "Hypervisor Type": text,
+    State: text,
+    vCPUs: size,
+    "Memory MB": size,
+  }),
+);
+const SERVERS = listOf(
+  (item) => "ID" in item && "Status" in item && "Networks" in item,
+  z.object({
+    ID: id,
+    Name: text,
+    Status: z.string(),
+    Host: text,
+    "Availability Zone": text,
+    "Flavor ID": id.nullish(),
+    "Flavor Name": text,
+    Flavor: text,
+  }),
+);
+const FLAVORS = listOf(
+  (item) => "VCPUs" in item && "RAM" in item,
+  z.object({ ID: id, Name: text, VCPUs: size, RAM: size }),
+);
+const GROUPS = listOf(
+  (item) => "ID" in item && ("Policy" in item || "Policies" in item),
+  z.object({ Name: z.string(), Policy: list, Policies: list, Members: list.optional() }),
+);
+const AGGREGATES = listOf(
+  (item) => "Name" in item && "Availability Zone" in item && !("Status" in item),
+  z.object({ "Availability Zone": text, Hosts: list }),
+);
+
+const RUNNING = /^(ACTIVE|MIGRATING|(HARD_)?REBOOT|(VERIFY_|REVERT_)?RESIZE|REBUILD|RESCUE|PASSWORD)$/;
+
+export const openstack: Format = {
+  title: "OpenStack",
+  knowsListing: ({ items }) =>
+    [HYPERVISORS, SERVERS, FLAVORS, GROUPS, AGGREGATES].some(({ mark }) => items.some(mark)),
+  read({ listings }, inventory) {
+    const cluster = addCluster(inventory, {
+      name: "cloud",
+      platform: "openstack",
+      sizesIn: {
+        hosts: "openstack --os-compute-api-version 2.87 hypervisor list --long -f json",
+        vms: "openstack flavor list --all -f json",
+      },
+    });
+    addHosts(listings, cluster, inventory);
+    const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
+    const listed = (name: string) => cluster.hosts.find((host) => host.name === spellings(name)[0]);
+    addServers(listings, cluster, inventory, (name) => listed(name) ?? hostCalled(cluster, name));
+    if (cluster.hosts.length === 0)
+      throw new UsageError(
+        `${listings[0].file}: no file names the hosts of this cloud; add openstack hypervisor list --long -f json`,
+      );
+    for (const { "Availability Zone": zone, Hosts: names } of AGGREGATES.in(listings))
+      for (const host of names.flatMap((name) => listed(name) ?? []))
+        host.place = { zone: zone ?? host.place.zone };
+    const vms = new Map(cluster.vms.map((vm) => [vm.ids[0], vm]));
+    cluster.rules = GROUPS.in(listings).map(({ Name: name, Policy, Policies, Members = [] }) => {
+      const [policy = ""] = [...Policy, ...Policies];
+      const kind = policy.endsWith("anti-affinity") ? "apart" : "together";
+      return {
+        name,
+        kind,
+        must: !policy.startsWith("soft"),
+        vms: Members.flatMap((one) => vms.get(one) ?? []),
+      };
+    });
+  },
+};
+
+function addHosts(listings: readonly Listing[], cluster: Cluster, inventory: Inventory): void {
+  const [down, bare]: Host[][] = [[], []];
+  for (const one of HYPERVISORS.in(listings)) {
+    const { "Hypervisor Hostname": name, vCPUs: cores, "Memory MB": memory } = one;
+    const host = { name, cores, memory: memory && memory * MIB, place: {} };
+    (one["Hypervisor Type"] === "ironic" ? bare : cluster.hosts).push(host);
+    if (one.State === "down") down.push(host);
+  }
+  noteOn(inventory, "left out", [bare, "machine"], (machines) => `${machines} of Ironic`);
+  noteOn(inventory, "assumed", [down, "host"], (hosts) => `what is down today comes back: ${hosts}`);
+  inventory.notes.push({
+    kind: "assumed",
+    text: () => "the vCPUs of a hypervisor, which are threads, count as cores",
+  });
+}
+
+function addServers(
+  listings: readonly Listing[],
+  cluster: Cluster,
+  inventory: Inventory,
+  hostOf: (name: string) => Host,
+): void {
+  const flavors = FLAVORS.in(listings);
+  for (const server of SERVERS.in(listings)) {
+    const { ID: id, Name: name = id, "Availability Zone": zone } = server;
+    const called = server["Flavor Name"] ?? server.Flavor ?? "";
+    const flavor =
+      flavors.find(({ ID }) => ID === server["Flavor ID"]) ?? flavors.find(({ Name }) => Name === called);
+    const runs = RUNNING.test(server.Status);
+    const host = runs && server.Host !== undefined ? hostOf(server.Host) : undefined;
+    if (host !== undefined && zone !== undefined) host.place = { zone };
+    const vm: Vm = {
+      name,
+      ids: [id],
+      host,
+      zone,
+      cpu: flavor?.VCPUs,
+      memory: flavor?.RAM && flavor.RAM * MIB,
+      settings: {},
+    };
+    addVm(inventory, cluster, vm, runs ? undefined : "powered off");
+  }
+}

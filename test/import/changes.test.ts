@@ -1,0 +1,70 @@
+/** What is said to have changed between two imports. */
+import { expect, test } from "vitest";
+import { changesBetween, newlyFragile } from "../../src/import/changes.ts";
+import { compile, parseScenario } from "../../src/scenario/index.ts";
+import { useImport } from "./imported.ts";
+import { siteNodes, sitePlaces, siteSheets, siteVms } from "./site.ts";
+import { csv, type Rows, workbook } from "./workbook.ts";
+
+const { textOf } = useImport();
+
+async function stateOf(sheets: Record<string, Rows>) {
+  const text = await textOf({
+    "rv.xlsx": workbook(sheets),
+    "n.json": siteNodes(),
+    "p.csv": csv(sitePlaces()),
+  });
+  const resolved = parseScenario(text, "estate.yaml");
+  return { resolved, model: compile(resolved) };
+}
+
+const SHEETS = siteSheets();
+
+test.each<[string, Record<string, Rows>, string[], string[]]>([
+  ["nothing", SHEETS, [], []],
+  [
+    "a voter moved to another's rack",
+    siteSheets(siteVms([1, 2, 5])),
+    ["a01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 moved from esx03 to esx02."],
+    ["one rack can now take down etcd"],
+  ],
+  [
+    "to another's host",
+    siteSheets(siteVms([1, 1, 5])),
+    ["prod/esx01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 moved from esx03 to esx01."],
+    ["one host can now take down etcd"],
+  ],
+  [
+    "within its rack",
+    siteSheets(siteVms([2, 3, 5])),
+    ["prod/control-plane: 1 moved from esx01 to esx02."],
+    [],
+  ],
+  [
+    "a host and a VM",
+    siteSheets([...siteVms(), { name: "new", host: 9, cpu: 1, gib: 1 }], 9),
+    ["1 host more: test/esx09.", "test: 15 VMs, was 14.", "test: demand 10%, was 7%."],
+    [],
+  ],
+  [
+    "rules are gone",
+    siteSheets(siteVms().map(({ rule: _, ...vm }) => vm)),
+    ["prod/control-plane: no spread, was host.", "1 rule gone: prod/sql-nodes."],
+    [],
+  ],
+  [
+    "HA is off",
+    {
+      ...SHEETS,
+      vCluster: SHEETS.vCluster.map((row) =>
+        row.map((cell, i) => (i === 3 && cell === "True" ? "False" : cell)),
+      ),
+    },
+    ["prod: recovery people, was {ha: {isolation: power-off}}.", "prod: spare 0, was 1."],
+    [],
+  ],
+])("%s", async (_, sheets, changes, fragile) => {
+  const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
+  expect(changesBetween(before, now)).toEqual(changes);
+  expect(newlyFragile(before.model, now.model)).toEqual(fragile);
+});

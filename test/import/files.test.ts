@@ -1,0 +1,156 @@
+/** Files that are wrong, odd or hostile. */
+import { describe, expect, test } from "vitest";
+import { counted, useImport } from "./imported.ts";
+import { list, node } from "./site.ts";
+import { partsOf, workbook, zip } from "./workbook.ts";
+
+const { imported, refusal, inFolder, write } = useImport();
+
+const SHEET = "xl/worksheets/sheet1.xml";
+const text = (value: string, at = "") => `<c ${at && `r="${at}"`} t="inlineStr"><is><t>${value}</t></is></c>`;
+const HEADER = `<row>${["VM", "CPUs", "Memory", "Host"].map((one) => text(one)).join("")}</row>`;
+const vm = (name = text("web"), cpu = "<c><v>2</v></c>") =>
+  `<row>${name}${cpu}<c><v>4096</v></c>${text("esx1")}</row>`;
+const ONE = { "vm-2x4": { count: 1, cpu: 2 } };
+
+describe("of a workbook only the values are read", () => {
+  const read = async (bytes: Buffer) => {
+    const { at, text } = await imported({ "a.xlsx": bytes });
+    expect(at("clusters.standalone-esx1.instances")).toMatchObject(ONE);
+    return text;
+  };
+
+  test("texts in runs, entities, prefixes, cells that do not say where they are", async () => {
+    const name =
+      '<c t="inlineStr"><is><r><t>R&amp;</t></r><r><t><![CDATA[D]]></t></r><rPh><t>no</t></rPh></is></c>';
+    const parts = partsOf({ vInfo: HEADER + vm(name) });
+    expect(await read(zip({ ...parts, [SHEET]: parts[SHEET].replace(/<(\/?)(?=\w)/g, "<$1x:") }))).toContain(
+      "# R&D\n",
+    );
+  });
+
+  test("of a formula the value that was saved with it; no link, entity or macro is followed", async () => {
+    const [secret] = write({ "secret.xml": partsOf({ vHost: `<row>${text("hunter2")}</row>` })[SHEET] });
+    const formula = `<c><f>WEBSERVICE("file://${secret}")+[1]x!A1</f><v>2</v></c>`;
+    const parts = partsOf({ vInfo: HEADER + vm(text("&secret;"), formula), vHost: "" });
+    const hostile = {
+      ...parts,
+      [SHEET]: `<!DOCTYPE worksheet SYSTEM "file://${secret}">${parts[SHEET]}`,
+      "xl/_rels/workbook.xml.rels": parts["xl/_rels/workbook.xml.rels"].replace(
+        'Target="worksheets/sheet2.xml"',
+        `Target="${secret}" TargetMode="External"`,
+      ),
+      "xl/vbaProject.bin": "no part that is read",
+    };
+    expect(await read(zip(hostile))).toContain("# &secret;\n");
+  });
+
+  test("entities that would grow to gigabytes stay as they are", async () => {
+    const entities = Array.from(
+      { length: 10 },
+      (_, i) => `<!ENTITY e${i + 1} "${`&e${i};`.repeat(10)}">`,
+    ).join("");
+    const parts = partsOf({ vInfo: HEADER + vm(text("&e10;")) });
+    expect(
+      await read(zip({ ...parts, [SHEET]: `<!DOCTYPE worksheet [${entities}]>${parts[SHEET]}` })),
+    ).toContain("# &e10;\n");
+  });
+
+  test("cells in the last row and column cost no more than others", async () => {
+    const far = Array.from(
+      { length: 2000 },
+      (_, i) => `<row r="${1_046_577 + i}">${text("x", `XFD${1_046_577 + i}`)}</row>`,
+    );
+    await read(
+      workbook({
+        vInfo: `${HEADER}${vm()}${far.join("")}<row r="99999999999">${text("x", "ZZZZZZ99999999999")}</row>`,
+      }),
+    );
+  });
+
+  test("a sheet that is not needed is not unpacked", async () => {
+    await read(zip(partsOf({ vInfo: HEADER + vm(), vDisk: "" }), { "xl/worksheets/sheet2.xml": 4e9 }));
+  });
+});
+
+test("a bomb is refused, whether it tells its size or not", async () => {
+  const parts = partsOf({ vInfo: HEADER + vm() + " ".repeat(20e6) });
+  expect(await refusal({ "a.xlsx": zip(parts) })).toBe(
+    "a.xlsx: this workbook is not read: it unpacks to 20 MB, too much for an inventory of its size",
+  );
+  expect(await refusal({ "a.xlsx": zip(parts, { [SHEET]: 5000 }) })).toMatch(
+    /^a.xlsx: this workbook is not read: it is damaged/,
+  );
+});
+
+test.each<[string, string | Buffer | object, RegExp]>([
+  [
+    "half of a workbook",
+    workbook({ vInfo: HEADER + vm() }).subarray(0, 900),
+    /^a: this workbook is not read: it is damaged/,
+  ],
+  [
+    "one whose XML ends early",
+    zip({ ...partsOf({ vInfo: "" }), [SHEET]: "<worksheet><sheetData><row><c" }),
+    /it is damaged/,
+  ],
+  ["another archive", zip({ "a.txt": "a" }), /it is an archive, but no .xlsx/],
+  [
+    "a workbook of something else",
+    workbook({ Budget: [["item", "EUR"]] }),
+    /^a: this is no export of RVTools, nor a table with a column host/,
+  ],
+  ["an .xls", Buffer.from("d0cf11e0a1b11ae1", "hex"), /^a: this is an old .xls file, or one with a password/],
+  ["a picture", Buffer.from("89504e470d0a1a0a00ff22", "hex"), /^a: this is no export of RVTools/],
+  ["nothing", " \n", /^a: the file is empty$/],
+  ["YAML of kubectl", "apiVersion: v1\nitems: []", /^a: this is YAML; ask kubectl for -o json$/],
+  ["JSON that is cut off", '{"items": [\n{"kind": "Node"', /^a:2:16 this is not JSON, or it is cut off/],
+  ["pods", list([{ kind: "Pod" }]), /^a: this JSON lists no hosts, VMs, nodes or racks/],
+  [
+    "a node of a wrong size",
+    list([node("n", {}, undefined, ["many", "1Gi"])]),
+    /^a:15:18 items.0.status.capacity.cpu: expected a quantity such as 4, 500m or 16Gi$/,
+  ],
+  [
+    "a node without a name",
+    list([{ kind: "Node", metadata: {} }]),
+    /^a:7:19 items.0.metadata.name: expected string, but it is missing$/,
+  ],
+  ["places alone", "host,rack\nesx1,a", /^a: places alone are no estate/],
+  ["an empty list", [], /^a: no host is listed/],
+])("%s", async (_, content, message) => {
+  expect(await refusal({ a: content })).toMatch(message);
+});
+
+test("names cannot write lines of their own, or be words of the language", async () => {
+  const names = [
+    "none",
+    "a/b|c",
+    "x: {y}\nscript: secret.csv",
+    "007",
+    "true",
+    "__proto__",
+    "\u001b[2J",
+    "esx1..esx9",
+    "1 of a + b",
+    "Größe",
+    "日本",
+    "rack-01",
+    "rack 1",
+  ];
+  const vInfo = [
+    ["VM", "CPUs", "Memory", "Host", "Cluster"],
+    ...names.flatMap((name) => [
+      [name, 1, 1024, name, name],
+      [name, 1, 1024, `${name}!`, name],
+    ]),
+  ];
+  const places = [["host", "room", "rack", "feed"], ...names.map((name) => [name, name, name, name])];
+  const { model, text } = await imported({
+    "a.xlsx": workbook({ vInfo }),
+    "b.xlsx": workbook({ Sheet1: places }),
+  });
+  expect(counted(model)).toMatchObject({ hosts: 2 * names.length, vms: 2 * names.length + 1 });
+  expect(text).not.toMatch(/^script|[^\n\P{Cc}]/mu);
+  expect(text).not.toContain(inFolder());
+});

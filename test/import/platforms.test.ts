@@ -1,0 +1,332 @@
+/** OpenStack, KubeVirt, Harvester, Proxmox and Nutanix, each counted against what its files list. */
+import { describe, expect, test } from "vitest";
+import { around, counted, useImport } from "./imported.ts";
+import { CONTROL, list, node } from "./site.ts";
+
+const { imported, textOf, refusal } = useImport();
+const GIB = 2 ** 30;
+const some = <T>(count: number, make: (number: number) => T) =>
+  Array.from({ length: count }, (_, i) => make(i + 1));
+
+describe("OpenStack", () => {
+  const hypervisors = some(4, (n) => ({
+    ID: n,
+    "Hypervisor Hostname": `cmp${n}.cloud.example`,
+    "Hypervisor Type": "QEMU",
+    State: "up",
+    vCPUs: 16,
+    "Memory MB": 131_072,
+  }));
+  const servers = some(25, (n) => ({
+    ID: `id-${n}`,
+    Name: `vm-${n}`,
+    Status: n === 25 ? "SHUTOFF" : "ACTIVE",
+    Networks: {},
+    "Flavor Name": n <= 3 ? "small" : "large",
+    "Flavor ID": n <= 3 ? "1" : "2",
+    "Availability Zone": n % 4 < 2 ? "az-a" : "az-b",
+    Host: `cmp${1 + (n % 4)}`,
+  }));
+  const flavors = [
+    { ID: "1", Name: "small", RAM: 4096, VCPUs: 2 },
+    { ID: "2", Name: "large", RAM: 16_384, VCPUs: 8 },
+  ];
+  const groups = [
+    { ID: "g1", Name: "masters", Policy: "anti-affinity", Members: ["id-1", "id-2", "id-3"] },
+    { ID: "g2", Name: "web", Policy: "soft-anti-affinity", Members: ["id-4", "id-8", "id-25"] },
+  ];
+  const aggregates = [
+    { ID: 1, Name: "a", "Availability Zone": "az-a", Hosts: ["cmp1", "cmp2"] },
+    { ID: 2, Name: "b", "Availability Zone": "az-b", Hosts: ["cmp3", "cmp4"] },
+    { ID: 3, Name: "gpu", "Availability Zone": null, Hosts: ["cmp4"] },
+  ];
+  const FILES = {
+    "1.json": hypervisors,
+    "2.json": servers,
+    "3.json": flavors,
+    "4.json": groups,
+    "5.json": aggregates,
+  };
+
+  test("hypervisors, servers, flavors, groups and zones; three controllers are added", async () => {
+    const { model, at, leftOut, summary } = await imported(FILES);
+    expect(counted(model)).toMatchObject({
+      hosts: 4 + 3,
+      cores: 7 * 16,
+      vms: 24,
+      vcpus: 3 * 2 + 21 * 8,
+      gib: 3 * 4 + 21 * 16,
+      apart: ["3 must", "2 should"],
+    });
+    expect([summary, leftOut]).toEqual(["1 cluster, 4 hosts, 24 VMs", "1 powered off"]);
+    expect(around(model, "cmp4")).toEqual(["az-b"]);
+    expect(at("clusters.cloud.instances.vm-8x16-az-b")).toMatchObject({ count: 10, in: "az-b" });
+    // A host has 48 vCPUs on 16 cores; half of 64 cores are 18 % of 174 vCPUs.
+    expect(at("clusters.cloud")).toMatchObject({ overcommit: { cpu: 4 }, demand: "18%" });
+  });
+
+  test("as older and newer clients list them", async () => {
+    const other = {
+      ...FILES,
+      "2.json": servers.map(({ "Flavor Name": Flavor, "Flavor ID": _, ...server }) => ({
+        ...server,
+        Flavor,
+        Networks: "private=192.0.2.1",
+      })),
+      "4.json": groups.map(({ Policy, Members, ...group }) => ({
+        ...group,
+        Policies: Policy,
+        Members: Members.join(", "),
+      })),
+    };
+    expect(await textOf(other)).toBe(await textOf(FILES));
+  });
+
+  test("without sizes it says where they are", async () => {
+    const { checks } = await imported({
+      "1.json": hypervisors.map(({ vCPUs: _, "Memory MB": __, ...one }) => one),
+      "2.json": servers,
+      "4.json": [],
+    });
+    expect(checks).toEqual([
+      "nothing is listed in 1 file (4.json)",
+      expect.stringMatching(/24 VMs.*flavor list/),
+      expect.stringMatching(/4 hosts.*version 2\.87/),
+    ]);
+    expect(await refusal({ "3.json": flavors })).toMatch(/add openstack hypervisor list/);
+  });
+
+  test("a cloud that is full to the brim has room for all, by limits that are eased", async () => {
+    const sizes = [63, 63, 42, 42, 42];
+    const full = some(10, (n) => ({
+      ...servers[0],
+      ID: n,
+      "Flavor ID": n % 5,
+      Host: `cmp${(n % 5 < 2 ? 1 : 3) + (n % 2)}`,
+      "Availability Zone": "nova",
+    }));
+    const all = sizes.map((gib, ID) => ({ ID, Name: "", RAM: gib * 1024, VCPUs: 1 }));
+    const { at, checks } = await imported({ "1.json": hypervisors, "2.json": full, "3.json": all });
+    expect(at("clusters.cloud.overcommit.memory")).toBe(1.2);
+    expect(checks).toEqual([
+      "not all that runs would be let in again in 1 cluster (cloud); its limits are eased",
+    ]);
+  });
+
+  test("nodes are its servers", async () => {
+    const nodes = list(some(6, (n) => node(`n${n}`, n <= 3 ? CONTROL : {}, `openstack:///id-${n}`)));
+    const { model } = await imported({ ...FILES, "n.json": nodes });
+    expect(model.quorums[0].members.map(({ index }) => model.instances[index].name)).toEqual(
+      some(3, (n) => `cloud/control-plane-${n}`),
+    );
+  });
+});
+
+describe("KubeVirt", () => {
+  const nodes = (labels: Record<string, string> = {}) =>
+    list(
+      some(6, (n) =>
+        node(
+          `metal${n}`,
+          {
+            "kubevirt.io/schedulable": "true",
+            ...(n <= 3 && CONTROL),
+            ...(n > 4 && { gpu: "yes" }),
+            ...labels,
+          },
+          undefined,
+          ["32", "256Gi"],
+        ),
+      ),
+    );
+  const term = (labelSelector: object) => ({ topologyKey: "kubernetes.io/hostname", labelSelector });
+  const DB = {
+    domain: { cpu: { sockets: 2, cores: 2 }, memory: { guest: "16Gi" } },
+    evictionStrategy: "LiveMigrate",
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [term({ matchLabels: { app: "db" } })],
+      },
+    },
+  };
+  const metadata = (name: string, labels = {}) => ({ name, namespace: "shop", uid: `uid-${name}`, labels });
+  const machine = (name: string, spec: object, more: object = {}) => ({
+    kind: "VirtualMachine",
+    metadata: metadata(name),
+    spec: { running: true, template: { spec }, ...more },
+  });
+  const instance = (name: string, host: number, spec: object, labels = {}) => ({
+    kind: "VirtualMachineInstance",
+    metadata: metadata(name, labels),
+    spec,
+    status: { phase: "Running", nodeName: `metal${host}` },
+  });
+  const SMALL = { domain: { resources: { requests: { memory: "2Gi" } } } };
+  const ITEMS = [
+    ...some(2, (n) => [machine(`db${n}`, DB), instance(`db${n}`, 3 + n, DB, { app: "db" })]).flat(),
+    machine("stopped", SMALL, { running: false }),
+    instance("bare", 6, { ...SMALL, nodeSelector: { gpu: "yes" } }),
+  ];
+
+  test("VMs and their instances are one; sizes, eviction, rules; control planes take none", async () => {
+    const { model, at, leftOut } = await imported({ "v.json": list(ITEMS), "n.json": nodes() });
+    expect(counted(model)).toMatchObject({
+      hosts: 6,
+      cores: 6 * 31,
+      vms: 3,
+      vcpus: 9,
+      gib: 34,
+      apart: ["2 must"],
+    });
+    expect(leftOut).toBe("1 powered off");
+    expect(at("clusters.kubevirt")).toMatchObject({
+      hosts: { "control-32x256": { count: 3 } },
+      instances: { db: { eviction: "migrate" }, "vm-1x2-bound": { in: ["metal5", "metal6"] } },
+    });
+    expect(Object.keys(at("services") ?? {})).toEqual(["kubevirt-vms"]);
+    expect((await imported({ "all.json": list([...ITEMS, ...nodes().items]) })).model).toEqual(model);
+  });
+
+  test("control planes that run VMs go on doing so", async () => {
+    const { model } = await imported({
+      "v.json": list(some(6, (n) => instance(`db${n}`, n, DB, { app: "db" }))),
+      "n.json": nodes(),
+    });
+    expect(counted(model).apart).toEqual(["6 must"]);
+    expect(model.rules.flatMap(({ allowed }) => [...allowed])).not.toContain(0);
+  });
+
+  test("without nodes the hosts are those that instances name; without instances VMs go by their types", async () => {
+    expect((await imported({ "v.json": list(ITEMS) })).checks).toEqual([
+      expect.stringMatching(/size of 3 hosts.*kubectl get nodes/),
+    ]);
+    const type = {
+      kind: "VirtualMachineClusterInstancetype",
+      metadata: { name: "u1.large" },
+      spec: { cpu: { guest: 2 }, memory: { guest: "8Gi" } },
+    };
+    const typed = list([type, machine("a", { domain: {} }, { instancetype: { name: "u1.large" } })]);
+    expect(counted((await imported({ "v.json": typed, "n.json": nodes() })).model)).toMatchObject({
+      vms: 1,
+      vcpus: 2,
+      gib: 8,
+    });
+    expect(await refusal({ "v.json": typed })).toMatch(/^v.json: no VM in it is on a host/);
+  });
+
+  test("Harvester, whose wish for all VMs is no rule, with a guest cluster", async () => {
+    const wish = {
+      podAffinityTerm: term({ matchExpressions: [{ key: "harvesterhci.io/creator", operator: "Exists" }] }),
+    };
+    const spec = {
+      domain: {
+        resources: { limits: { cpu: "4", memory: "8Gi" }, requests: { cpu: "250m", memory: "5461Mi" } },
+      },
+      affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [wish] } },
+    };
+    const vms = list(some(5, (n) => instance(`g${n}`, n, spec, { "harvesterhci.io/creator": "harvester" })));
+    const guest = list(some(5, (n) => node(`guest${n}`, n <= 3 ? CONTROL : {}, `harvester://uid-g${n}`)));
+    const { model, at } = await imported({
+      "v.json": vms,
+      "n.json": nodes({ "harvesterhci.io/managed": "true" }),
+      "guest.json": guest,
+    });
+    expect(counted(model)).toMatchObject({ hosts: 6, vms: 5, vcpus: 20, gib: 40, apart: [] });
+    expect(at("services.kubernetes-api")).toEqual({ quorum: { etcd: "harvester/control-plane" } });
+  });
+});
+
+describe("Proxmox", () => {
+  const guest = (vmid: number, more: object = {}) => ({
+    type: "qemu",
+    vmid,
+    name: `g${vmid}`,
+    node: `pve${1 + (vmid % 3)}`,
+    status: "running",
+    template: 0,
+    maxcpu: 4,
+    maxmem: 8 * GIB,
+    cpu: 0.1,
+    hastate: "started",
+    ...more,
+  });
+  const RESOURCES = [
+    { type: "pool", pool: "p" },
+    ...some(3, (n) => ({ type: "node", node: `pve${n}`, maxcpu: 48, maxmem: 256 * GIB, status: "online" })),
+    { type: "storage", node: "pve1", plugintype: "rbd", content: "images,rootdir", shared: 1 },
+    ...some(4, (n) => guest(100 + n)),
+    guest(105, { type: "lxc", hastate: undefined }),
+    guest(106, { status: "stopped" }),
+    guest(107, { status: "stopped", template: 1 }),
+  ];
+
+  test("nodes, guests, HA, Ceph and rules, from pvesh or over HTTP", async () => {
+    const rules = [
+      { type: "resource-affinity", rule: "apart", affinity: "negative", resources: "vm:101,vm:102" },
+      { type: "node-affinity", rule: "near", strict: 1, nodes: "pve1:2,pve2", resources: "vm:103" },
+      { type: "node-affinity", rule: "off", strict: 1, nodes: "pve3", resources: "vm:104", disable: 1 },
+    ];
+    const { model, at, leftOut, text } = await imported({ "a.json": RESOURCES, "b.json": rules });
+    expect(counted(model)).toEqual({
+      hosts: 3,
+      cores: 144,
+      hostGib: 3 * 254,
+      vms: 5,
+      vcpus: 20,
+      gib: 40,
+      apart: ["2 must"],
+    });
+    expect(leftOut).toBe("1 powered off, 1 template");
+    expect(at("clusters.proxmox")).toMatchObject({
+      storage: "ceph",
+      demand: "10%",
+      instances: {
+        "vm-4x8-bound": { count: 1, in: ["pve1", "pve2"] },
+        "vm-4x8-no-ha-evict-restart": { recovery: "people" },
+      },
+    });
+    expect(await textOf({ "a.json": { data: RESOURCES }, "b.json": { data: rules } })).toBe(text);
+  });
+
+  test("a node that is offline is like the others", async () => {
+    const { model, checks } = await imported({
+      "a.json": [...RESOURCES, { type: "node", node: "pve4", status: "offline" }],
+    });
+    expect(counted(model)).toMatchObject({ hosts: 4, cores: 192 });
+    expect(checks).toEqual([expect.stringMatching(/size of 1 host .*\(pve4\)/)]);
+  });
+});
+
+test("Nutanix: hosts and pages of VMs", async () => {
+  const page = (data: object[], totalAvailableResults: number) => ({
+    data,
+    metadata: { totalAvailableResults },
+  });
+  const hosts = page(
+    some(3, (n) => ({
+      extId: `h${n}`,
+      hostName: `ahv${n}`,
+      cluster: { uuid: "c", name: "Edge" },
+      numberOfCpuCores: 32,
+      memorySizeBytes: 512 * GIB,
+    })),
+    3,
+  );
+  const vms = some(5, (n) => ({
+    extId: `v${n}`,
+    name: `v${n}`,
+    cluster: { extId: "c" },
+    host: n < 5 ? { extId: `h${1 + (n % 3)}` } : null,
+    powerState: n < 5 ? "ON" : "OFF",
+    numSockets: 2,
+    numCoresPerSocket: 2,
+    memorySizeBytes: 8 * GIB,
+  }));
+  const files = { "h.json": hosts, "1.json": page(vms.slice(0, 3), 5) };
+  const { model, leftOut, checks } = await imported({ ...files, "2.json": page(vms.slice(2), 5) });
+  expect(counted(model)).toMatchObject({ hosts: 3, cores: 3 * (32 - 8), vms: 4, vcpus: 16, gib: 32 });
+  expect([model.hosts[0].name, leftOut, checks]).toEqual(["edge/ahv1", "1 powered off", []]);
+  expect((await imported(files)).checks).toEqual([
+    "Nutanix has 5 entries and the files 3 (1.json); add the other pages",
+  ]);
+});

@@ -1,0 +1,251 @@
+/** A made-up site of vSphere with a Kubernetes cluster on it, as RVTools, kubectl and a list of places tell it. */
+import type { Rows } from "./workbook.ts";
+
+const SERVER = "vc01.corp.example.com";
+
+export interface SiteVm {
+  readonly name: string;
+  readonly host: number;
+  readonly cpu: number;
+  readonly gib: number;
+  readonly state?: "off" | "template" | "placeholder";
+  readonly rule?: readonly [kind: string, name: string];
+  readonly priority?: string;
+  readonly datastore?: string;
+  readonly reservedMib?: number;
+}
+
+export const hostName = (host: number) => `esx${String(host).padStart(2, "0")}.corp.example.com`;
+export const uuidOf = (i: number) => `4211${String(i).padStart(4, "0")}-a1b2-c3d4-e5f6-0123456789ab`;
+
+/** Hosts 1 to 6 are the cluster Prod, 7 and 8 Test. The control planes are on `voters`. */
+export function siteVms(voters = [1, 3, 5]): SiteVm[] {
+  const some = (count: number, make: (i: number) => SiteVm) =>
+    Array.from({ length: count }, (_, i) => make(i));
+  return [
+    ...voters.map(
+      (host, i): SiteVm => ({
+        name: `k8s-cp${i + 1}`,
+        host,
+        cpu: 4,
+        gib: 16,
+        priority: "high",
+        rule: ["Anti Affinity", "keep-cp-apart"],
+      }),
+    ),
+    ...some(12, (i) => ({ name: `k8s-w${i + 1}`, host: 1 + (i % 6), cpu: 8, gib: 32 })),
+    ...some(2, (i) => ({
+      name: `sql${i + 1}`,
+      host: 2 + 2 * i,
+      cpu: 16,
+      gib: 128,
+      reservedMib: 131_072,
+      rule: ["Anti Affinity", "SQL nodes"],
+    })),
+    ...some(40, (i) => ({
+      name: `app${i + 1}`,
+      host: 1 + (i % 6),
+      cpu: i % 4 === 0 ? 4 : 2,
+      gib: i % 4 === 0 ? 16 : i % 10 === 1 ? 6 : 8,
+    })),
+    { name: "vc01", host: 6, cpu: 4, gib: 21 },
+    ...some(14, (i) => ({ name: `test${i + 1}`, host: 7 + (i % 2), cpu: 2, gib: 4 })),
+    ...some(5, (i) => ({ name: `old${i + 1}`, host: 7, cpu: 2, gib: 4, state: "off" })),
+    { name: "ubuntu-24.04", host: 1, cpu: 2, gib: 4, state: "template" },
+    { name: "dr-copy", host: 2, cpu: 2, gib: 4, state: "placeholder" },
+  ];
+}
+
+/** The sheets of RVTools 4. */
+export function siteSheets(
+  vms = siteVms(),
+  hosts = 8,
+  clusterOf = (host: number): string => (host <= 6 ? "Prod" : "Test"),
+): Record<string, Rows> {
+  const flag = (is: boolean) => (is ? "True" : "False");
+  const all = Array.from({ length: hosts }, (_, i) => i + 1);
+  return {
+    vInfo: [
+      [
+        "VM",
+        "Powerstate",
+        "Template",
+        "SRM Placeholder",
+        "CPUs",
+        "Memory",
+        "In Use MiB",
+        "HA Restart Priority",
+        "Cluster rule(s)",
+        "Cluster rule name(s)",
+        "Path",
+        "Datacenter",
+        "Cluster",
+        "Host",
+        "VM ID",
+        "SMBIOS UUID",
+        "VM UUID",
+        "VI SDK Server",
+      ],
+      ...vms.map(({ name, host, cpu, gib, state, rule, priority = "medium", datastore = "san-01" }, i) => [
+        ...[
+          name,
+          state ? "poweredOff" : "poweredOn",
+          flag(state === "template"),
+          flag(state === "placeholder"),
+          cpu,
+          gib * 1024,
+          51_200,
+          priority,
+          rule?.[0],
+          rule?.[1],
+        ],
+        ...[
+          `[${datastore}] ${name}/${name}.vmx`,
+          "Hamburg",
+          clusterOf(host),
+          hostName(host),
+          `vm-${i}`,
+          uuidOf(i),
+          uuidOf(i).replace("4211", "5011"),
+          SERVER,
+        ],
+      ]),
+    ],
+    vCPU: [
+      ["VM", "Powerstate", "CPUs", "Overall", "Reservation", "VM ID"],
+      ...vms.map(({ name, cpu }, i) => [name, "poweredOn", cpu, 500 * cpu, 0, `vm-${i}`]),
+    ],
+    vMemory: [
+      ["VM", "Powerstate", "Size MiB", "Reservation", "VM ID"],
+      ...vms.map(({ name, gib, reservedMib = 0 }, i) => [
+        name,
+        "poweredOn",
+        gib * 1024,
+        reservedMib,
+        `vm-${i}`,
+      ]),
+    ],
+    vCluster: [
+      [
+        "Name",
+        "NumHosts",
+        "NumCpuCores",
+        "HA enabled",
+        "Failover Level",
+        "AdmissionControlEnabled",
+        "Isolation Response",
+        "DRS enabled",
+        "DRS default VM behavior",
+        "DRS vmotion rate",
+        "VI SDK Server",
+      ],
+      ["Prod", 6, 192, "True", 1, "True", "powerOff", "True", "fullyAutomated", 3, SERVER],
+      ["Test", 2, 64, "False", 1, "False", "none", "True", "manual", 3, SERVER],
+    ],
+    vHost: [
+      [
+        "Host",
+        "Datacenter",
+        "Cluster",
+        "Speed",
+        "# Cores",
+        "CPU usage %",
+        "# Memory",
+        "Object ID",
+        "VI SDK Server",
+      ],
+      ...all.map((host) => [
+        hostName(host),
+        "Hamburg",
+        clusterOf(host),
+        2500,
+        32,
+        clusterOf(host) === "Test" ? 3 : 12,
+        523_900 + (host % 50),
+        `host-${host}`,
+        SERVER,
+      ]),
+    ],
+    vNIC: [
+      ["Host", "Network Device", "Speed", "VI SDK Server"],
+      ...all.flatMap((host) => [
+        [hostName(host), "vmnic0", 25_000, SERVER],
+        [hostName(host), "vmnic1", 0, SERVER],
+      ]),
+    ],
+    vDatastore: [
+      ["Name", "Type", "# Hosts", "VI SDK Server"],
+      ["san-01", "VMFS", hosts, SERVER],
+      ["scratch", "VMFS", 1, SERVER],
+      ["hci", "vsan", hosts, SERVER],
+    ],
+  };
+}
+
+export function node(
+  name: string,
+  labels: Record<string, string> = {},
+  providerID?: string,
+  [cpu, memory] = ["8", "32827492Ki"],
+) {
+  return {
+    apiVersion: "v1",
+    kind: "Node",
+    metadata: { name, labels },
+    spec: { providerID },
+    status: { capacity: { cpu, memory } },
+  };
+}
+
+export const CONTROL = { "node-role.kubernetes.io/control-plane": "" };
+
+export const list = (items: readonly object[]) => ({ apiVersion: "v1", kind: "List", items });
+
+/** The nodes are called otherwise than their VMs. */
+export function siteNodes(labels: (vm: SiteVm) => Record<string, string> = () => ({}), vms = siteVms()) {
+  return list(
+    vms
+      .slice(0, 15)
+      .map((vm, i) =>
+        node(`node-${i + 1}`, { ...(i < 3 && CONTROL), ...labels(vm) }, `vsphere://${uuidOf(i)}`),
+      ),
+  );
+}
+
+/** Two hosts in each rack. */
+export function sitePlaces(): Rows {
+  return [
+    ["host", "room", "rack"],
+    ...Array.from({ length: 8 }, (_, i) => [`esx0${i + 1}`, "hall", `a0${1 + Math.floor(i / 2)}`]),
+  ];
+}
+
+/** So many VMs of many sizes, 25 on a host and 16 hosts in a cluster, with as many columns as RVTools has. */
+export function largeSheets(count: number): Record<string, Rows> {
+  const hosts = Math.ceil(count / 25);
+  const vms = Array.from(
+    { length: count },
+    (_, i): SiteVm => ({
+      name: `srv-${(i * 7919) % 100_003}`,
+      host: 1 + (i % hosts),
+      cpu: [1, 2, 2, 4, 4, 6, 8][i % 7],
+      gib: [2, 4, 4, 6, 8, 8, 12, 16, 16, 32, 48][i % 11],
+      ...(i % 19 === 0 && { state: "off" }),
+    }),
+  );
+  const sheets = siteSheets(vms, hosts, (host) => `Cluster ${Math.ceil(host / 16)}`);
+  const widened = (rows: Rows, more: number) =>
+    rows.map((row, r) => [
+      ...row,
+      ...Array.from({ length: more }, (_, c) =>
+        r === 0 ? `Other ${c}` : c % 8 === 0 ? `text ${r} ${c}` : c % 2 === 0 ? "False" : (r * 31 + c) % 9973,
+      ),
+    ]);
+  return {
+    ...sheets,
+    vInfo: widened(sheets.vInfo, 75),
+    vCPU: widened(sheets.vCPU, 24),
+    vMemory: widened(sheets.vMemory, 30),
+    vDisk: widened(sheets.vCPU, 40),
+  };
+}
