@@ -17,7 +17,7 @@ export default defineConfig({
     // What tests import of the source is taken as built, and loaded by Node itself as it would be without tests: Vitest makes a call of
     // each use of an import, which slows simulations down.
     globalSetup: ["test/build.ts"],
-    alias: [{ find: /^(?:\.\.\/)+((?:src|workers)\/.*)\.tsx?$/, replacement: `${BUILT}/$1.js` }],
+    alias: [{ find: /^(?:\.\.\/)+((?:src|workers|fuzz)\/.*)\.tsx?$/, replacement: `${BUILT}/$1.js` }],
     server: { deps: { external: [/\/dist\//] } },
     // As many random cases as tests ask for (test/cases.ts).
     provide: { thoroughness: 1 },

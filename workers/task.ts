@@ -5,6 +5,7 @@
 
 import type { Findings } from "../src/engine/branches/findings.ts";
 import type { BranchPlan } from "../src/engine/branches/plan.ts";
+import { Runaway } from "../src/kernel/runaway.ts";
 import type { Model } from "../src/model/model.ts";
 import type { ColumnBatch } from "../src/results/table.ts";
 
@@ -55,6 +56,8 @@ export interface ReplicationBatch {
 /** A failure is data: an error thrown in a worker thread would lose all but its message on the way. */
 export interface Failure {
   readonly ok: false;
+  /** The scenario asks for too much. */
+  readonly isRunaway: boolean;
   readonly message: string;
   readonly stack: string;
 }
@@ -115,5 +118,5 @@ export function runTask(simulator: () => Simulator, task: ReplicationTask): Task
 export function failureOf(error: unknown): Failure {
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? message) : message;
-  return { ok: false, message, stack };
+  return { ok: false, isRunaway: error instanceof Runaway, message, stack };
 }

@@ -1,8 +1,8 @@
 /** Scenarios for programs: loaded, changed by path, and ready to run. */
-import { readFileSync } from "node:fs";
 import { type RunScenario, runScenario } from "../experiment/run/scenario.ts";
 import type { Model } from "../model/model.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
+import { scenarioText } from "../scenario/readable.ts";
 
 /** A value to set in a scenario, as in YAML: `16`, `"4h"`, `{mtbf: "1y", mttr: "4h"}`; null takes a key away. */
 export type ScenarioValue =
@@ -76,10 +76,10 @@ export class LoadedScenario {
 
 /**
  * Reads a scenario file and checks all of it. Throws a ScenarioError, whose message names file, line and column of
- * everything that is wrong, or the system's error when the file cannot be read.
+ * everything that is wrong, or why the file cannot be read.
  */
 export function loadScenario(path: string, changes: Changes = {}): LoadedScenario {
-  return new LoadedScenario(readFileSync(path, "utf8"), path, changes);
+  return new LoadedScenario(scenarioText(path), path, changes);
 }
 
 /** The same for a text; `fileName` is for messages, and files it names are looked for beside it. */

@@ -1,5 +1,4 @@
 /** `quorate convert`: a scenario of 0.1.0 in the language as it is now. */
-import { readFileSync } from "node:fs";
 import type { Command } from "commander";
 
 export function register(program: Command): void {
@@ -12,8 +11,8 @@ export function register(program: Command): void {
       const { convert } = await import("../convert/convert.ts");
       const { languageFor } = await import("./input/language.ts");
       const { writtenIn } = await import("../scenario/index.ts");
-      const { readable } = await import("../scenario/readable.ts");
-      const text = readable(file, () => readFileSync(file, "utf8"));
+      const { scenarioText } = await import("../scenario/readable.ts");
+      const text = scenarioText(file);
       process.stdout.write(convert(text, writtenIn(text, file).data, languageFor(file)));
     });
 }

@@ -1,5 +1,4 @@
 /** `quorate explain`: every value of a scenario, with where it comes from. */
-import { readFileSync } from "node:fs";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
@@ -22,10 +21,10 @@ export function register(program: Command): void {
 
 async function explain(file: string, { json = false, variant }: ExplainArguments): Promise<void> {
   const { namesIn } = await import("../scenario/index.ts");
-  const { readable } = await import("../scenario/readable.ts");
+  const { scenarioText } = await import("../scenario/readable.ts");
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
   const { explainReport } = await import("../report/terminal/explain.ts");
-  const resolved = readable(file, () => parseVariant(readFileSync(file, "utf8"), file, variant));
+  const resolved = parseVariant(scenarioText(file), file, variant);
   // What only shows when it is put together is wrong too.
   const names = namesIn(resolved);
   const { name } = resolved;

@@ -1,5 +1,4 @@
 /** `quorate fit`: lifetime and repair-time distributions from a log of failures. */
-import { writeFileSync } from "node:fs";
 import { type Command, Option } from "commander";
 import type { GivenColumns } from "../fit/columns.ts";
 import type { Reading } from "../fit/observed.ts";
@@ -17,6 +16,7 @@ import {
   parseSimulations,
   parseUnitOfTime,
 } from "./options/values.ts";
+import { writeNamedFile } from "./running/write-file.ts";
 
 interface FitArguments extends GivenColumns, LogArguments {
   readonly unit?: string;
@@ -76,7 +76,7 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   if (fragment !== undefined) {
     const { fragmentLines } = await import("../fit/fragment.ts");
     const head = `# Fitted by quorate fit to ${file}: ${reading.summary}.`;
-    write(fragment, `${[head, ...fragmentLines(analyses)].join("\n")}\n`);
+    writeNamedFile(fragment, `${[head, ...fragmentLines(analyses)].join("\n")}\n`);
   }
   if (options.json) {
     const { fitJson } = await import("../report/json/fit.ts");
@@ -138,13 +138,4 @@ async function read(file: string, options: FitArguments): Promise<Reading> {
     }
     return readDurations(text, { column, censored, count }, unit);
   });
-}
-
-function write(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    if (!(error instanceof Error && "syscall" in error)) throw error;
-    throw new UsageError(`${file} cannot be written: ${error.message}`);
-  }
 }

@@ -1,15 +1,14 @@
 /** `quorate play`: the site of a scenario, live in a browser. */
-import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { fileName } from "../results/file-name.ts";
-import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
 import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { openInBrowser } from "./running/browser.ts";
+import { makeOwnFolder } from "./running/own-folder.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
 export function register(program: Command): void {
@@ -60,10 +59,6 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
 }
 
 function inResults(name: string): string {
-  try {
-    mkdirSync(FOLDER, { recursive: true });
-  } catch {
-    throw new UsageError(`the folder ${FOLDER} cannot be made here; say where the page goes: --out FILE`);
-  }
+  makeOwnFolder(FOLDER);
   return join(FOLDER, name);
 }

@@ -1,6 +1,7 @@
 /** The program: commands, and what becomes of their errors. */
 import { Command, CommanderError } from "commander";
 import { version } from "../version.ts";
+import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
 /** In the order of the help. */
@@ -31,7 +32,7 @@ const DEFECT = 1;
 export const WRONG_INPUT = 2;
 
 /** Errors whose message tells the person at the terminal all there is to know. */
-const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError"];
+const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError", "Runaway"];
 
 const HELP = `
 Examples:
@@ -69,7 +70,7 @@ function failure(error: unknown): number {
     return WRONG_INPUT;
   }
   const message = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`quorate: ${message}\n`);
+  printError({ message: `quorate: ${message}` });
   const isFromSystem = error instanceof Error && "syscall" in error;
   if (process.env.QUORATE_DEBUG && error instanceof Error) process.stderr.write(`${error.stack}\n`);
   else if (!isFromSystem)
@@ -79,6 +80,7 @@ function failure(error: unknown): number {
 
 /** Does what the words after the program's name say. Sets the exit code of the process. */
 export async function runProgram(words: readonly string[]): Promise<void> {
+  guardOutput(process.stdout, process.stderr);
   try {
     const program = await createProgram();
     await program.parseAsync(words, { from: "user" });

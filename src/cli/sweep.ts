@@ -1,5 +1,4 @@
 /** `quorate sweep`: many designs of one scenario, which of their parameters matter, and which design to take. */
-import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import type { Share } from "../experiment/parts/job.ts";
@@ -100,9 +99,9 @@ Examples:
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
-  const { readable } = await import("../scenario/readable.ts");
+  const { scenarioText } = await import("../scenario/readable.ts");
   const { set = [], select, indifference, out, seed, variant } = options;
-  const text = readable(file, () => readFileSync(file, "utf8"));
+  const text = scenarioText(file);
   const base = parseVariant(text, file, variant, overridesOf(options));
   const asked = { set, plan: planOf(options), ...(select && { select: { indifference } }) };
   return answerSweep(

@@ -1,5 +1,4 @@
 /** `quorate validate`: whether a scenario is right, without running it. */
-import { readFileSync } from "node:fs";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { widthOf } from "../report/terminal/appearance.ts";
@@ -23,12 +22,12 @@ async function validate(
   { json = false, variant }: { json?: boolean; variant?: string },
 ): Promise<void> {
   const { ScenarioError } = await import("../scenario/index.ts");
-  const { readable } = await import("../scenario/readable.ts");
+  const { scenarioText } = await import("../scenario/readable.ts");
   const { validText } = await import("../report/terminal/validate.ts");
   const scenarios = [];
   for (const file of files) {
     try {
-      const text = readable(file, () => readFileSync(file, "utf8"));
+      const text = scenarioText(file);
       const contents = await contentsOf(file, text, variant);
       scenarios.push(contents);
       if (!json) process.stdout.write(validText(contents, widthOf(process.stdout)));
@@ -51,7 +50,7 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
   const { sharedFates } = await import("../warnings/shared-fates.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];
-  const { capacityOf, largestLoss } = await import("../warnings/capacity.ts");
+  const { capacityOf, largestLosses } = await import("../warnings/capacity.ts");
   const { warningsOn } = await import("../warnings/warnings.ts");
   const [model, ...models] = allRight([resolved, ...variants].map((one) => () => compile(one)));
   const warnings = warningsOn(resolved, model);
@@ -63,6 +62,7 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
       seen.has(kindOf(one)) ? [] : { ...one, variant: variant.name },
     ),
   );
+  const losses = largestLosses(model);
   return {
     file,
     valid: true,
@@ -73,9 +73,9 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
     instances: model.instances.length,
     services: model.services.length,
     variants: resolved.variants,
-    clusters: model.clusters.map((cluster) => ({
+    clusters: model.clusters.map((cluster, i) => ({
       ...capacityOf(model, cluster),
-      without: largestLoss(model, cluster),
+      without: losses[i],
     })),
     defaults: unsaidRates(resolved),
     notes: notesOn(resolved, variants),

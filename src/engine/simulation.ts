@@ -7,6 +7,7 @@ import type { Snapshot } from "../kernel/arrays.ts";
 import { Engine } from "../kernel/engine.ts";
 import { type LoopHooks, runUntil } from "../kernel/event-loop.ts";
 import { NONE } from "../kernel/none.ts";
+import { Runaway } from "../kernel/runaway.ts";
 import type { Model } from "../model/model.ts";
 import type { Moment, MomentChanges } from "../model/moment.ts";
 import { Parts } from "../model/parts.ts";
@@ -130,10 +131,14 @@ export class Simulation {
     queue.incident = NONE;
   }
 
-  /** Simulates on to a time, s, unless stopped before; returns the number of events. */
+  /** Simulates on to a time, s, unless stopped before; returns the number of events. Runaway when it would never get there. */
   advance(time: number): number {
     const { queue, timers } = this.#engine;
-    return runUntil(queue, time, timers.handlers, timers.kinds, timers.subjects, this.#hooks);
+    try {
+      return runUntil(queue, time, timers.handlers, timers.kinds, timers.subjects, this.#hooks);
+    } catch (error) {
+      throw error instanceof Runaway ? new Runaway(`${this.context.model.name}: ${error.message}`) : error;
+    }
   }
 
   /** The same while nothing begins to fail. What would have is lost for good: for use in `aside`. */

@@ -1,7 +1,6 @@
 /** From the files that were named to one inventory: each is known by what is in it. */
-import { readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
-import { readable } from "../scenario/readable.ts";
+import { givenFile } from "../scenario/readable.ts";
 import { decoded } from "../text/decoded.ts";
 import { UsageError } from "../usage-error.ts";
 import { csvTable } from "./files/csv-table.ts";
@@ -27,7 +26,7 @@ export async function readFiles(
   const empty: { name: string }[] = [];
   const seen: Buffer[] = [];
   for (const file of files.toSorted()) {
-    const bytes = bytesOf(file);
+    const bytes = givenFile(file, BYTES_MAX);
     if (seen.some((other) => other.equals(bytes))) continue;
     seen.push(bytes);
     const contents = await contentsOf(file, bytes);
@@ -51,13 +50,6 @@ export async function readFiles(
     );
   }
   return { inventory, titles: formats.map(({ title }) => title) };
-}
-
-function bytesOf(file: string): Buffer {
-  const stat = readable(file, () => statSync(file));
-  if (stat.isCharacterDevice() || stat.size > BYTES_MAX)
-    throw new UsageError(`${file}: this is no file of at most 500 MB`);
-  return readable(file, () => readFileSync(file));
 }
 
 function formatOf(content: Parameters<NonNullable<Format["knowsTable"]>>[0] | Listing): Format | undefined {

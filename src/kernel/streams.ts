@@ -75,12 +75,15 @@ export class Streams {
   declare private readonly replication: Int32Array;
   declare private readonly journal: Journal;
 
-  /** Streams with the given names, which must differ (Error otherwise). Call reseed before the first draw. */
+  /** Streams with the given names; people can call two things alike, and the later then goes by its index too. Call reseed before the first draw. */
   constructor(arrays: StateArrays, names: readonly string[]) {
-    if (new Set(names).size !== names.length) throw new Error(`stream name used twice: ${repeated(names)}`);
     this.count = names.length;
     this.keys = new Int32Array(WORDS * names.length);
-    for (let i = 0; i < names.length; i++) this.keys.set(streamKey(names[i]), WORDS * i);
+    const taken = new Set<string>();
+    for (const [i, name] of names.entries()) {
+      this.keys.set(streamKey(taken.has(name) ? `${name}|${i}` : name), WORDS * i);
+      taken.add(name);
+    }
     this.journal = arrays.journal(names.length, WIDTH);
     this.words = this.journal.int32();
     this.replication = arrays.int32(WIDTH).fill(1, SEEDED);
@@ -184,8 +187,4 @@ export class Streams {
     this.words[at + 2] = c;
     this.words[at + 3] = d;
   }
-}
-
-function repeated(names: readonly string[]): string | undefined {
-  return names.find((name, i) => names.indexOf(name) !== i);
 }

@@ -7,6 +7,7 @@ import {
   RecordBatchReader,
   type Schema,
 } from "apache-arrow";
+import "./arrow-bounds.ts";
 import { damaged, ResultsError, reasonOf } from "./results-error.ts";
 import type { ColumnType } from "./table.ts";
 

@@ -19,6 +19,9 @@ export function parsePath(text: string): string[] {
   return keys.map((key) => (key.startsWith('"') ? String(JSON.parse(key)) : key));
 }
 
+/** Keys with which a map would no longer behave as one. */
+export const NO_KEYS: readonly unknown[] = ["__proto__", "toString"];
+
 export type RawMap = Record<string, unknown>;
 
 export function isMap(value: unknown): value is RawMap {

@@ -1,17 +1,22 @@
-/** Runs something that reads a file; a file that cannot be read is the user's problem, in one line. */
-import { ScenarioError } from "./index.ts";
+/** Files that a person gives: one that cannot be read is that person's problem, in one line. */
+import { ScenarioError } from "./load/problems.ts";
+import { givenBytes, MB, Unreadable } from "./load/read-file.ts";
 
-export function readable<T>(file: string, read: () => T): T {
+/** Bytes of a scenario, and of a log or other table. */
+export const SCENARIO_MAX = 8 * MB;
+export const TABLE_MAX = 100 * MB;
+
+/** The bytes of a file or a pipe. ScenarioError for more than `most`, and for what cannot be read. */
+export function givenFile(file: string, most = TABLE_MAX): Buffer {
   try {
-    return read();
+    return givenBytes(file, most);
   } catch (error) {
-    if (!(error instanceof Error && "syscall" in error && "code" in error)) throw error;
-    const why: Record<string, string> = {
-      ENOENT: "there is no such file",
-      EISDIR: "this is a folder, not a file",
-      EACCES: "the file may not be read",
-    };
-    const message = why[String(error.code)] ?? error.message;
-    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message }], "");
+    if (!(error instanceof Unreadable)) throw error;
+    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message: error.message }], "");
   }
+}
+
+/** The same of a scenario, as text. */
+export function scenarioText(file: string): string {
+  return givenFile(file, SCENARIO_MAX).toString();
 }

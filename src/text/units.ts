@@ -126,9 +126,13 @@ export function dimensionName(dimension: Dimension): string {
 /** SI value of a text, or what is wrong with it. */
 export type Parsed = { readonly value: number } | { readonly problem: string };
 
+/** Characters of an amount: the patterns below take more than proportional time. */
+const LONGEST = 100;
+
 /** Reads `text` as a number with a unit of `dimension`; the value is in SI (s, bytes, bytes/s, fraction, 1/s). */
 export function parseUnit(text: string, dimension: Dimension): Parsed {
   const { name, example, units } = DIMENSIONS[dimension];
+  if (text.length > LONGEST) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
   if (dimension === "duration" && hours !== undefined)
     return {

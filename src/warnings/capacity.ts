@@ -53,24 +53,35 @@ export function homelessIn(model: Model): number[] {
   return model.instances.flatMap((_, instance) => (phase[instance] === LOST ? [instance] : []));
 }
 
-/** What the loss of the largest host of a cluster costs; undefined where hosts are instances, or there is one only. */
-export function largestLoss(model: Model, cluster: Cluster): Loss | undefined {
-  const [first, ...others] = hostsForInstances(model, cluster).filter(
-    (host) => model.hosts[host].nestedIn === undefined && model.hosts[host].joins === undefined,
-  );
-  if (first === undefined || others.length === 0 || cluster.instances.length === 0) return undefined;
-  const size = (host: number) => model.hosts[host].memory;
-  const largest = others.reduce((most, host) => (size(host) > size(most) ? host : most), first);
+/** By cluster, what the loss of its largest host costs; undefined where hosts are instances, or there is one only. */
+export function largestLosses(model: Model): (Loss | undefined)[] {
+  const largest = model.clusters.map((cluster) => largestOf(model, cluster));
+  if (largest.every((host) => host === undefined)) return largest;
   // What is kept free for a lost host is there for what it ran.
   const clusters = model.clusters.map((one) => ({
     ...one,
     admission: { ...one.admission, policy: "none" as const },
   }));
-  const hosts = model.hosts.map((host, i) => (i === largest ? { ...host, joins: model.horizon } : host));
-  const own = new Set(cluster.instances);
-  const homeless = homelessIn({ ...model, clusters, hosts }).filter((instance) => own.has(instance));
-  const { name, memory } = model.hosts[largest];
-  return { host: name.slice(cluster.name.length + 1), memory_bytes: memory, homeless: homeless.length };
+  // All at once: no cluster places instances on the hosts of another.
+  const hosts = model.hosts.map((host, i) =>
+    largest[host.cluster] === i ? { ...host, joins: model.horizon } : host,
+  );
+  const homeless = new Set(homelessIn({ ...model, clusters, hosts }));
+  return largest.map((host, i) => {
+    if (host === undefined) return undefined;
+    const { name, memory } = model.hosts[host];
+    const own = clusters[i].instances.filter((instance) => homeless.has(instance));
+    return { host: name.slice(clusters[i].name.length + 1), memory_bytes: memory, homeless: own.length };
+  });
+}
+
+function largestOf(model: Model, cluster: Cluster): number | undefined {
+  const [first, ...others] = hostsForInstances(model, cluster).filter(
+    (host) => model.hosts[host].nestedIn === undefined && model.hosts[host].joins === undefined,
+  );
+  if (first === undefined || others.length === 0 || cluster.instances.length === 0) return undefined;
+  const size = (host: number) => model.hosts[host].memory;
+  return others.reduce((most, host) => (size(host) > size(most) ? host : most), first);
 }
 
 function sum<T>(all: readonly T[], part: (one: T) => number): number {

@@ -126,7 +126,7 @@ describe("wrong input: exit code 2, and what is wrong where", () => {
       "no place for the fragment",
       "ttf_h\n1\n2\n",
       ["--fragment", "no/such/folder.yaml"],
-      /cannot be written/,
+      /there is no such folder/,
     ],
   ])("%s", async (_, text, args, message) => {
     writeFileSync(inFolder("bad.csv"), text);

@@ -100,8 +100,14 @@ describe("streams", () => {
     expect([draws(streams, 0, 5), draws(streams, 1, 5)]).toEqual(expected);
   });
 
-  test("refuse names used twice, streams and replications that do not exist", () => {
-    expect(() => new Streams(new StateArrays(), ["a", "b", "a"])).toThrow("used twice: a");
+  test("of one name have numbers of their own, and the first those that it has alone", () => {
+    const twice = streamsOf(["a", "a"]);
+    const alone = draws(streamsOf(["a"]), 0, 5);
+    expect(draws(twice, 0, 5)).toEqual(alone);
+    expect(draws(twice, 1, 5)).not.toEqual(alone);
+  });
+
+  test("refuse streams and replications that do not exist", () => {
     const streams = streamsOf(["a"]);
     expect(() => streams.uniform(1)).toThrow(RangeError);
     expect(() => streams.uniform(-1)).toThrow(RangeError);

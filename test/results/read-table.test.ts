@@ -42,6 +42,18 @@ describe("readTable", () => {
     await expect(readTable(inFolder("cut.arrow"), OUTAGES)).rejects.toThrow(ResultsError);
   });
 
+  test("believes no list that is longer than its message", async () => {
+    const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {});
+    writer.append(sampleBatch(sampleRows(77)));
+    writer.close();
+    // The number of columns stands before the length of the first.
+    const first = "\x4d\0\0\0\0\0\0\0";
+    const [columns, more] = [`${String.fromCharCode(SAMPLE.columns.length)}\0\0\0`, "\xff\xff\xff\x7f"];
+    const bytes = readFileSync(inFolder("s.arrow"), "latin1");
+    writeFileSync(inFolder("s.arrow"), bytes.replace(columns + first, more + first), "latin1");
+    await expect(readTable(inFolder("s.arrow"), SAMPLE)).rejects.toThrow(/s\.arrow is damaged/);
+  });
+
   test("believes no more rows than there are values", async () => {
     const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {});
     writer.append(sampleBatch(sampleRows(77)));

@@ -60,3 +60,13 @@ test("a name that is missing is null", async () => {
   await writeRows(path, SENSITIVITY, rows, {});
   expect((await readRows(path, SENSITIVITY)).map(({ value }) => value)).toEqual(["5h", null]);
 });
+
+test("but not where there has to be one", async () => {
+  const lax = {
+    ...DIFFERENCES,
+    columns: DIFFERENCES.columns.map((column) => ({ ...column, nullable: true })),
+  };
+  const path = inFolder("differences.arrow");
+  await writeRows(path, lax, [{ ...KNOWN, method: null }], {});
+  await expect(readRows(path, DIFFERENCES)).rejects.toThrow('is damaged: its column "method"');
+});

@@ -1,7 +1,7 @@
 /** What is valid and perhaps not meant, at its line; and what is meant, which nobody is warned of. */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { capacityOf, largestLoss } from "../../src/warnings/capacity.ts";
+import { capacityOf, largestLosses } from "../../src/warnings/capacity.ts";
 import { warningsOn } from "../../src/warnings/warnings.ts";
 
 /** These are in plausible.test.ts. */
@@ -59,13 +59,13 @@ describe("room", () => {
       asked_vcpus: 25,
       asked_memory_bytes: 250e9,
     });
-    expect(largestLoss(model, cluster)).toMatchObject({ host: "m-01", homeless: 5 });
+    expect(largestLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
   });
 
   test("room that is kept free for a lost host is there for what it ran", () => {
     const text = site("nutanix", "n: {count: 3, SIZE}", 18).replace("    hosts:", "    spare: 1\n    hosts:");
     const model = compile(parseScenario(text, "s.yaml"));
-    expect(largestLoss(model, model.clusters[0])).toMatchObject({ host: "n-01", homeless: 0 });
+    expect(largestLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
   });
 });
 

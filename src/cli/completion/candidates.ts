@@ -1,6 +1,6 @@
 /** What can stand at the end of a command line. */
-import { readFileSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
 import type { Argument, Command, Option } from "commander";
 import { SCENARIO_FILE } from "../../results/run-folder.ts";
 
@@ -104,13 +104,16 @@ async function valuesOf(
 
 /** Names in a section of the scenario, or of the run, that was given; without those that a shell wants in quotes. */
 async function namesIn(section: string, given: readonly string[]): Promise<Candidate[]> {
-  const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
+  const isFile = (path: string) => existsSync(path) && statSync(path).isFile();
   const file = given.flatMap((word) => [word, join(word, SCENARIO_FILE)]).find(isFile);
   if (file === undefined) return [];
-  const { parseDocument } = await import("yaml");
-  const read = (path: string) => parseDocument(readFileSync(path, "utf8")).toJS();
-  const scenario = read(file);
-  const included = join(dirname(file), String(scenario?.include ?? ""));
-  const names = Object.keys({ ...(isFile(included) && read(included)?.[section]), ...scenario?.[section] });
-  return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
+  const { writtenWhole } = await import("../../scenario/load/files.ts");
+  const { scenarioText } = await import("../../scenario/readable.ts");
+  try {
+    const names = Object.keys(writtenWhole(scenarioText(file), file)[section] ?? {});
+    return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
+  } catch {
+    // What is wrong with it, the command will say.
+    return [];
+  }
 }

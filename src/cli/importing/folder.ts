@@ -1,10 +1,11 @@
 /** The two files of an import: the estate, which is written anew, and the scenario beside it, which never is. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { State } from "../../import/changes.ts";
 import { ESTATE_FILE, ESTATE_MARK } from "../../import/write/estate.ts";
+import { makeFolders } from "../../results/folder/entries.ts";
 import { compile, parseScenario, ScenarioError, writtenIn } from "../../scenario/index.ts";
-import { readable } from "../../scenario/readable.ts";
+import { scenarioText } from "../../scenario/readable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
 
@@ -25,7 +26,7 @@ export class Folder {
     this.scenarioFile = out;
     this.estateFile = join(dirname(out), ESTATE_FILE);
     [this.scenario, this.estate] = [out, this.estateFile].map((file) =>
-      existsSync(file) ? readable(file, () => readFileSync(file, "utf8")) : undefined,
+      existsSync(file) ? scenarioText(file) : undefined,
     );
     if (this.estate !== undefined && !this.estate.includes(ESTATE_MARK))
       throw new UsageError(
@@ -55,16 +56,9 @@ export class Folder {
 
   /** The estate whole or not at all, and the scenario unless there is one. */
   write(estate: string, scenario: string): void {
-    const folder = dirname(this.estateFile);
-    const temporary = `${this.estateFile}.${process.pid}.tmp`;
-    readable(folder, () => mkdirSync(folder, { recursive: true }));
-    try {
-      writeNamedFile(temporary, estate, false);
-      if (this.scenario === undefined) writeNamedFile(this.scenarioFile, scenario, false);
-      renameSync(temporary, this.estateFile);
-    } finally {
-      rmSync(temporary, { force: true });
-    }
+    makeFolders(dirname(this.estateFile));
+    writeNamedFile(this.estateFile, estate);
+    if (this.scenario === undefined) writeNamedFile(this.scenarioFile, scenario, false);
   }
 
   /** The estate's name as a scenario spells it, if it includes that. */

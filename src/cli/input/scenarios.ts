@@ -1,5 +1,4 @@
 /** Scenario files read for a command that runs them: the problems of all files at once, before any of them runs. */
-import { readFileSync } from "node:fs";
 import type { RunScenario } from "../../experiment/run/scenario.ts";
 import type { Model } from "../../model/model.ts";
 import { fileName } from "../../results/file-name.ts";
@@ -31,13 +30,13 @@ export async function readScenarios(
   choice: Choice,
 ): Promise<ReadScenario[]> {
   const { parseVariants, problemsText, ScenarioError } = await import("../../scenario/index.ts");
-  const { readable } = await import("../../scenario/readable.ts");
+  const { scenarioText } = await import("../../scenario/readable.ts");
   const { parseVariant } = await import("../../scenario/load/one-variant.ts");
   const read: ReadScenario[] = [];
   const errors: InstanceType<typeof ScenarioError>[] = [];
   for (const file of files) {
     try {
-      const text = readable(file, () => readFileSync(file, "utf8"));
+      const text = scenarioText(file);
       const changes = { ...nameInRun(file), ...overrides };
       const all =
         choice === "all"

@@ -1,10 +1,11 @@
 /** Where results go unless told. Scenarios of one name in several files never take each other's place. */
 import { realpathSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { resultsFolder } from "../../results/file-name.ts";
-import { makeFolders, textOfFile } from "../../results/folder/entries.ts";
+import { isFolder, makeFolders, textOfFile } from "../../results/folder/entries.ts";
 import { codeOf, onDisk } from "../../results/results-error.ts";
 import { SOURCE_FILE } from "../../results/run-folder.ts";
+import { UsageError } from "../../usage-error.ts";
 
 /** results/NAME, or results/NAME.2 and so on if that is of other files, or of another variant. It is theirs from now on. */
 export function ownFolder(name: string, files: readonly string[], variant?: string): string {
@@ -14,10 +15,20 @@ export function ownFolder(name: string, files: readonly string[], variant?: stri
   for (let number = 1; ; number++) {
     const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
     const mark = join(folder, SOURCE_FILE);
-    makeFolders(folder);
+    makeOwnFolder(dirname(folder));
+    makeOwnFolder(folder);
     onDisk(folder, "written", () => claim(mark, source));
     if (textOfFile(mark) === source) return folder;
   }
+}
+
+/** One that nobody named. UsageError for a link, which may have come with somebody's scenario. */
+export function makeOwnFolder(folder: string): void {
+  makeFolders(folder);
+  if (!isFolder(folder))
+    throw new UsageError(
+      `${folder} is a link, and nothing is written through one unasked; say where it goes with --out`,
+    );
 }
 
 /** Unless somebody has. */

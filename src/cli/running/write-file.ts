@@ -1,20 +1,42 @@
-import { writeFileSync } from "node:fs";
+/** Files that a person names for writing: whole or not at all, and never through a link, which somebody else may have laid. */
+import { accessSync, chmodSync, constants, lstatSync, writeFileSync } from "node:fs";
+import { codeOf, ResultsError, reasonOf } from "../../results/results-error.ts";
+import { writeWhole } from "../../results/whole-file.ts";
+import { STREAM } from "../../scenario/load/read-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
 const WHY: Readonly<Record<string, string>> = {
-  EEXIST: "there is such a file already; --force replaces it",
   ENOENT: "there is no such folder",
   ENOTDIR: "there is no such folder",
-  EISDIR: "this is a folder, not a file",
   EACCES: "the file may not be written",
 };
 
-/** Writes a file that a person named. A UsageError says why it cannot be, also when it is there and not to be replaced. */
+/** A UsageError says why it cannot be, also when the file is there and not to be replaced. */
 export function writeNamedFile(file: string, text: string, replaces = true): void {
   try {
-    writeFileSync(file, text, { flag: replaces ? "w" : "wx" });
+    if (STREAM.test(file)) writeFileSync(file, text);
+    else {
+      const mode = modeOf(file, replaces);
+      writeWhole(file, [text]);
+      if (mode !== undefined) chmodSync(file, mode);
+    }
   } catch (error) {
-    if (!(error instanceof Error && "code" in error)) throw error;
-    throw new UsageError(`${file}: ${WHY[String(error.code)] ?? error.message}`);
+    const cause = error instanceof ResultsError ? error.cause : error;
+    if (codeOf(cause) === "") throw error;
+    throw new UsageError(`${file}: ${WHY[codeOf(cause)] ?? reasonOf(cause)}`);
   }
+}
+
+/** The permissions of the file that is replaced, if there is one; UsageError for what is not to be replaced. */
+function modeOf(file: string, replaces: boolean): number | undefined {
+  const there = lstatSync(file, { throwIfNoEntry: false });
+  if (there === undefined) return undefined;
+  const refused = (why: string) => new UsageError(`${file}: ${why}`);
+  if (there.isSymbolicLink())
+    throw refused("this is a link, and nothing is written through one; name a file");
+  if (!there.isFile())
+    throw refused(`this is a ${there.isDirectory() ? "folder" : "device or pipe"}, not a file`);
+  if (!replaces) throw refused("there is such a file already; --force replaces it");
+  accessSync(file, constants.W_OK);
+  return there.mode & 0o777;
 }

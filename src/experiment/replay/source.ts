@@ -1,12 +1,12 @@
 /** What to replay: a scenario file and a seed, or a run's folder, which has both. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { fileName } from "../../results/file-name.ts";
 import { SCENARIO_FILE } from "../../results/run-folder.ts";
 import { compile } from "../../scenario/index.ts";
 import { parseVariant } from "../../scenario/load/one-variant.ts";
-import { readable } from "../../scenario/readable.ts";
+import { scenarioText } from "../../scenario/readable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { HISTORIES } from "../histories.ts";
 import { type RunScenario, runScenario } from "../run/scenario.ts";
@@ -41,11 +41,11 @@ export function replaySource(path: string, seed: string | undefined, variant?: s
 }
 
 function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  return existsSync(path) && statSync(path).isDirectory();
 }
 
 function fromFile(file: string, seed: string, variant: string | undefined): ReplaySource {
-  const text = readable(file, () => readFileSync(file, "utf8"));
+  const text = scenarioText(file);
   const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
   return { scenario: runScenario(resolved, model), model, replications: HISTORIES, seed, run: undefined };

@@ -15,6 +15,7 @@ import {
   type TaskResult,
   type WorkerSetup,
 } from "../../../workers/task.ts";
+import { Runaway } from "../../kernel/runaway.ts";
 
 export class ReplicationPool {
   readonly workers: number;
@@ -39,6 +40,7 @@ export class ReplicationPool {
   async #run(task: ModelTask): Promise<ReplicationBatch> {
     const result = await this.#piscina.run(task);
     if (result.ok) return result.value;
+    if (result.isRunaway) throw new Runaway(result.message);
     const error = new ReplicationError(
       `replication ${result.replication} of seed "${task.seed}" failed: ${result.message}`,
     );
@@ -85,6 +87,7 @@ export class ContingencyPool {
   async run(task: ContingencyTask): Promise<ContingencyBatch> {
     const result = await this.#piscina.run(task);
     if (result.ok) return result.value;
+    if (result.isRunaway) throw new Runaway(result.message);
     const error = new ContingencyError(`a set of failures cannot be simulated: ${result.message}`);
     error.stack = result.stack;
     throw error;

@@ -51,7 +51,10 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: Domains)
 }
 
 function inTwoRacks(rows: unknown): object {
-  const names = [rows].flat().map(String).flatMap(namesBetween);
+  const names = [rows]
+    .flat()
+    .map(String)
+    .flatMap((row) => namesBetween(row));
   const half = Math.ceil(names.length / 2);
   return {
     "rack-1": inRows(names.slice(0, half)),

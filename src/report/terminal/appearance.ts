@@ -1,6 +1,7 @@
 /** What a stream can show. Decided for each stream on its own: one may be a terminal and the other a pipe. */
 import type { WriteStream } from "node:tty";
 import pc from "picocolors";
+import { own } from "./own-codes.ts";
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
@@ -20,9 +21,20 @@ type Stream = Pick<WriteStream, "isTTY" | "columns">;
 /** Colours when the stream is a terminal that has them; NO_COLOR turns them off, FORCE_COLOR on. */
 export function colorsOf(stream: Stream): Colors {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
-  if (NO_COLOR) return pc.createColors(false);
-  if (FORCE_COLOR && FORCE_COLOR !== "0") return pc.createColors(true);
-  return pc.createColors(stream.isTTY === true && TERM !== "dumb");
+  const isForced = Boolean(FORCE_COLOR) && FORCE_COLOR !== "0";
+  const hasColors = !NO_COLOR && (isForced || (stream.isTTY === true && TERM !== "dumb"));
+  return hasColors ? ownColors() : pc.createColors(false);
+}
+
+/** Colours that get to the terminal (own-codes.ts). */
+function ownColors(): Colors {
+  const { isColorSupported, ...paints } = pc.createColors(true);
+  const marked = Object.entries(paints).map(([name, paint]) => {
+    const [open, close] = own(paint(" ")).split(" ");
+    // What ends a colour inside ends this one too, which then begins again.
+    return [name, (text: unknown) => `${open}${String(text).replaceAll(close, close + open)}${close}`];
+  });
+  return { isColorSupported, ...Object.fromEntries(marked) };
 }
 
 /** Columns to write in. */
@@ -31,7 +43,7 @@ export function widthOf(stream: Stream): number {
 }
 
 /** Takes the line at the cursor away, where it can be painted over. */
-export const CLEAR_LINE = "\r\u001b[2K";
+export const CLEAR_LINE = own("\r\u001b[2K");
 
 export function appearanceOf(stream: Stream): Appearance {
   return { colors: colorsOf(stream), width: widthOf(stream) };

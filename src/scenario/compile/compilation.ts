@@ -13,12 +13,13 @@ import type { Store } from "../../model/stores.ts";
 import { suggestion } from "../../text/nearest.ts";
 import type { Domain as GivenDomain } from "../language/domains.ts";
 import type { Failure } from "../language/failures.ts";
-import type { Finding } from "../language/given.ts";
+import { type Finding, REMEDIES_MAX } from "../language/given.ts";
 import { kindOfName } from "../language/kinds.ts";
 import { type Name, remedyFor } from "../language/reference.ts";
 import type { Scenario } from "../language/scenario.ts";
 import { type Path, pathText } from "../paths.ts";
 import { around } from "./domains.ts";
+import type { Limits } from "./limits.ts";
 import { Names } from "./names.ts";
 import { nestGroups } from "./nesting.ts";
 
@@ -40,6 +41,7 @@ export interface ProcessGroup {
 
 export class Compilation {
   readonly scenario: Scenario;
+  readonly limits: Limits;
   readonly findings: Finding[] = [];
   readonly names = new Names(this);
   readonly nestGroups: ReturnType<typeof nestGroups>;
@@ -50,6 +52,8 @@ export class Compilation {
   readonly reachedOver = new Map<number, readonly Requirement[]>();
   /** Domains that a host has of its own, such as power supplies, by its key. */
   readonly ownDomains = new Map<string, readonly number[]>();
+  /** Of some domains those in a place, as far as that was asked; there once all domains are where they stay. */
+  within: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
   readonly hosts: Host[] = [];
   readonly groups: InstanceGroup[] = [];
   readonly instances: Instance[] = [];
@@ -68,9 +72,12 @@ export class Compilation {
   readonly #nearest = new Map<string, Set<string>>();
   readonly #reported = new Set<string>();
   readonly #processNames = new Set<string>();
+  readonly #commonCauseNames = new Set<string>();
+  readonly #causes = new Map<string, number>();
   readonly #people: readonly string[];
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, limits: Limits) {
+    this.limits = limits;
     this.scenario = scenario;
     this.nestGroups = nestGroups(scenario);
     this.#people = Object.keys(scenario.people ?? {});
@@ -111,6 +118,10 @@ export class Compilation {
 
   /** Reports a name that is not there, with the one probably meant. */
   reportUnknown(path: Path, kind: string, name: string, known: Iterable<string>): void {
+    if (this.findings.length >= REMEDIES_MAX) {
+      this.report(path, `there is no ${kind} ${JSON.stringify(name)}`);
+      return;
+    }
     const names = [...known];
     // `az` is another word for zones.
     const place = names.find((one) => one === kindOfName(name));
@@ -122,8 +133,9 @@ export class Compilation {
 
   /** Index of a cause, added when new. */
   cause(name: string): number {
-    const known = this.causes.indexOf(name);
-    return known >= 0 ? known : this.causes.push(name) - 1;
+    const index = this.#causes.get(name) ?? this.causes.push(name) - 1;
+    this.#causes.set(name, index);
+    return index;
   }
 
   nameOf(owner: Owner, subject: number): string {
@@ -135,6 +147,7 @@ export class Compilation {
     path: Path,
     process: Pick<FailureProcess, "name" | "owner" | "subject" | "cause"> & Partial<FailureProcess>,
   ): number {
+    this.limits.take("ways to fail", 1, path);
     if (this.#processNames.has(process.name))
       this.report(path, `two failures are called ${JSON.stringify(process.name)}`, true);
     this.#processNames.add(process.name);
@@ -143,8 +156,10 @@ export class Compilation {
 
   /** Adds a common cause, whose name must be its own. */
   addCommonCause(path: Path, commonCause: CommonCause): void {
-    if (this.commonCauses.some(({ name }) => name === commonCause.name))
+    if (this.#commonCauseNames.has(commonCause.name))
       this.report(path, `two common causes are called ${JSON.stringify(commonCause.name)}`, true);
+    this.#commonCauseNames.add(commonCause.name);
+    this.limits.take("ties", commonCause.processes.length, path);
     this.commonCauses.push(commonCause);
   }
 
@@ -155,11 +170,12 @@ export class Compilation {
   }
 
   checkFailures(path: Path, failures: number): void {
-    if (failures <= MOST_FAILURES) return;
-    this.report(
-      path,
-      `this would fail ${failures.toPrecision(2)} times within the horizon; is the unit right?`,
-    );
+    if (failures <= MOST_FAILURES) this.limits.take("failures in a history", failures, path);
+    else
+      this.report(
+        path,
+        `this would fail ${failures.toPrecision(2)} times within the horizon; is the unit right?`,
+      );
   }
 
   /** Whether it is said how soon some people, by index, are there. */

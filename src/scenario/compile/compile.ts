@@ -19,6 +19,7 @@ import { groupsOf } from "./groups.ts";
 import { addHosts } from "./hosts.ts";
 import { addInstances } from "./instances.ts";
 import { checkJoining } from "./joining.ts";
+import { Limits, TooLarge } from "./limits.ts";
 import { checkNesting } from "./nesting.ts";
 import { compileCrews } from "./people.ts";
 import { numberOf } from "./per.ts";
@@ -30,9 +31,6 @@ import { addSharedFailures } from "./shared-failures.ts";
 import { addStandbys } from "./standbys.ts";
 import { compileStore, storesOf, witnessOf } from "./stores.ts";
 import { addTriggers } from "./triggers.ts";
-
-/** Most hosts and instances of a model: what one worker can hold. */
-const MOST = 1_000_000;
 
 const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOf };
 
@@ -60,40 +58,58 @@ export function namesIn(resolved: Resolved): ReadonlyMap<string, string> {
 
 function compiled(resolved: Resolved): { model: Model; compilation: Compilation } {
   const { scenario, source } = resolved;
-  const compilation = new Compilation(scenario);
-  const stopIfWrong = () => {
-    if (compilation.findings.length > 0) throw scenarioError(source, compilation.findings);
-  };
-  checkSizes(compilation, scenario);
-  stopIfWrong();
-  checkNesting(compilation);
-  stopIfWrong();
-  const model = assemble(compilation, resolved);
-  stopIfWrong();
-  return { model: scenario.only === undefined ? model : ONLY[scenario.only](model), compilation };
+  try {
+    const limits = sizesOf(scenario);
+    const compilation = new Compilation(scenario, limits);
+    const stopIfWrong = () => {
+      if (compilation.findings.length > 0) throw scenarioError(source, compilation.findings);
+    };
+    checkFrame(compilation, scenario);
+    stopIfWrong();
+    checkNesting(compilation);
+    stopIfWrong();
+    const model = assemble(compilation, resolved);
+    stopIfWrong();
+    return { model: scenario.only === undefined ? model : ONLY[scenario.only](model), compilation };
+  } catch (error) {
+    throw error instanceof TooLarge ? scenarioError(source, [error.finding]) : error;
+  }
 }
 
-function checkSizes(compilation: Compilation, scenario: Scenario): void {
-  const { clusters, domains = {}, horizon, warmUp } = scenario;
+function checkFrame(compilation: Compilation, scenario: Scenario): void {
+  const { clusters, horizon, warmUp } = scenario;
   if (warmUp >= horizon) compilation.report(["warmUp"], "the warm-up must be shorter than the horizon");
+  for (const [name, given] of Object.entries(scenario.domains ?? {}))
+    if (numberOf(scenario, given) === 0)
+      compilation.report(
+        ["domains", name, "in"],
+        "there is none in any place; say where they are: {rack-1: 2}",
+      );
   if (Object.keys(clusters).length === 0)
     compilation.report(["clusters"], "a scenario needs at least one cluster");
-  const hosts = Object.values(clusters).flatMap((cluster) => Object.values(cluster.hosts));
-  const numbers = {
-    domains: Object.values(domains).map((one) => numberOf(scenario, one)),
-    hosts: hosts.map((one) => numberOf(scenario, one)),
-    instances: Object.keys(clusters).flatMap((name) =>
-      groupsOf(scenario, name).map(({ given }) => given.count),
-    ),
-  };
-  for (const [kind, all] of Object.entries(numbers)) {
-    const total = all.reduce((sum, number) => sum + number, 0);
-    if (total > MOST)
-      compilation.report(
-        [kind === "domains" ? kind : "clusters"],
-        `${total} ${kind} are too many: at most ${MOST}`,
-      );
+}
+
+/** Counts the things of a scenario before any is made. Throws TooLarge. */
+function sizesOf(scenario: Scenario): Limits {
+  const { clusters, domains = {}, services = {} } = scenario;
+  const limits = new Limits();
+  for (const [name, { count = 1 }] of Object.entries(services))
+    limits.take("services", count, ["services", name]);
+  for (const [cluster, { hosts, instances = {} }] of Object.entries(clusters)) {
+    const path = ["clusters", cluster];
+    limits.take("clusters", 1, path);
+    for (const [name, given] of Object.entries(hosts))
+      if (given.instances === undefined)
+        limits.take("hosts", numberOf(scenario, given), [...path, "hosts", name]);
+    for (const [name, { count, per }] of Object.entries(instances)) {
+      const times = per === undefined ? 1 : (services[per]?.count ?? 1);
+      limits.take("groups of instances", times, [...path, "instances", name]);
+      limits.take("instances", count * times, [...path, "instances", name]);
+    }
   }
+  for (const [name, given] of Object.entries(domains))
+    limits.take("domains", numberOf(scenario, given), ["domains", name]);
+  return limits;
 }
 
 function assemble(compilation: Compilation, { name, scenario, record }: Resolved): Model {
@@ -164,7 +180,7 @@ function addCluster(compilation: Compilation, name: string, given: Given): void 
 
 /** Rules and stores need all hosts to be there: they have a place for each host of the model. */
 function addRulesAndStores(compilation: Compilation, cluster: number): void {
-  const { scenario, names, groups } = compilation;
+  const { scenario, names } = compilation;
   const { name, hosts, instances } = compilation.clusters[cluster];
   const given = scenario.clusters[name];
   const carriers = names.indicesOf(`${name}/controllers`, ["host"]);
@@ -176,12 +192,13 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
   }));
   const voters = stores.flatMap(({ witness }) => (witness?.kind === "host" ? [witness.index] : []));
   const scope = { ...all, closed: [...controllers, ...voters] };
-  const first = groups.findIndex((group) => group.cluster === cluster);
-  groupsOf(scenario, name).forEach((group, i) => {
-    const members = instances.filter((one) => compilation.instances[one].group === first + i);
+  let next = 0;
+  for (const group of groupsOf(scenario, name)) {
+    const members = instances.slice(next, next + group.given.count);
+    next += members.length;
     compilation.rules.push(...compileRules(compilation, scope, group, members));
     addBeginnings(compilation, scope, group, members);
-  });
+  }
   for (const { storage, witness } of stores) {
     const store = compileStore(compilation, scope, cluster, storage, witness);
     compilation.stores.push(store);

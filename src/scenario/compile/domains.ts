@@ -8,10 +8,14 @@ import type { Reference } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
 import { grouped } from "./grouped.ts";
+import { checkDepth } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
 import { hostsCalled, numberOf, type ToldHost } from "./per.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
+
+/** A requirement of its own costs as much as so many domains in one. */
+const WHOLE = 10;
 
 /** Domains that are written under one name. */
 interface Declared {
@@ -40,6 +44,12 @@ export function addDomains(compilation: Compilation): void {
     if (!names.has(kind, ["domain"])) names.add("domain", kind, alike);
   for (const one of declared) place(compilation, one);
   for (const one of declared) addNeeds(compilation, one);
+  compilation.within = new WeakMap();
+  const pathOf = (index: number) => [
+    "domains",
+    declared.find(({ indices }) => indices.includes(index))?.name ?? "",
+  ];
+  checkDepth(domains.length, outerIn(domains), pathOf);
   for (const { name, indices } of declared) {
     if (indices.some((index) => allAround(domains, index).has(index)))
       compilation.report(["domains", name, "in"], "the domain is in itself, directly or through others");
@@ -163,7 +173,7 @@ function addRequirements(
       `the loss of ${called} only has the effect ${effect}, so no domain can hang on it; let the hosts need networks and storage themselves`,
     );
   }
-  domains[domain].requirements.push(...requirements);
+  for (const one of requirements) domains[domain].requirements.push(one);
 }
 
 /** The domains that a member is in, directly. `isCounted` is false for a thing of its own, which cannot be dealt out. */
@@ -208,13 +218,14 @@ export function needsOf(
     const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain")?.indices);
     if (sets.includes(undefined)) return [];
     const near = sets.flatMap((set = []) => {
-      const mine = set.filter((domain) => own.includes(domain));
-      return mine.length > 0 ? mine : nearOnes(compilation, set, places);
+      const mine = own.filter((domain) => holds(set, domain));
+      return mine.length > 0 ? mine : nearOnes(compilation, set, places, path);
     });
+    compilation.limits.take("ties", amount === undefined ? WHOLE * near.length : near.length, path);
     compilation.keepMeaning(path, () => known.namesOf({ kind: "domain", indices: near }), true);
     // A battery carries what needs the others until it is empty.
     const lasting = near.filter((domain) => givenDomains[domain].kind !== "battery");
-    const batteries = near.filter((domain) => !lasting.includes(domain));
+    const batteries = near.filter((domain) => givenDomains[domain].kind === "battery");
     if (lasting.length === 0) {
       const carried = givenDomains[near[0]].needs?.[0].names ?? ["feed"];
       const both = [...carried, ...names].join(" + ");
@@ -228,14 +239,30 @@ export function needsOf(
   });
 }
 
-/** Those in the nearest place that has any; all if none has. */
+/** Whether a domain is among these, which are in the order of their indices. */
+function holds(all: readonly number[], domain: number): boolean {
+  const [first, last] = [all[0], all[all.length - 1]];
+  return domain >= first && domain <= last && (last - first < all.length || all.includes(domain));
+}
+
+/** Those in the nearest place that has any; all if none has. They are named at `path`. */
 export function nearOnes(
-  { domains }: Compilation,
+  { domains, limits, within }: Compilation,
   all: readonly number[],
   places: readonly number[],
+  path: Path,
 ): readonly number[] {
+  const known = within?.get(all) ?? new Map<number, readonly number[]>();
+  within?.set(all, known);
   for (const place of places) {
-    const near = all.filter((domain) => domain === place || allAround(domains, domain).has(place));
+    if (!known.has(place)) {
+      limits.take("searches", all.length, path);
+      known.set(
+        place,
+        all.filter((domain) => domain === place || allAround(domains, domain).has(place)),
+      );
+    }
+    const near = known.get(place) ?? [];
     if (near.length > 0) return near;
   }
   return all;
@@ -243,7 +270,7 @@ export function nearOnes(
 
 /** Domains that stand in for each other must do the same by their loss. */
 function checkAlike(compilation: Compilation, some: readonly number[], path: Path): void {
-  const given = some.map((domain) => compilation.givenDomains[domain]);
+  const given = [...new Set(some.map((domain) => compilation.givenDomains[domain]))];
   const effects = new Set(given.map((one) => effectOf(one).effect));
   if (effects.size > 1)
     compilation.report(

@@ -18,9 +18,11 @@ import { isArray } from "./stores.ts";
 export function addHosts(compilation: Compilation, clusterName: string, cluster: Cluster): readonly number[] {
   const { hosts, names, clusters, ownDomains } = compilation;
   const path = ["clusters", clusterName, "hosts"];
+  const taken = new Set<string>();
   const groups = Object.entries(cluster.hosts).map(([group, given]) => {
     const at = [...path, group];
     const inner = given.instances && nestsOf(compilation, given.instances);
+    compilation.limits.take("hosts", inner?.length ?? 0, at);
     const members = membersOf(
       inner?.length ?? numberOf(compilation.scenario, given),
       given.in,
@@ -30,6 +32,9 @@ export function addHosts(compilation: Compilation, clusterName: string, cluster:
       compilation.report([...at, "count"], `${given.count} hosts, but ${members.length} are told of`);
     const indices = members.map((member, i) => {
       const name = `${clusterName}/${member.name}`;
+      if (taken.has(name))
+        compilation.report(at, `two hosts would be called ${JSON.stringify(member.name)}`, true);
+      taken.add(name);
       const own = ownDomains.get(hostKey(clusterName, group, i)) ?? [];
       const requirements = requirementsOf(compilation, cluster, given, member, own);
       const host = makeHost(compilation, given, inner?.[i], at);

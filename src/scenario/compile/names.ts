@@ -102,12 +102,12 @@ export class Names {
   }
 
   /** As short as they are clear, and without the single ones of those that are counted. */
-  #namesOf(kinds: readonly PartKind[]): string[] {
-    return [...this.#known].flatMap(([name, kind]) => {
-      if (!kinds.includes(kind) || /-\d+$/.test(name)) return [];
+  *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
+    for (const [name, kind] of this.#known) {
+      if (!kinds.includes(kind) || /-\d+$/.test(name)) continue;
       const short = name.slice(name.indexOf("/") + 1);
-      return this.#found.get(asCompared(short))?.length === 1 ? [short] : [name];
-    });
+      yield this.#found.get(asCompared(short))?.length === 1 ? short : name;
+    }
   }
 
   #called(name: string, kinds: readonly PartKind[]): Found[] {
@@ -135,6 +135,7 @@ export class Names {
     const isSome = reference.amount !== undefined;
     const found = names.flatMap((name) => this.#find({ name, path }, kinds, words, { asker, isSome }) ?? []);
     if (found.length < names.length) return undefined;
+    for (const { indices } of found) this.#compilation.limits.take("ties", indices.length, path);
     const parts = found.flatMap(({ kind, indices }) => indices.map((index) => ({ kind, index })));
     const need = this.needOf(reference, parts.length);
     const isAll = need === parts.length && asker !== undefined && need > 1;
@@ -161,5 +162,9 @@ export function asCompared(name: string): string {
 }
 
 function isSame(one: Found, other: Found): boolean {
-  return one.kind === other.kind && String(one.indices) === String(other.indices);
+  return (
+    one.kind === other.kind &&
+    one.indices.length === other.indices.length &&
+    one.indices.every((index, i) => index === other.indices[i])
+  );
 }

@@ -3,6 +3,7 @@ import type { Domain } from "../language/domains.ts";
 import type { Hosts } from "../language/hosts.ts";
 import type { Places } from "../language/places.ts";
 import type { Scenario } from "../language/scenario.ts";
+import { DEEPEST, MOST } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
 
 /** A host that is told of and has no index yet. */
@@ -27,12 +28,23 @@ export type Counted = Partial<Pick<Hosts, "count" | "in" | "per">>;
 export function numberOf(scenario: Scenario, thing: Counted, inside: readonly Counted[] = []): number {
   const { count = 1, in: places, per } = thing;
   // People can be one and a half.
-  if (per === undefined) return places === undefined ? count : membersOf(count, places, String).length;
+  if (per === undefined)
+    return (
+      places?.told?.reduce(
+        (sum, { members }) => sum + (typeof members === "number" ? members : members.length),
+        0,
+      ) ?? count
+    );
   const asking = [...inside, thing];
-  const each = domainsCalled(scenario, per.name)
-    .filter((one) => !asking.includes(one))
-    .reduce((sum, one) => sum + numberOf(scenario, one, asking), 0);
-  return count * Math.max(1, each + hostsCalled(scenario, per.name, asking).length);
+  const domains = domainsCalled(scenario, per.name);
+  const all = domains.length > 0 ? domains : hostGroupsCalled(scenario, per.name).map(({ hosts }) => hosts);
+  let each = 0;
+  for (const one of all) {
+    // It is too many then, and to count on can take for ever.
+    if (each > MOST.domains || asking.length > DEEPEST) return Number.POSITIVE_INFINITY;
+    if (!asking.includes(one)) each += numberOf(scenario, one, asking);
+  }
+  return count * Math.max(1, each);
 }
 
 /** Domains of a name, or else of a kind. */
@@ -42,18 +54,22 @@ function domainsCalled({ domains = {} }: Scenario, word: string): Domain[] {
 }
 
 /** Hosts of a group or cluster, or all ("host"), in their order; none if domains are called so, and none that are instances. */
-export function hostsCalled(scenario: Scenario, word: string, inside: readonly Counted[] = []): ToldHost[] {
+export function hostsCalled(scenario: Scenario, word: string): ToldHost[] {
   if (domainsCalled(scenario, word).length > 0) return [];
-  return Object.entries(scenario.clusters).flatMap(([cluster, { hosts }]) =>
+  return hostGroupsCalled(scenario, word).flatMap(({ cluster, group, hosts }) =>
+    membersOf(numberOf(scenario, hosts), hosts.in, String).map((member, i) => ({
+      key: hostKey(cluster, group, i),
+      member,
+      places: hosts.in,
+    })),
+  );
+}
+
+function hostGroupsCalled({ clusters }: Scenario, word: string) {
+  return Object.entries(clusters).flatMap(([cluster, { hosts }]) =>
     Object.entries(hosts)
       .filter(([group]) => ["host", cluster, group, `${cluster}/${group}`].includes(word))
-      .filter(([, hosts]) => hosts.instances === undefined && !inside.includes(hosts))
-      .flatMap(([group, hosts]) =>
-        membersOf(numberOf(scenario, hosts, inside), hosts.in, String).map((member, i) => ({
-          key: hostKey(cluster, group, i),
-          member,
-          places: hosts.in,
-        })),
-      ),
+      .filter(([, hosts]) => hosts.instances === undefined)
+      .map(([group, hosts]) => ({ cluster, group, hosts })),
   );
 }

@@ -72,7 +72,9 @@ export function placesOf(
   over: string,
   path: Path,
 ): HostPlaces {
-  const { domainsOfHost } = compilation;
+  const { domainsOfHost, limits } = compilation;
+  // Numbers in a row, which cost a tenth of other ties.
+  limits.take("ties", domainsOfHost.length / 10, path);
   const isMeant = isCalled(compilation, over);
   const at = hosts.map((host) => (over === "host" ? host : [...domainsOfHost[host]].find(isMeant)));
   const numbers = new Map([...new Set(at)].filter((one) => one !== undefined).map((one, i) => [one, i]));
@@ -148,5 +150,6 @@ export function hostsAt(
 /** The hosts themselves, or those in any of the domains. */
 export function hostsOf({ domainsOfHost }: Compilation, { kind, indices }: Found): readonly number[] {
   if (kind === "host") return indices;
-  return [...domainsOfHost.keys()].filter((host) => indices.some((one) => domainsOfHost[host].has(one)));
+  const meant = new Set(indices);
+  return [...domainsOfHost.keys()].filter((host) => [...domainsOfHost[host]].some((one) => meant.has(one)));
 }

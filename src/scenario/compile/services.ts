@@ -7,6 +7,7 @@ import type { Service as Given } from "../language/services.ts";
 import type { Compilation } from "./compilation.ts";
 import { grouped } from "./grouped.ts";
 import { singleServices } from "./groups.ts";
+import { checkDepth } from "./limits.ts";
 import type { Names, PartKind } from "./names.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
@@ -81,10 +82,11 @@ export function addServices(compilation: Compilation): void {
       terms,
     };
   });
-  const next = (service: number) =>
-    services[service].terms.flatMap(({ parts }) =>
-      parts.flatMap(({ kind, index }) => (kind === "service" ? [index] : [])),
-    );
+  const needed = services.map(({ terms }) =>
+    terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),
+  );
+  const next = (service: number) => needed[service];
+  checkDepth(all.length, next, (service) => ["services", all[service].key]);
   all.forEach(({ key }, service) => {
     if (reach(next(service), next).has(service))
       compilation.report(["services", key, "needs"], "the service needs itself, directly or through others");

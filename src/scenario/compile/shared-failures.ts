@@ -73,7 +73,7 @@ function splitFailures(compilation: Compilation, shared: SharedGroup, group: Gro
     const alone = { lifetime: exponential(1 / rates[0]) };
     compilation.processes[process] = { ...compilation.processes[process], ...alone };
   }
-  const weights = rates.map((rate, i) => (i === 0 ? 0 : choose(members, i + 1) * rate));
+  const weights = rates.map((rate, i) => (i === 0 || rate === 0 ? 0 : choose(members, i + 1) * rate));
   const events = weights.reduce((sum, weight) => sum + weight, 0);
   if (events === 0) return;
   const commonCause = compilation.cause(`${cause}, common cause`);
@@ -94,6 +94,8 @@ function splitFailures(compilation: Compilation, shared: SharedGroup, group: Gro
 function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
   const known = Number.isFinite(repair) ? repair : 0;
   return shares.map((share, i) => {
+    // Of a thousand members there are more sets than a number can tell.
+    if (share === 0) return 0;
     const part = share / choose(members - 1, i) / (up + known);
     return part / (1 - part * known);
   });

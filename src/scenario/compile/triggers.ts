@@ -2,6 +2,7 @@
 import { mean } from "../../kernel/distributions.ts";
 import type { Trigger } from "../../model/common-causes.ts";
 import type { Name } from "../language/reference.ts";
+import type { Path } from "../paths.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { around, nearOnes } from "./domains.ts";
 import { grouped } from "./grouped.ts";
@@ -24,7 +25,9 @@ export function addTriggers(compilation: Compilation): void {
       compilation.report(path, 'set off at once and repaired in no time: give it a "repair", or say "after"');
     const owner = found.kind as Trigger["owner"];
     const subjectsOf = processes.map((process, i) =>
-      owner === "domain" ? nearTo(compilation, process, found.indices) : [...found.indices, ...ownOf[i]],
+      owner === "domain"
+        ? nearTo(compilation, process, found.indices, path)
+        : [...found.indices, ...ownOf[i]],
     );
     // Those that the same things set off fail together.
     const groups = [...grouped(subjectsOf, String).values()];
@@ -66,13 +69,18 @@ function perService(
  * Of these domains those that the one which fails is in or needs; if it has none, the nearest. A domain among them counts,
  * too, so that alike ones, which set off each other, are one group.
  */
-function nearTo(compilation: Compilation, process: number, all: readonly number[]): readonly number[] {
+function nearTo(
+  compilation: Compilation,
+  process: number,
+  all: readonly number[],
+  path: Path,
+): readonly number[] {
   const { owner, subject } = compilation.processes[process];
   const itself = owner === "domain" ? [subject] : [];
   const requirements = owner === "host" ? compilation.hosts[subject].requirements : [];
   const places = around(compilation, [...itself, ...requirements.flatMap(({ domains }) => domains)]);
   const others = all.filter((domain) => !itself.includes(domain));
   const own = others.filter((domain) => places.includes(domain));
-  const near = own.length > 0 ? own : nearOnes(compilation, others, places);
+  const near = own.length > 0 ? own : nearOnes(compilation, others, places, path);
   return all.filter((domain) => near.includes(domain) || itself.includes(domain));
 }

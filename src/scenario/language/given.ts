@@ -53,6 +53,8 @@ export class Reading {
   readonly values: ExplainedValue[] = [];
   /** What is in force, as a scenario that says everything would write it. */
   readonly raw: RawMap = {};
+  /** Names that rows such as esx03..esx09 stand for. */
+  writtenOut = 0;
 
   constructor(isTrial = false) {
     this.isTrial = isTrial;
@@ -69,6 +71,11 @@ export class Reading {
     parent[path[path.length - 1]] = typeof value === "object" ? structuredClone(value) : value;
   }
 }
+
+/** For so many problems a remedy is looked for, which can take a look at all names; ten are told. */
+export const REMEDIES_MAX = 100;
+
+const WRITTEN_OUT_MAX = 250_000;
 
 export interface Reader<T> {
   read(given: Given): T;
@@ -112,6 +119,11 @@ export class Given {
   /** Nothing was found wrong so far, here or elsewhere: what was read can be relied on. */
   get isRight(): boolean {
     return this.#reading.findings.length === 0;
+  }
+
+  /** Somebody may read what is proposed. */
+  get wantsRemedy(): boolean {
+    return !this.isTrial && this.#reading.findings.length < REMEDIES_MAX;
   }
 
   get isTrial(): boolean {
@@ -176,6 +188,13 @@ export class Given {
   /** Keeps that a person refers to something by its name. */
   refer(name: string): void {
     if (this.written !== undefined) this.#reading.names.push({ name, path: this.path });
+  }
+
+  /** Counts names that are about to be written out. Throws Wrong when the scenario has too many. */
+  writeOut(count: number): void {
+    this.#reading.writtenOut += count;
+    if (this.#reading.writtenOut > WRITTEN_OUT_MAX)
+      throw new Wrong(`with this, rows stand for more than ${WRITTEN_OUT_MAX.toLocaleString("en-US")} names`);
   }
 
   /** Keeps where the value in force is from. */

@@ -21,7 +21,7 @@ export const places: Type<Places> = {
     given.tell(shown(given.value));
     const told = Object.entries(given.value).map(([place, members]) => ({
       place: { name: place, path: [...given.path, place] },
-      members: membersOf(members),
+      members: membersOf(members, given),
     }));
     return { dealt: [], told };
   },
@@ -61,12 +61,12 @@ export const instancePlaces: Type<{ readonly only: readonly Name[]; readonly beg
     },
   };
 
-function membersOf(written: unknown): number | string[] {
+function membersOf(written: unknown, given: Given): number | string[] {
   if (typeof written === "number" && Number.isInteger(written) && written >= 0) return written;
   const members = Array.isArray(written) ? written : [written];
   if (!members.every((member) => typeof member === "string"))
     throw new Wrong("say how many are in each place, or their names: {rack-1: 8}, {a07: [esx01, esx02]}");
-  return members.flatMap(namesBetween);
+  return members.flatMap((member) => namesBetween(member, given));
 }
 
 /** So many `per` place are there, and nowhere else. */

@@ -6,6 +6,7 @@ import {
   parseUnit,
   unitExamples,
   unitPattern,
+  YEAR,
 } from "../../text/units.ts";
 import { Wrong } from "./given.ts";
 import { type JsonSchema, map, number, optional, type Type, value } from "./type.ts";
@@ -64,7 +65,10 @@ export function parseQuantity(written: unknown, dimension: Dimension, range: Ran
   if (parsed.value < 0) throw new Wrong(`${written} is negative`);
   if (range.isPositive && parsed.value === 0)
     throw new Wrong(`${written} is not allowed: it must be more than zero`);
-  if (parsed.value > (range.most ?? Number.POSITIVE_INFINITY)) throw new Wrong(`${written} is too much`);
+  if (parsed.value > (range.most ?? Number.POSITIVE_INFINITY))
+    throw new Wrong(
+      `${written} is too much${dimension === "duration" ? `: at most ${Number(range.most) / YEAR}y` : ""}`,
+    );
   return parsed.value;
 }
 

@@ -1,7 +1,7 @@
 /** References: names of things, with how many of them stand before: `worker`, `80% of worker`, `1 of feed + battery`. */
 import { parseUnit } from "../../text/units.ts";
 import { isMap, type Path, type RawMap } from "../paths.ts";
-import { Wrong } from "./given.ts";
+import { type Given, Wrong } from "./given.ts";
 import { list, shortText, shown, type Type, text } from "./type.ts";
 
 /** A name, and where it was written. */
@@ -66,7 +66,7 @@ function asList(amounts: RawMap): string {
 const AMOUNTS: Readonly<Record<string, string>> = { all: "100%", any: "1", one: "1" };
 
 function parseReference(written: string): Omit<Reference, "path"> {
-  const [, amount, rest] = /^\s*(?:([\d.]+\s*%?|all|any|one)\s+of\s+)?(.*?)\s*$/.exec(written) ?? [];
+  const [, amount, rest] = /^(?:([\d.]+(?:\s*%)?|all|any|one)\s+of\s+)?(.*)$/s.exec(written.trim()) ?? [];
   const names = rest.split("+").map((one) => one.trim());
   if (names.includes("")) throw new Wrong(`a name is missing; write ${WORDS}`);
   const [, one] = /^\d+\s+(\D.*)$/.exec(rest) ?? [];
@@ -97,14 +97,16 @@ export function remedyFor(written: string): string | undefined {
   return /,| and /.test(written) ? "several stand in a list: [database, 2 of worker]" : undefined;
 }
 
-/** `esx03..esx09`: all names between; any other text is one name. */
-export function namesBetween(written: string): string[] {
-  const [, stem, from, otherStem, to] = /^(.*?)(\d+)\s*\.\.\s*(.*?)(\d+)$/.exec(written) ?? [];
+/** `esx03..esx09`: all names between; any other text is one name. Those of a scenario count towards its limit. */
+export function namesBetween(written: string, given?: Given): string[] {
+  const [, stem, from, otherStem, to] =
+    /^(.*?)(?<!\d)(\d+)\s*\.\.\s*(?!\s)(.*?)(?<!\d)(\d+)$/.exec(written) ?? [];
   if (stem === undefined) return [written];
   const [first, last] = [Number(from), Number(to)];
-  if ((otherStem !== "" && otherStem !== stem) || last < first || last - first > 100_000) {
+  if ((otherStem !== "" && otherStem !== stem) || !(last >= first)) {
     throw new Wrong(`${JSON.stringify(written)} is no row of names; write esx03..esx09`);
   }
+  given?.writeOut(last - first + 1);
   return Array.from(
     { length: last - first + 1 },
     (_, i) => `${stem}${String(first + i).padStart(from.length, "0")}`,

@@ -1,12 +1,13 @@
 /** The scenario language, from its top: everything that can be written, with its meaning and its default. */
 import { fact } from "../../field-data/fact.ts";
+import { YEAR } from "../../text/units.ts";
 import { change } from "./changes.ts";
 import { cluster, clusterSchema } from "./clusters.ts";
 import { domain } from "./domains.ts";
 import { Wrong } from "./given.ts";
 import { hours } from "./hours.ts";
 import { money } from "./money.ts";
-import { duration, positiveDuration, UNKNOWN_SCHEMA } from "./quantities.ts";
+import { duration, quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
 import { TIME_SCHEMA, time } from "./time.ts";
@@ -23,6 +24,9 @@ import {
   value,
   word,
 } from "./type.ts";
+
+/** s; a moment at its end is still told from one a millisecond later. */
+const HORIZON_MAX = 10_000 * YEAR;
 
 const people = map({
   count: setting(number(1, 100_000), "repairs they can do at once", fact(1, "one unless there are more")),
@@ -47,7 +51,7 @@ export const scenario = map({
   include: optional(included, "a scenario in a file beside it, to which this one adds"),
   title: optional(text, "one line for reports"),
   horizon: setting(
-    positiveDuration,
+    quantity("duration", { isPositive: true, most: HORIZON_MAX }),
     "length of one simulated history",
     fact("1y", "a year, as availability is usually stated"),
   ),

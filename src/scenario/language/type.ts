@@ -78,7 +78,7 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
     ...(besides && { besides }),
     read: (given) => {
       const isSingle = given.written !== undefined && !isMap(given.written);
-      const remedy = isSingle && !given.isTrial ? inMap(given, type) : undefined;
+      const remedy = isSingle && given.wantsRemedy ? inMap(given, type) : undefined;
       if (remedy !== undefined) throw new Wrong(remedy);
       checkMap(given, words);
       reportUnknown(given, settings);
@@ -249,8 +249,8 @@ function reportUnknown(given: Given, settings: Settings): void {
   for (const [key, value] of Object.entries((given.written as object | undefined) ?? {})) {
     if (Object.hasOwn(settings, key)) continue;
     const old = oldKey(key, value, settings);
-    const remedy = () => (given.isTrial ? "" : remedyFor(given, key, settings));
-    const message = old ?? blankMissing([key]) ?? `unknown key; ${remedy()}`;
+    const remedy = () => (given.wantsRemedy ? `; ${remedyFor(given, key, settings)}` : "");
+    const message = old ?? blankMissing([key]) ?? `unknown key${remedy()}`;
     given.report(message, [key], true, old !== undefined);
   }
 }

@@ -1,16 +1,18 @@
 /** Scenarios in files, and the files that they name: all of the language that needs Node. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { basename } from "node:path";
 import { decoded } from "../../text/decoded.ts";
-import type { Path } from "../paths.ts";
-import { type FileTexts, type Resolved, readScenario, writtenIn } from "./load.ts";
+import { shown } from "../language/type.ts";
+import type { Path, RawMap } from "../paths.ts";
+import { scenarioText, TABLE_MAX } from "../readable.ts";
+import { type FileTexts, type Resolved, readScenario, wholeOf, writtenIn } from "./load.ts";
 import { allRight, type Source, scenarioError } from "./problems.ts";
+import { namedBytes, Unreadable } from "./read-file.ts";
 import { takeVariants } from "./variants.ts";
 
-/** Reads a scenario file. ScenarioError when its content is wrong, a system error when it cannot be read. */
+/** Reads a scenario file. ScenarioError when its content is wrong, or it cannot be read. */
 export function loadScenario(path: string): Resolved {
-  return parseScenario(readFileSync(path, "utf8"), path);
+  return parseScenario(scenarioText(path), path);
 }
 
 /** `readScenario` of one whose other files lie beside `fileName`, unless they are among `files`. */
@@ -27,18 +29,23 @@ export function parseScenario(
   );
 }
 
+/** What is written in a scenario and in what it includes, right or not. ScenarioError when either is no map in YAML. */
+export function writtenWhole(text: string, fileName: string): RawMap {
+  return wholeOf(writtenIn(text, fileName), textOf).data;
+}
+
 /** A scenario is called like its file, without folders and ending. */
 export function ownNameOf(fileName: string): string {
   return basename(fileName).replace(/\.ya?ml$/, "");
 }
 
-/** The text of a file that is named in a scenario and lies beside it. */
+/** The text of a file that a scenario names at `path`: a regular one, in its folder or below. ScenarioError for any other. */
 function textOf(name: string, source: Source, path: Path): string {
   try {
-    return decoded(readFileSync(resolve(dirname(source.fileName), name)));
+    return decoded(namedBytes(name, source.fileName, TABLE_MAX));
   } catch (error) {
-    const message = `${JSON.stringify(name)} cannot be read (${(error as NodeJS.ErrnoException).code})`;
-    throw scenarioError(source, [{ path, message }]);
+    if (!(error instanceof Unreadable)) throw error;
+    throw scenarioError(source, [{ path, message: `${shown(name)} cannot be read: ${error.message}` }]);
   }
 }
 

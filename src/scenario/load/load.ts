@@ -1,6 +1,6 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
-import { LineCounter, type Node, parseDocument, visit } from "yaml";
 import type { Written } from "../../model/unknowns.ts";
+import { grouped } from "../compile/grouped.ts";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
 import { managementOf } from "../language/management.ts";
 import { type Scenario, scenario as scenarioType } from "../language/scenario.ts";
@@ -10,9 +10,10 @@ import { type LevelOf, type WrittenRange, withNumbers } from "../unknowns/ranges
 import { includedName, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
-import { errorAt, ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
+import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
 import { strangersIn } from "./strangers.ts";
 import { takeVariants, writtenInVariant } from "./variants.ts";
+import { checkDocument, parsed } from "./yaml.ts";
 
 /** Texts of files by the names that a scenario gives them. */
 export type FileTexts = Readonly<Record<string, string>>;
@@ -83,12 +84,17 @@ export function readScenario(
   const recorded = scenario.script?.record;
   const record = recorded && readOutages(recorded, textAt(recorded.file, source, ["script", "file"]));
   if (Array.isArray(record)) throw scenarioError(source, record);
+  const aboveRanges = new Set(
+    ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
+  );
   return {
     name: String(name),
     scenario,
     written,
     raw: reading.raw,
-    values: bySection(reading.values.map((value) => withRanges(value, ranges, written))),
+    values: bySection(
+      reading.values.map((value) => (aboveRanges.has(value.path) ? withRanges(value, written) : value)),
+    ),
     ranges,
     asWritten: { text, fileName, ownName, overrides, files, variant },
     source,
@@ -101,7 +107,7 @@ export function readScenario(
 }
 
 /** A scenario with what it includes. */
-function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
+export function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
   const name = includedName(own);
   if (name === undefined) return own;
   const text = textOf(name, own.file, ["include"]);
@@ -109,8 +115,7 @@ function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parse
 }
 
 /** A value that holds ranges is told as it is written, and the numbers that stand for them beside it. */
-function withRanges(told: ExplainedValue, ranges: readonly WrittenRange[], written: RawMap): ExplainedValue {
-  if (!ranges.some(({ path }) => `${pathText(path)}.`.startsWith(`${told.path}.`))) return told;
+function withRanges(told: ExplainedValue, written: RawMap): ExplainedValue {
   const value = shortText(valueAt(written, parsePath(told.path)));
   return { ...told, value, standsFor: `${told.value} in the middle` };
 }
@@ -122,19 +127,18 @@ function notAtHand(name: string, source: Source, path: Path): string {
 
 /** What a file holds, in whatever words: maps, lists and scalars. ScenarioError when it is no YAML, or no map. */
 export function writtenIn(text: string, fileName: string): Parsed {
-  const lines = new LineCounter();
-  const options = { lineCounter: lines, prettyErrors: false, merge: true, stringKeys: true };
-  const document = parseDocument(text, options);
-  const file: Source = { fileName, text, document, lines };
-  const wrong = syntaxError(file) ?? unusable(file);
+  const file = parsed(text, fileName);
+  const wrong = syntaxError(file);
   if (wrong !== undefined) throw wrong;
+  checkDocument(file);
   return { file, data: plainData(file) };
 }
 
 /** Values of one section together, in the order in which the sections were read first. */
 function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
-  const sections = new Set(values.map(({ section }) => section));
-  return [...sections].flatMap((one) => values.filter(({ section }) => section === one));
+  return [...grouped(values, ({ section }) => section).values()].flatMap((indices) =>
+    indices.map((i) => values[i]),
+  );
 }
 
 /** Of a file in the language of 0.1.0 a few lines are told, then how to convert it all. */
@@ -148,35 +152,13 @@ function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
   return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }], source.text);
 }
 
-/** Deepest nesting of maps and lists, which have a pair between them. */
-const DEEPEST = 80;
-
-/** The first thing that YAML can hold and a scenario cannot. */
-function unusable(source: Source): ScenarioError | undefined {
-  let wrong: ScenarioError | undefined;
-  const stop = ({ range }: Node, message: string) => {
-    wrong = errorAt(source, range?.[0] ?? 0, message);
-    return visit.BREAK;
-  };
-  visit(source.document, {
-    Scalar: (at, node) =>
-      at === "key" && node.value === "__proto__" ? stop(node, '"__proto__" cannot be a key') : undefined,
-    Collection: (_, node, path) => (path.length > DEEPEST ? stop(node, "nested too deeply") : undefined),
-    Alias: (_, node, path) => {
-      const meant = node.resolve(source.document);
-      const isAbove = meant !== undefined && !path.includes(meant);
-      return isAbove ? undefined : stop(node, "nothing above has this name: write &name there");
-    },
-  });
-  return wrong;
-}
-
 /** The document as maps, lists and scalars. */
 function plainData(source: Source): RawMap {
   const wrong = (message: string) => scenarioError(source, [{ path: [], message }]);
   let data: unknown;
   try {
-    data = source.document.toJS();
+    // What aliases come to has been counted.
+    data = source.document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     throw wrong(error instanceof Error ? error.message : String(error));
   }

@@ -1,5 +1,6 @@
 /** Changes of a scenario by path: variants, sweeps, options of the command line. */
-import { isMap, parsePath, type RawMap } from "../paths.ts";
+import { isMap, NO_KEYS, parsePath, type RawMap } from "../paths.ts";
+import { DEEPEST, LONGEST } from "./yaml.ts";
 
 /**
  * Sets values at paths, making maps on the way; null takes away what is there. Returns a new tree. SyntaxError for a path that
@@ -9,7 +10,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
   const raw = copyTree(written) as RawMap;
   for (const [text, value] of Object.entries(overrides)) {
     const path = parsePath(text);
-    if (path.includes("__proto__")) throw new SyntaxError(`"__proto__" cannot be overridden`);
+    check(path, value);
     const key = path.pop() ?? "";
     let parent: unknown = raw;
     path.forEach((step, i) => {
@@ -22,6 +23,17 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
     else (parent as RawMap)[key] = copyTree(value);
   }
   return raw;
+}
+
+/** Changes can come from the folder of a run: they hold nothing that the text of a scenario could not. */
+function check(path: readonly string[], value: unknown): void {
+  const forbidden = path.find((step) => NO_KEYS.includes(step));
+  if (forbidden !== undefined) throw new SyntaxError(`"${forbidden}" cannot be overridden`);
+  if (path.length > DEEPEST) throw new SyntaxError("nested too deeply");
+  if ([...path, value].some((one) => typeof one === "string" && one.length > LONGEST))
+    throw new SyntaxError("a key or value is too long");
+  if (typeof value === "object")
+    for (const [key, inner] of Object.entries(value ?? {})) check([...path, key], inner);
 }
 
 /** What is under a key, made where there is nothing; what is written short gets room: `ha` becomes `{ha: {}}`, 5 `{count: 5}`. */

@@ -11,7 +11,9 @@ import {
   type LineCounter,
   type Node,
   type Pair,
+  type YAMLMap,
 } from "yaml";
+import { bytesOf, shortened, visible } from "../../text/visible.ts";
 import type { Finding } from "../language/given.ts";
 import { type Path, pathText } from "../paths.ts";
 
@@ -57,12 +59,16 @@ export class ScenarioError extends Error {
 
 /** Of more problems most follow from the first. */
 const TOLD_MAX = 10;
+/** Bytes of all that are told; the first always is. */
+const TOLD_BYTES = 3300;
 
 /** The first problems of some files, and how many more they have. */
 export function problemsText(files: readonly Pick<ScenarioError, "problems" | "text">[]): string {
   const all = files.flatMap(({ problems, text }) => problems.map((problem) => ({ problem, text })));
   const told = all.slice(0, TOLD_MAX).map(({ problem, text }) => printed(problem, text));
-  return [...told, ...(all.length > TOLD_MAX ? [`... and ${all.length - TOLD_MAX} more`] : [])].join("\n");
+  while (told.length > 1 && bytesOf(told.join("\n")) > TOLD_BYTES) told.pop();
+  const more = all.length - told.length;
+  return [...told, ...(more > 0 ? [`... and ${more} more`] : [])].join("\n");
 }
 
 /** What all of these make of one file; ScenarioError with the problems of all, each once. */
@@ -93,7 +99,7 @@ function inOrder(a: Problem, b: Problem): number {
 
 /** Findings with positions, in the order of the file. */
 export function scenarioError(source: Source, findings: readonly Finding[]): ScenarioError {
-  const problems = findings.map((finding) => place(source, finding));
+  const problems = findings.map((finding) => placed(source, finding));
   problems.sort(inOrder);
   const unique = [...new Map(problems.map((problem) => [printed(problem, ""), problem])).values()];
   return new ScenarioError(unique, source.text);
@@ -101,9 +107,7 @@ export function scenarioError(source: Source, findings: readonly Finding[]): Sce
 
 /** What the YAML parser says to programmers, for whoever writes a scenario. */
 const YAML_REMEDIES: Readonly<Record<string, string>> = {
-  DUPLICATE_KEY: "this key is there twice; names must be unique",
   NON_STRING_KEY: "a key must be a name, not a map or list",
-  MULTIPLE_DOCS: "a file holds one scenario: take this line away",
 };
 
 /** The first error or warning of the YAML parser; others, and what is taken for a key, are its consequences as a rule. */
@@ -112,29 +116,25 @@ export function syntaxError(source: Source): ScenarioError | undefined {
   const first = all.find(({ code }) => code !== "NON_STRING_KEY") ?? all[0];
   if (first === undefined) return undefined;
   const { pos, message, code } = first;
-  const isList = / of \[$/.test(source.text.slice(0, pos[0] + 1));
-  const isShare = code === "DUPLICATE_KEY" && /^["']?[\d.]+\s*%/.test(source.text.slice(pos[0]));
-  const remedy = isList
-    ? "of several write 1 of feed + battery, without [ ]"
-    : isShare
-      ? "two shares are alike: call the last one rest: {50%: 4m, rest: 5h}"
-      : YAML_REMEDIES[code];
-  return errorAt(source, pos[0], remedy ?? message);
+  const isList = source.text.endsWith(" of [", pos[0] + 1);
+  const remedy = isList ? "of several write 1 of feed + battery, without [ ]" : YAML_REMEDIES[code];
+  return errorAt(source, pos[0], remedy ?? shortened(message, MESSAGE_MAX));
 }
 
 /** A problem at an offset of the text. */
-export function errorAt(source: Source, offset: number, message: string): ScenarioError {
+export function errorAt(source: Omit<Source, "document">, offset: number, message: string): ScenarioError {
   const position = positionOf(source, offset);
   return new ScenarioError([{ file: source.fileName, ...position, path: "", message }], source.text);
 }
 
 /** Line and column of an offset, from 1. */
-function positionOf({ lines }: Source, offset: number): { line: number; column: number } {
+function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: number; column: number } {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(1, line), column: Math.max(1, col) };
 }
 
-function place(source: Source, { path: found, message, atKey }: Finding): Problem {
+/** A finding with its position. */
+export function placed(source: Source, { path: found, message, atKey }: Finding): Problem {
   const path = source.writtenAt?.(found) ?? found;
   const written = source.includedAt?.(path) ?? source;
   const position = positionOf(written, offsetOf(written, path, atKey ?? false));
@@ -144,7 +144,7 @@ function place(source: Source, { path: found, message, atKey }: Finding): Proble
     file: written.fileName,
     ...position,
     path: pathText(path),
-    message,
+    message: shortened(message, WHOLE_MAX),
     ...(isElsewhere && { variant }),
     ...(written.isIncluded && { included: true }),
   };
@@ -168,10 +168,19 @@ function offsetOf({ document }: Source, path: Path, atKey: boolean): number {
 
 /** What a map has under a key; an item of a list is pointed at itself. */
 function child(node: unknown, step: string | number): Partial<Pair> {
-  const isMeant = ({ key }: Pair) => isScalar(key) && key.value === String(step);
-  if (isYamlMap(node)) return node.items.find(isMeant) ?? {};
+  if (isYamlMap(node)) return pairsOf(node).get(String(step)) ?? {};
   const item = isSeq(node) ? node.items[Number(step)] : undefined;
   return { key: item, value: item };
+}
+
+/** A map with thousands of keys can have a problem at each. */
+const PAIRS = new WeakMap<YAMLMap, ReadonlyMap<unknown, Pair>>();
+
+function pairsOf(map: YAMLMap): ReadonlyMap<unknown, Pair> {
+  const pairs =
+    PAIRS.get(map) ?? new Map(map.items.map((pair) => [isScalar(pair.key) && pair.key.value, pair]));
+  PAIRS.set(map, pairs);
+  return pairs;
 }
 
 function startOf(node: unknown): number | undefined {
@@ -182,21 +191,21 @@ function startOf(node: unknown): number | undefined {
 const QUOTED = 72;
 const PATH_MAX = 120;
 const MESSAGE_MAX = 320;
+/** Of a message where it is data, as in JSON. */
+const WHOLE_MAX = 1000;
 
 /** `file:line:col path: message`, the source line, and a caret under the column. */
 function printed({ file, line, column, path, message, variant, included }: Problem, text: string): string {
-  const where = variant === undefined ? "" : `in the variant ${variant}: `;
+  const where = variant === undefined ? "" : `in the variant ${shortened(variant, PATH_MAX)}: `;
   const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
-  const sourceLine = text.split(/\r?\n/)[line - 1];
-  if (included || sourceLine === undefined || sourceLine.trim() === "") return head;
+  const written = text.split(/\r?\n/, line)[line - 1];
+  if (included || written === undefined || written.trim() === "") return head;
   const gutter = `${String(line).padStart(5)} | `;
-  const first = Math.max(0, Math.min(column - QUOTED / 2, sourceLine.length - QUOTED));
+  const before = visible(written.slice(Math.max(0, column - 1 - QUOTED), column - 1));
+  const sourceLine = before + visible(written.slice(column - 1, column + QUOTED));
+  const first = Math.max(0, Math.min(before.length + 1 - QUOTED / 2, sourceLine.length - QUOTED));
   const quoted = shortened(first === 0 ? sourceLine : `…${sourceLine.slice(first + 1)}`, QUOTED);
   // Tabs stay tabs above the caret.
-  const indent = quoted.slice(0, column - 1 - first).replaceAll(/[^\t]/g, " ");
+  const indent = quoted.slice(0, before.length - first).replaceAll(/[^\t]/g, " ");
   return `${head}\n${gutter}${quoted}\n${" ".repeat(gutter.length - 2)}| ${indent}^`;
-}
-
-function shortened(text: string, most: number): string {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }

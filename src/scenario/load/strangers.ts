@@ -3,7 +3,7 @@
  * is told here, with them.
  */
 import { nearest } from "../../text/nearest.ts";
-import type { Finding, Reading } from "../language/given.ts";
+import { type Finding, REMEDIES_MAX, type Reading } from "../language/given.ts";
 import { kindOfName } from "../language/kinds.ts";
 import { remedyFor } from "../language/reference.ts";
 import { isMap, type RawMap } from "../paths.ts";
@@ -12,9 +12,11 @@ import { isMap, type RawMap } from "../paths.ts";
 export function strangersIn({ names, raw }: Reading, written: RawMap): Finding[] {
   const things = thingsIn(raw);
   const anywhere = keysIn(written);
-  return names.flatMap(({ name, path }): Finding[] => {
-    const own = stem(name.slice(name.lastIndexOf("/") + 1));
-    if (things.includes(own) || anywhere.includes(own)) return [];
+  const known = new Set([...things, ...anywhere]);
+  const ownOf = (name: string) => stem(name.slice(name.lastIndexOf("/") + 1));
+  const strangers = names.filter(({ name }) => !known.has(ownOf(name))).slice(0, REMEDIES_MAX);
+  return strangers.flatMap(({ name, path }): Finding[] => {
+    const own = ownOf(name);
     const near = nearest(own, things);
     if (near === undefined && nearest(own, anywhere) !== undefined) return [];
     const meant = remedyFor(name) ?? (near && `did you mean ${JSON.stringify(near)}?`);
@@ -47,5 +49,5 @@ function keysIn(value: unknown): string[] {
 
 /** `rack-2` is one of `rack`, esx05 one of esx03..esx09. */
 function stem(name: string): string {
-  return name.trim().replace(/[\s-]*\d+$/, "");
+  return name.trim().replace(/(?<![\s-])[\s-]*(?<!\d)\d+$/, "");
 }

@@ -14,6 +14,9 @@ export interface WithVariants {
   readonly findings: readonly Finding[];
 }
 
+/** Each is read and compiled like a scenario. */
+const VARIANTS_MAX = 100;
+
 /** Takes the variants out of a scenario as written, which is called `scenario`. The shape of each is checked here, its values when it is made. */
 export function takeVariants(user: RawMap, scenario: string): WithVariants {
   const { variants: written, ...base } = user;
@@ -21,6 +24,10 @@ export function takeVariants(user: RawMap, scenario: string): WithVariants {
   if (written === undefined) return { base, variants, findings: [] };
   if (!isMap(written)) {
     return { base, variants, findings: [{ path: ["variants"], message: "a map of variants is needed" }] };
+  }
+  if (Object.keys(written).length > VARIANTS_MAX) {
+    const message = `at most ${VARIANTS_MAX} variants; quorate sweep tries more designs`;
+    return { base, variants, findings: [{ path: ["variants"], message }] };
   }
   const findings: Finding[] = [];
   for (const [name, changes] of Object.entries(written)) {

@@ -3,7 +3,7 @@
  * range, and no type of the language has to know. A share that is a key is written `unknown 5%..20%: rack`.
  */
 import { type Finding, Wrong } from "../language/given.ts";
-import { type Source, scenarioError } from "../load/problems.ts";
+import { placed, type Source } from "../load/problems.ts";
 import { isMap, type Path, pathText, type RawMap } from "../paths.ts";
 import { type Range, rangeOf } from "./range.ts";
 
@@ -32,7 +32,7 @@ export function withNumbers(written: RawMap, source: Source, levelOf: LevelOf) {
       if (isChosen(path))
         throw new Wrong("this is chosen, not found out: write one value, or try several with quorate sweep");
       // What an alias repeats stands in one place, and is one input.
-      const [{ file, line, column }] = scenarioError(source, [{ path: place, message: "" }]).problems;
+      const { file, line, column } = placed(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
       const input = inputs.get(spot) ?? pathText(name);
       inputs.set(spot, input);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { ProgressPrinter } from "../../../src/cli/running/progress.ts";
 import type { Progress } from "../../../src/experiment/replicate/progress.ts";
+import { forTerminal } from "../../../src/report/terminal/own-codes.ts";
 
 class Output {
   readonly isTTY: boolean;
@@ -13,7 +14,7 @@ class Output {
   }
 
   write(text: string): void {
-    this.text += text;
+    this.text += forTerminal(text);
   }
 }
 

@@ -1,0 +1,72 @@
+/** Changes of a folder of results, whatever files it has. */
+import { execFileSync } from "node:child_process";
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { sha256 } from "../../src/results/folder/checksums.ts";
+import { CHECKSUMS_FILE } from "../../src/results/run-folder.ts";
+import type { Random } from "../random.ts";
+import { damaged } from "./bytes.ts";
+import { change } from "./tree.ts";
+
+/** Names that commands write to, whether they are there or not. */
+const WRITTEN = ["report.html", "csv", "json", "parquet", "unfinished"];
+
+/** Changes a copy of `sample`. Links lead to `outside`, a file, or to its folder. */
+export function mutateFolder(folder: string, sample: string, outside: string, random: Random): void {
+  const files = readdirSync(sample, { recursive: true, encoding: "utf8" })
+    .filter((name) => statSync(join(sample, name)).isFile())
+    .sort();
+  const bytesOf = (name: string) => readFileSync(join(sample, name));
+  const emptied = (name: string) => {
+    rmSync(join(folder, name), { force: true, recursive: true });
+    return join(folder, name);
+  };
+  const target = random.pick([outside, outside, join(outside, ".."), `${outside}.new`, "/dev/zero", "."]);
+  random.repeat(() => {
+    const file = random.pick(files);
+    const json = random.pick(files.filter((name) => name.endsWith(".json")));
+    const edited = () => {
+      const tree = JSON.parse(bytesOf(json).toString());
+      random.repeat(() => change(tree, random));
+      return JSON.stringify(tree, null, 2);
+    };
+    random.weighted<() => unknown>([
+      [10, () => writeFileSync(emptied(json), edited())],
+      [8, () => writeFileSync(emptied(file), damaged(bytesOf(file), random))],
+      [2, () => writeFileSync(emptied(file), bytesOf(random.pick(files)))],
+      [1, () => emptied(file)],
+      [1, () => symlinkSync(target, emptied(file))],
+      [0.3, () => mkdirSync(emptied(file))],
+      [0.3, () => execFileSync("mkfifo", [emptied(file)])],
+    ])();
+  });
+  // After all else, which would be written through it.
+  if (random.chance(0.1)) symlinkSync(target, emptied(random.pick(WRITTEN)));
+  if (random.chance(0.7)) forgeChecksums(folder);
+}
+
+/** As somebody would who means it: the checksums say that all is well. */
+function forgeChecksums(folder: string): void {
+  const isFile = (name: string) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile();
+  for (const entry of readdirSync(folder, { withFileTypes: true }))
+    if (entry.isDirectory()) forgeChecksums(join(folder, entry.name));
+  if (!isFile(CHECKSUMS_FILE)) return;
+  const forged = readFileSync(join(folder, CHECKSUMS_FILE), "utf8").replaceAll(
+    /^\w{64} {2}([\w.-]+(?:\/\w+)?)$/gm,
+    (line, name) =>
+      existsSync(join(folder, name)) && isFile(name)
+        ? `${sha256([readFileSync(join(folder, name))])}  ${name}`
+        : line,
+  );
+  writeFileSync(join(folder, CHECKSUMS_FILE), forged);
+}

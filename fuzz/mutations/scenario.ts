@@ -1,0 +1,95 @@
+/** Changes of a scenario that know the language, so that many get through to the compiler and the engine. */
+import { stringify } from "yaml";
+import { jsonSchema } from "../../src/scenario/index.ts";
+import type { Random } from "../random.ts";
+import { damaged } from "./bytes.ts";
+import { extremeOf } from "./odd-values.ts";
+import { change, isTree, placesIn, put, type Tree } from "./tree.ts";
+
+interface Schema {
+  readonly type?: string | readonly string[];
+  readonly $ref?: string;
+  readonly anyOf?: readonly Schema[];
+  readonly allOf?: readonly { readonly then: Schema }[];
+  readonly enum?: readonly unknown[];
+  readonly examples?: readonly unknown[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
+  readonly required?: readonly string[];
+  readonly items?: Schema;
+}
+
+const LANGUAGE = jsonSchema() as unknown as Schema & { $defs: { time: Schema } };
+
+/** The text of a scenario with a few changes; some are taken from `others`. */
+export function mutatedScenario(sample: Tree, others: readonly Tree[], random: Random): Buffer | string {
+  const tree = structuredClone(sample);
+  // Each costs as much as a scenario.
+  if (random.chance(0.9)) delete tree.variants;
+  if (random.chance(0.12)) return damaged(stringify(tree), random);
+  random.repeat(
+    () =>
+      void random.weighted([
+        [5, () => change(tree, random)],
+        [4, () => addSetting(tree, random)],
+        [1, () => borrow(tree, random.pick(others), random)],
+      ])(),
+  );
+  return stringify(tree, { lineWidth: 0, aliasDuplicateObjects: false });
+}
+
+/** What another scenario has under a key, where this one has a map of the same depth and section. */
+function borrow(tree: Tree, other: Tree, random: Random): void {
+  const { parent, key, path } = random.pick(placesIn(other));
+  const alike = placesIn(tree).filter((one) => one.path.length === path.length && one.path[0] === path[0]);
+  if (alike.length > 0) put(random.pick(alike).parent, key, structuredClone(parent[key]));
+}
+
+/** Any key that the language has at some place, also those that no sample has. */
+function addSetting(tree: Tree, random: Random): void {
+  const places = placesIn(tree);
+  if (places.length === 0) return;
+  const { parent, path } = random.pick(places);
+  const schemas = path.slice(0, -1).reduce(schemasUnder, formsOf(LANGUAGE));
+  const settings = schemas.flatMap(({ properties = {} }) => Object.entries(properties));
+  const names = places.filter((one) => isNamed(one.path)).map(({ key }) => key);
+  const [key, schema] = random.pick(settings) ?? [];
+  if (schema !== undefined) put(parent, key, valueFor(schema, [...names, "host"], random));
+}
+
+function isNamed(path: readonly string[]): boolean {
+  return path.length === 2 || (path.length === 4 && ["hosts", "instances"].includes(path[2]));
+}
+
+function formsOf(schema: Schema): Schema[] {
+  if (schema.$ref?.endsWith("/time")) return formsOf(LANGUAGE.$defs.time);
+  return schema.anyOf?.flatMap(formsOf) ?? [schema, ...(schema.allOf ?? []).map(({ then }) => then)];
+}
+
+function schemasUnder(schemas: readonly Schema[], key: string): Schema[] {
+  return schemas.flatMap(({ properties = {}, items, additionalProperties }) => {
+    const under = Object.hasOwn(properties, key) ? properties[key] : (items ?? additionalProperties);
+    return isTree(under) ? formsOf(under as Schema) : [];
+  });
+}
+
+function valueFor(schema: Schema, names: readonly string[], random: Random): unknown {
+  const form = random.pick(formsOf(schema));
+  const { properties, additionalProperties: each, required = [], items } = form;
+  const [type] = [form.type].flat();
+  const inside = (one: Schema) => valueFor(one, names, random);
+  if (form.enum !== undefined) return random.pick(form.enum);
+  if (properties !== undefined) {
+    const all = Object.keys(properties);
+    const keys = all.filter((key) => required.includes(key) || random.chance(2 / all.length));
+    return Object.fromEntries(keys.map((key) => [key, inside(properties[key])]));
+  }
+  if (isTree(each)) return { [random.pick(names)]: inside(each as Schema) };
+  if (items !== undefined) return [inside(items), inside(items)].slice(random.below(2));
+  if (type === "boolean") return random.chance(0.5);
+  if (type === "integer" || type === "number") return extremeOf(1, random);
+  const example = String(random.pick(form.examples ?? names)).replace(/worker|feed/, () =>
+    random.pick(names),
+  );
+  return /^\d/.test(example) && random.chance(0.6) ? extremeOf(example, random) : example;
+}

@@ -1,0 +1,26 @@
+# By platform its files, each of which is written as JSON.
+openstack:
+  - [{Hypervisor Hostname: c1, State: up, vCPUs: 32, Memory MB: 131072}, {Hypervisor Hostname: c2, State: up, vCPUs: 32, Memory MB: 131072}]
+  - - {ID: s1, Name: web-1, Status: ACTIVE, Flavor Name: large, Flavor ID: f1, Availability Zone: az1, Host: c1}
+    - {ID: s2, Name: web-2, Status: ACTIVE, Flavor Name: large, Flavor ID: f1, Availability Zone: az2, Host: c2}
+  - [{ID: f1, Name: large, RAM: 8192, VCPUs: 4}]
+  - [{ID: g1, Name: web, Policy: anti-affinity, Members: [s1, s2]}]
+proxmox:
+  - - {id: node/p1, type: node, node: p1, status: online, maxcpu: 32, maxmem: 137438953472, cpu: 0.1}
+    - {id: node/p2, type: node, node: p2, status: online, maxcpu: 32, maxmem: 137438953472, cpu: 0.2}
+    - {id: qemu/100, type: qemu, vmid: 100, name: web, node: p1, status: running, maxcpu: 2, maxmem: 2147483648, hastate: started}
+    - {id: storage/p1/ceph, type: storage, node: p1, plugintype: rbd, content: images, shared: 1}
+nutanix:
+  - data: [{extId: h1, hostName: n1, cluster: {uuid: c, name: one}, numberOfCpuCores: 32, memorySizeBytes: 137438953472}]
+  - data: [{extId: v1, name: web, cluster: {extId: c}, host: {extId: h1}, memorySizeBytes: 4294967296, numSockets: 2, numCoresPerSocket: 1, powerState: "ON"}]
+kubevirt:
+  - kind: List
+    items:
+      - {kind: Node, metadata: {name: n1, labels: {node-role.kubernetes.io/control-plane: ""}}, status: {capacity: {cpu: "32", memory: 128Gi}}}
+      - {kind: Node, metadata: {name: n2, labels: {topology.kubernetes.io/zone: b}}, status: {capacity: {cpu: "32", memory: 128Gi}}}
+  - kind: List
+    items:
+      - kind: VirtualMachineInstance
+        metadata: {name: web, namespace: shop, labels: {app: web}}
+        spec: {evictionStrategy: LiveMigrate, domain: {cpu: {cores: 2}, memory: {guest: 4Gi}}}
+        status: {phase: Running, nodeName: n2}

@@ -1,0 +1,73 @@
+/**
+ * How large a model can be. A few lines can ask for any number of things, and for the product of two such numbers: what is too much
+ * is found before it is made, and ends compiling at once.
+ */
+import type { Finding } from "../language/given.ts";
+import type { Path } from "../paths.ts";
+
+/** What one worker can hold in a few gigabytes, and get through in minutes. */
+export const MOST = {
+  clusters: 1000,
+  services: 2000,
+  domains: 200_000,
+  hosts: 50_000,
+  "groups of instances": 50_000,
+  instances: 500_000,
+  "ways to fail": 2_000_000,
+  /** Between a thing and what it needs, is kept from, or can be hit by. */
+  ties: 10_000_000,
+  /** Looks at a domain, to find the nearest. */
+  searches: 30_000_000,
+  "failures in a history": 10_000_000,
+} as const;
+
+/** Things in each other, or each needing the next. */
+export const DEEPEST = 100;
+
+export class TooLarge extends Error {
+  readonly finding: Finding;
+
+  constructor(path: Path, message: string) {
+    super(message);
+    this.finding = { path, message };
+  }
+}
+
+export class Limits {
+  readonly #taken = new Map<keyof typeof MOST, number>();
+
+  /** Counts what is about to be made for what stands at a path. Throws TooLarge. */
+  take(what: keyof typeof MOST, count: number, path: Path): void {
+    const total = (this.#taken.get(what) ?? 0) + count;
+    this.#taken.set(what, total);
+    if (total <= MOST[what]) return;
+    const called =
+      what === "ties" || what === "searches" ? "ties between things and what they hang on" : what;
+    const remedy = what === "failures in a history" ? "shorten the horizon" : "simulate a part of the site";
+    throw new TooLarge(
+      path,
+      `with this there are more than ${MOST[what].toLocaleString("en-US")} ${called}; is a number wrong? If not, ${remedy}`,
+    );
+  }
+}
+
+/** Throws TooLarge if one of so many things begins a chain that is too long to be followed. Circles are for others to find. */
+export function checkDepth(
+  count: number,
+  next: (one: number) => readonly number[],
+  pathOf: (one: number) => Path,
+): void {
+  const depths = new Int32Array(count).fill(-1);
+  const depthOf = (one: number, above: number): number => {
+    if (depths[one] < 0 && above <= DEEPEST) {
+      depths[one] = 0;
+      depths[one] = next(one).reduce((most, other) => Math.max(most, 1 + depthOf(other, above + 1)), 0);
+    }
+    if (above + Math.max(0, depths[one]) <= DEEPEST) return depths[one];
+    throw new TooLarge(
+      pathOf(one),
+      `more than ${DEEPEST} things hang on each other here, one after the other`,
+    );
+  };
+  for (let one = 0; one < count; one++) depthOf(one, 0);
+}

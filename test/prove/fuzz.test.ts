@@ -1,0 +1,15 @@
+/** 100,000 mutated scenarios, CSV files and folders of runs, through the commands (fuzz/). The first test is the sample of CI. */
+import { expect, test } from "vitest";
+import { found } from "../found.ts";
+import { tried } from "../fuzz/finds.ts";
+import { useTemporaryFolder } from "../results/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+
+const ENDS = [0, 1000, ...Array.from({ length: 10 }, (_, i) => 10_000 * (i + 1))];
+
+test.each(ENDS.slice(1).map((to, i) => [ENDS[i], to]))("cases %i to %i", async (from, to) => {
+  const { finds, accepted, seconds } = await tried(from, to, inFolder());
+  found(`${to - from} mutated inputs, ${accepted} of them accepted, in ${Math.round(seconds)} s of CPU`);
+  expect(finds).toEqual([]);
+});
