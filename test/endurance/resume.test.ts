@@ -213,6 +213,7 @@ describe("what is damaged is named, and not believed", () => {
       JSON.parse(readFileSync(inFolder("out", "small", "run.json"), "utf8")),
     );
     await expectDamaged(["report", "out/small"], "replications.arrow");
+    await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
   });
 
   test("a link is neither read nor written through", async () => {

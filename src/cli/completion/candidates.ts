@@ -108,12 +108,16 @@ async function namesIn(section: string, given: readonly string[]): Promise<Candi
   const file = given.flatMap((word) => [word, join(word, SCENARIO_FILE)]).find(isFile);
   if (file === undefined) return [];
   const { writtenWhole } = await import("../../scenario/load/files.ts");
+  const { parsed } = await import("../../scenario/load/yaml.ts");
   const { scenarioText } = await import("../../scenario/readable.ts");
-  try {
-    const names = Object.keys(writtenWhole(scenarioText(file), file)[section] ?? {});
-    return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
-  } catch {
-    // What is wrong with it, the command will say.
-    return [];
+  const halfTyped = (text: string) => parsed(text, file).document.toJS();
+  for (const read of [writtenWhole, halfTyped]) {
+    try {
+      const names = Object.keys(read(scenarioText(file), file)[section] ?? {});
+      return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
+    } catch {
+      // What is wrong with it, the command will say.
+    }
   }
+  return [];
 }

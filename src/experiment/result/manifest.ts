@@ -92,7 +92,7 @@ export const RUN = z.object({
   /** What to know before relying on the numbers. */
   warnings: z.array(z.string()),
   /** Rows by file, in the order in which they were written. */
-  tables: z.record(z.string(), z.number()),
+  tables: z.record(z.string(), z.int().nonnegative()),
   /** What differs from run to run; nothing else does. */
   timing: z.object({
     workers: z.number(),

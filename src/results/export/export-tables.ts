@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { ArrowTableFile } from "../arrow-table-file.ts";
 import { stillTheSame } from "../folder/checksums.ts";
 import { isFolder, isThere, makeFolders, removeIfEmpty } from "../folder/entries.ts";
-import { onDisk, ResultsError } from "../results-error.ts";
+import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { WholeFile } from "../whole-file.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
@@ -92,6 +92,8 @@ async function exportTable(
       rows += batch.numRows;
       onProgress?.(table, rows);
     }
+    if (rows !== (table.rows ?? rows))
+      throw damaged(table.path, `it has ${rows} rows, and its run says ${table.rows}`);
     await target.end();
   } finally {
     await source.close();

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { checked, checkedVariant, checksumsIn, variantsAmong } from "../folder/checksums.ts";
+import { z } from "zod";
+import { checked, checkedVariant, checksumsIn, readJson, variantsAmong } from "../folder/checksums.ts";
 import { runsBesideEachOther } from "../folder/runs.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
@@ -11,7 +12,11 @@ export interface RunTable {
   /** Folder it is in, relative to the run's: empty, or that of one variant. */
   readonly variant: string;
   readonly path: string;
+  /** As its run says. */
+  readonly rows?: number;
 }
+
+const COUNTS = z.object({ tables: z.record(z.string(), z.int().nonnegative()).optional() });
 
 const ENDING = ".arrow";
 
@@ -21,10 +26,10 @@ const ENDING = ".arrow";
  */
 export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
   const all = runsIn(folder).flatMap(([variant, own]) => {
-    checked(own, RUN_FILE);
+    const { tables } = readJson(checked(own, RUN_FILE), COUNTS);
     return [...checksumsIn(own).keys()]
       .filter((file) => file.endsWith(ENDING) && !file.includes("/"))
-      .map((file) => ({ name: file.slice(0, -ENDING.length), variant, own, file }));
+      .map((file) => ({ name: file.slice(0, -ENDING.length), variant, own, file, rows: tables?.[file] }));
   });
   const known = [...new Set(all.map(({ name }) => name))].sort();
   const unknown = names?.find((name) => !known.includes(name));
@@ -32,7 +37,7 @@ export function tablesOfRun(folder: string, names?: readonly string[]): RunTable
     throw new ResultsError(`there is no table ${JSON.stringify(unknown)}; there are: ${known.join(", ")}`);
   return all
     .filter(({ name }) => names?.includes(name) ?? true)
-    .map(({ name, variant, own, file }) => ({ name, variant, path: checked(own, file) }));
+    .map(({ own, file, ...table }) => ({ ...table, path: checked(own, file) }));
 }
 
 function runsIn(folder: string): [variant: string, folder: string][] {

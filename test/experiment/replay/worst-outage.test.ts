@@ -1,7 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { dictionaries } from "../../../src/experiment/record/possible-rows.ts";
 import { worstOutage } from "../../../src/experiment/replay/worst-outage.ts";
 import { ColumnLog } from "../../../src/results/column-log.ts";
+import { completeFolder } from "../../../src/results/folder/checksums.ts";
 import { TableWriter } from "../../../src/results/table-writer.ts";
 import { OUTAGES } from "../../../src/results/tables.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -33,10 +35,10 @@ function runWith(outages: readonly (readonly [number, number])[]) {
       log.columns.weight[row] = weight;
     }
   }
-  const names = { variants: ["v"], services: ["api", "other"], causes: ["c"], parts: ["p"] };
-  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, names, {});
+  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, dictionaries(MODEL), {});
   writer.append(log.take());
   writer.close();
+  completeFolder(inFolder(), {});
   return worstOutage({ folder: inFolder(), model: MODEL, finished: 50 }, "api");
 }
 

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../src/experiment/compare/comparison.ts";
 import { readResults } from "../../../src/report/read/results.ts";
 import type { RunData } from "../../../src/report/read/run-data.ts";
+import { completeFolder } from "../../../src/results/folder/checksums.ts";
 import { useTemporaryFolder } from "../../results/temporary-folder.ts";
 import { compareInto } from "../a-comparison.ts";
 import { runInto, TWO_OF_THREE } from "../a-run.ts";
@@ -23,7 +24,7 @@ function edit(folder: string, change: (run: Record<string, unknown>) => void): v
   const file = join(folder, "run.json");
   const run = JSON.parse(readFileSync(file, "utf8"));
   change(run);
-  writeFileSync(file, JSON.stringify(run));
+  completeFolder(folder, run);
 }
 
 describe("a run read back", () => {
@@ -92,11 +93,7 @@ describe("what cannot be read is said in one sentence", () => {
       /is not a folder; name the folder of a run/,
     ],
     ["no run in it", (folder) => rmSync(join(folder, "run.json")), /holds no run \(no run.json\)/],
-    [
-      "not JSON",
-      (folder) => writeFileSync(join(folder, "run.json"), "{"),
-      /run.json is not what quorate writes/,
-    ],
+    ["not JSON", (folder) => writeFileSync(join(folder, "run.json"), "{"), /run.json is damaged/],
     [
       "a newer one",
       (folder) => edit(folder, (run) => Object.assign(run, { version: 2 })),
@@ -110,9 +107,9 @@ describe("what cannot be read is said in one sentence", () => {
     [
       "without a field",
       (folder) => edit(folder, (run) => delete run.seed),
-      /run.json is not what quorate writes: seed: /,
+      /run.json is damaged: seed is not what quorate writes/,
     ],
-    ["a table gone", (folder) => rmSync(join(folder, "outages.arrow")), /outages.arrow: cannot be read/],
+    ["a table gone", (folder) => rmSync(join(folder, "outages.arrow")), /outages.arrow cannot be read/],
     [
       "a table cut off",
       (folder) =>
@@ -120,12 +117,12 @@ describe("what cannot be read is said in one sentence", () => {
           join(folder, "metrics.arrow"),
           readFileSync(join(folder, "metrics.arrow")).subarray(0, 500),
         ),
-      /metrics.arrow: /,
+      /metrics.arrow is damaged/,
     ],
     [
       "a table that is none",
       (folder) => writeFileSync(join(folder, "importance.arrow"), "hello"),
-      /importance.arrow: not an Arrow file/,
+      /importance.arrow is damaged/,
     ],
     [
       "another scenario",
@@ -148,9 +145,9 @@ describe("what cannot be read is said in one sentence", () => {
     edit(inFolder("c"), (run) =>
       Object.assign((run.variants as { folder: string }[])[0], { folder: "../c2" }),
     );
-    await expect(readResults(inFolder("c"))).rejects.toThrow("is not in it");
+    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
     edit(inFolder("c"), (run) => Object.assign((run.variants as { folder: string }[])[0], { folder: ".." }));
-    await expect(readResults(inFolder("c"))).rejects.toThrow("is not in it");
+    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
     edit(inFolder("c"), (run) => Object.assign(run, { variants: [] }));
     await expect(readResults(inFolder("c"))).rejects.toThrow("no variant of this comparison was finished");
   });
