@@ -1,8 +1,8 @@
 /** A sample of the fuzzer's cases (test/prove/fuzz.test.ts has all), and that it would notice. */
 import { expect, test } from "vitest";
 import { faultOf } from "../../fuzz/faults.ts";
+import { tried } from "../fuzzed.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
-import { tried } from "./finds.ts";
 
 const inFolder = useTemporaryFolder();
 

@@ -1,7 +1,7 @@
 /** 100,000 mutated scenarios, CSV files and folders of runs, through the commands (fuzz/). The first test is the sample of CI. */
 import { expect, test } from "vitest";
 import { found } from "../found.ts";
-import { tried } from "../fuzz/finds.ts";
+import { tried } from "../fuzzed.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();

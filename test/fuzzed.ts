@@ -1,4 +1,4 @@
-import { findText, fuzz } from "../../fuzz/supervise.ts";
+import { findText, fuzz } from "../fuzz/supervise.ts";
 
 /** Tries the cases from one number to below another. */
 export async function tried(from: number, to: number, home: string) {
