@@ -1,5 +1,7 @@
 #!/usr/bin/env node
 /** What the shell starts. */
+import { closeSync } from "node:fs";
+import { isatty } from "node:tty";
 import { runProgram, WRONG_INPUT } from "./program.ts";
 
 // Work goes on, and its exit code holds, whatever becomes of those who read along: head has seen enough, a terminal is closed.
@@ -12,6 +14,12 @@ process.on("exit", () => {
   if (lost === undefined) return;
   process.stderr.write(`quorate: the output cannot be written (${lost})\n`);
   process.exitCode ||= WRONG_INPUT;
+});
+
+// Node aborts at its end if it cannot reset a terminal, unless that is no longer open.
+const terminals = [0, 1, 2].filter(isatty);
+process.on("exit", () => {
+  for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);
 });
 
 await runProgram(process.argv.slice(2));

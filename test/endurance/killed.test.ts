@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
+import { shellWord } from "../../src/report/shell-word.ts";
 import { cases, provedTest } from "../cases.ts";
 import {
   finished,
@@ -107,6 +108,26 @@ test("a reader that is gone changes neither the result nor the exit code", async
   expect((await finished(shell(`"$@" 2>&1 | true; exit \${PIPESTATUS[0]}`, args))).code).toBe(99);
   expect(existsSync(inFolder("out", "report.html"))).toBe(true);
 });
+
+test.runIf(process.platform === "linux" && existsSync("/usr/bin/script"))(
+  "nor does a terminal that is closed",
+  async () => {
+    const words = [
+      process.execPath,
+      PROGRAM,
+      ...runOf(8000, "out", "99.99%").filter((word) => word !== "-q"),
+    ];
+    const line = `trap : HUP; ${words.map(shellWord).join(" ")}; echo $? > code.tmp; mv code.tmp code`;
+    const terminal = spawn("script", ["-qc", line, "/dev/null"], {
+      cwd: inFolder(),
+      env: { SHELL: "/bin/sh" },
+    });
+    await rowsWritten(inFolder("out"));
+    terminal.kill("SIGKILL");
+    while (!existsSync(inFolder("code"))) await sleep(50);
+    expect(readFileSync(inFolder("code"), "utf8")).toBe("99\n");
+  },
+);
 
 test.runIf(existsSync("/dev/full"))("an answer that cannot be written is no success", async () => {
   const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));
