@@ -52,6 +52,8 @@ export class LoadedScenario {
 
   /** One of its variants, with the same changes on top. RangeError if it has none of that name. */
   variant(name: string): LoadedScenario {
+    if (!this.variants.includes(name))
+      throw new RangeError(`${this.#fileName} has no variant ${JSON.stringify(name)}`);
     return new LoadedScenario(this.#text, this.#fileName, this.#changes, name);
   }
 

@@ -96,7 +96,7 @@ it("does not let a path reach what every object has", () => {
 });
 
 it("refuses a variant that is not in the scenario", () => {
-  expect(() => parseScenario(BASE, "base.yaml", {}, {}, "other")).toThrow(RangeError);
+  expect(() => parseScenario(BASE, "base.yaml", {}, {}, "other")).toThrow('there is no variant "other"');
 });
 
 it.each(["{clusters: {site: {hosts: {machine: {count: 5}}}}}", "{clusters.site.hosts.machine: {count: 5}}"])(

@@ -54,8 +54,7 @@ interface ReadOptions {
 }
 
 /**
- * Reads a scenario, or one of its variants. ScenarioError with all problems;
- * RangeError for a variant that is not among those in the scenario.
+ * Reads a scenario, or one of its variants. ScenarioError with all problems.
  */
 export function readScenario(
   { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
@@ -69,7 +68,10 @@ export function readScenario(
   const { file, data } = wholeOf(writtenIn(text, fileName), textAt);
   const { base, variants, findings: wrongVariants } = takeVariants(data, ownName);
   const changes = variant === undefined ? {} : variants.get(variant);
-  if (changes === undefined) throw new RangeError(`${fileName} has no variant ${JSON.stringify(variant)}`);
+  if (changes === undefined)
+    throw scenarioError(file, [
+      { path: ["variants"], message: `there is no variant ${JSON.stringify(variant)}`, atKey: true },
+    ]);
   const source = { ...file, variant, writtenAt: writtenInVariant(variant ?? "", changes, base) };
   const { name = variant ?? ownName, ...others } = overrides;
   const written = changed(file, base, { ...changes, ...others });

@@ -139,6 +139,12 @@ describe("what cannot be read is said in one sentence", () => {
     expect((error as Error).message).not.toContain("\n");
   });
 
+  test("a variant that its scenario does not have", async () => {
+    cpSync(sound, inFolder("run"), { recursive: true });
+    edit(inFolder("run"), (run) => Object.assign(run.scenario as object, { variant: "other" }));
+    await expect(readResults(inFolder("run"))).rejects.toMatchObject({ name: "ScenarioError" });
+  });
+
   test("variants outside the comparison's folder are not read", async () => {
     await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
     cpSync(inFolder("c", "v0"), inFolder("c2"), { recursive: true });
