@@ -77,8 +77,12 @@ test.runIf(hasSlurm)(
     await startSlurm();
     await shell(blockOf("bash"));
     await rowsWritten(inFolder("run"));
-    const [task] = (await shell("squeue -h -t running -o %i --sort=-i")).split("\n");
-    await shell(`scontrol requeue ${task}`);
+    // Between two tasks none runs.
+    let task = "";
+    await until(async () => {
+      [task] = (await shell("squeue -h -t running -o %i --sort=-i")).split("\n");
+      return task !== "" && (await shell(`scontrol requeue ${task}`)) === "";
+    });
     await until(async () => (await shell("squeue -h")) === "");
     expect(await shell(`scontrol show job ${task}`)).toMatch(/JobState=COMPLETED.*Restarts=1/s);
     expect((await shell("cat slurm-*_*.out")).match(/Part \d of 8 is done/g)).toHaveLength(8);
