@@ -132,6 +132,18 @@ describe("a file on the command line", () => {
     }
   });
 
+  test.each([...COMMANDS, "import"])("of %s is not quoted if it is something else", async (command) => {
+    for (const text of [
+      "KEY=hunter2\nA=hunter2\n",
+      '{"key": "hunter2", "a": [',
+      "a:hunter2\nb: hunter2: c\n",
+    ]) {
+      writeFileSync(inFolder("secrets"), text);
+      const { code, stderr } = await quorate([...command.split(" "), "secrets"], inFolder());
+      expect([code, stderr]).toEqual([2, expect.not.stringContaining("hunter2")]);
+    }
+  });
+
   test("can be a pipe, also a slow one, but not one without end or without a writer", () => {
     const lines = [
       "(sleep 1; cat site.yaml) | quorate validate /dev/stdin <(cat site.yaml) <(yes) pipe",
@@ -196,9 +208,9 @@ describe("the terminal", () => {
   });
 
   test("gets none through errors, whose caret stays in its place", async () => {
-    writeFileSync(inFolder("s.yaml"), twoOfThree().replace("any: {needs: 1", "a\u202eny: {neds: 1"));
+    writeFileSync(inFolder("s.yaml"), twoOfThree().replace("any: {needs: 1 of host}", "a\u202eny: 1\u202e2"));
     const [, line, caret] = (await quorate(["validate", "s.yaml"], inFolder())).stderr.split("\n");
-    expect(line.slice(caret.indexOf("^"))).toBe("neds: 1 of host}");
+    expect(line.slice(caret.indexOf("^"))).toBe("1\\u202e2");
     expect((await quorate([`--${CODES}`], inFolder())).stderr).not.toMatch(UNSEEN);
   });
 

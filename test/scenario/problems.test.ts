@@ -358,15 +358,30 @@ test("what YAML merges is there, and can be changed", () => {
 });
 
 describe("the printed text", () => {
-  test("has file, position, path, message, the line and a caret under the column", () => {
+  test("has file, position, path, message, and the wrong value with a caret", () => {
     const { message } = problemsOf(SMALL.replace("cpu: 16", "cpu: many"));
     expect(message).toBe(
       [
         's.yaml:15:14 clusters.prod.hosts.host.cpu: "many" is not a number',
-        "   15 |         cpu: many",
-        "      |              ^",
+        "   15 | cpu: many",
+        "      |      ^",
       ].join("\n"),
     );
+  });
+
+  test.each([
+    ["a value among others", "{mtbf: 1y, repair: 10m,", "{mtbf: 1y, repair: 600,", ["repair: 600"]],
+    ["a value before a comment", "cpu: 16", "cpu: many # hunter2", ["cpu: many"]],
+    ["a key, without its value", "cpu: 16", "password: hunter2", ["password"]],
+    ["an item", "[50% of web, api]", "[50% of wbe, api]", ["50% of wbe"]],
+    ["a long value", "cpu: 16", `cpu: ${"x".repeat(99)}`, [`cpu: ${"x".repeat(49)}…`]],
+    ["nothing of several lines", "cpu: 16", "cpu: [1, # hunter2\n          2]", []],
+    ["nothing of what is no YAML", "cpu: 16", "cpu: a: hunter2", []],
+    ["nothing of what is no scenario", SMALL, "KEY=hunter2\n", []],
+  ])("quotes %s", (_, original, replacement, quoted) => {
+    const { message } = problemsOf(SMALL.replace(original, replacement));
+    expect(message.match(/(?<=^ +\d+ \| ).*/gm) ?? []).toEqual(quoted);
+    expect(message).not.toContain("hunter2");
   });
 
   test("lists all problems of a file at once, in its order", () => {

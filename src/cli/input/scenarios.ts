@@ -48,7 +48,7 @@ export async function readScenarios(
       errors.push(error);
     }
   }
-  if (errors.length > 0) throw new UsageError(problemsText(errors));
+  if (errors.length > 0) throw new UsageError(problemsText(errors.flatMap(({ problems }) => problems)));
   return read;
 }
 

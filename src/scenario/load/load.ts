@@ -149,9 +149,9 @@ const MOST_OLD = 5;
 function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
   const old = findings.filter(({ isOld }) => isOld);
   const { problems } = scenarioError(source, old.length > MOST_OLD ? old : findings);
-  if (old.length <= MOST_OLD) return new ScenarioError(problems, source.text);
+  if (old.length <= MOST_OLD) return new ScenarioError(problems);
   const message = `and more: this is the language of 0.1.0; "quorate convert ${source.fileName}" prints it as it is written now`;
-  return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }], source.text);
+  return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }]);
 }
 
 /** The document as maps, lists and scalars. */

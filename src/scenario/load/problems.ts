@@ -1,10 +1,11 @@
 /**
  * Problems with a scenario, for a person: where (file:line:column and path), what is wrong, what would be right, and the
- * line itself with a caret. Whatever finds a problem (YAML, the schema, the compiler) ends up here.
+ * wrong value with a caret: nothing else of the file, which may be somebody's secrets. Whatever finds a problem (YAML, the schema, the compiler) ends up here.
  */
 import {
   type Document,
   isAlias,
+  isNode,
   isScalar,
   isSeq,
   isMap as isYamlMap,
@@ -13,7 +14,7 @@ import {
   type Pair,
   type YAMLMap,
 } from "yaml";
-import { bytesOf, shortened, visible } from "../../text/visible.ts";
+import { bytesOf, shortened } from "../../text/visible.ts";
 import type { Finding } from "../language/given.ts";
 import { type Path, pathText } from "../paths.ts";
 
@@ -26,8 +27,15 @@ export interface Problem {
   readonly message: string;
   /** It is wrong only in this variant, though it does not stand there. */
   readonly variant?: string;
-  /** Its file is one that the scenario includes, of which no line is quoted. */
+  /** Its file is one that the scenario includes, of which nothing is quoted. */
   readonly included?: true;
+  readonly quote?: Quote;
+}
+
+/** What is wrong as it is written, shortened and escaped: a value behind its key, an item of a list, or a key. */
+interface Quote {
+  readonly key?: string;
+  readonly wrong: string;
 }
 
 /** A scenario's text and what is needed to point into it. */
@@ -47,13 +55,11 @@ export interface Source {
 /** The scenario is wrong; the message is the text for a person, with the first ten problems. */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
-  readonly text: string;
 
-  constructor(problems: readonly Problem[], text: string) {
-    super(problemsText([{ problems, text }]));
+  constructor(problems: readonly Problem[]) {
+    super(problemsText(problems));
     this.name = "ScenarioError";
     this.problems = problems;
-    this.text = text;
   }
 }
 
@@ -62,10 +68,9 @@ const TOLD_MAX = 10;
 /** Bytes of all that are told; the first always is. */
 const TOLD_BYTES = 3300;
 
-/** The first problems of some files, and how many more they have. */
-export function problemsText(files: readonly Pick<ScenarioError, "problems" | "text">[]): string {
-  const all = files.flatMap(({ problems, text }) => problems.map((problem) => ({ problem, text })));
-  const told = all.slice(0, TOLD_MAX).map(({ problem, text }) => printed(problem, text));
+/** The first problems, and how many more there are. */
+export function problemsText(all: readonly Problem[]): string {
+  const told = all.slice(0, TOLD_MAX).map(printed);
   while (told.length > 1 && bytesOf(told.join("\n")) > TOLD_BYTES) told.pop();
   const more = all.length - told.length;
   return [...told, ...(more > 0 ? [`... and ${more} more`] : [])].join("\n");
@@ -74,13 +79,11 @@ export function problemsText(files: readonly Pick<ScenarioError, "problems" | "t
 /** What all of these make of one file; ScenarioError with the problems of all, each once. */
 export function allRight<T>(makers: readonly (() => T)[]): T[] {
   const problems = new Map<string, Problem>();
-  let text = "";
   const made = makers.flatMap((make) => {
     try {
       return [make()];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      text = error.text;
       for (const problem of error.problems) {
         const { file, line, column, message } = problem;
         const key = `${file}:${line}:${column} ${message}`;
@@ -89,7 +92,7 @@ export function allRight<T>(makers: readonly (() => T)[]): T[] {
       return [];
     }
   });
-  if (problems.size > 0) throw new ScenarioError([...problems.values()].sort(inOrder), text);
+  if (problems.size > 0) throw new ScenarioError([...problems.values()].sort(inOrder));
   return made;
 }
 
@@ -101,8 +104,8 @@ function inOrder(a: Problem, b: Problem): number {
 export function scenarioError(source: Source, findings: readonly Finding[]): ScenarioError {
   const problems = findings.map((finding) => placed(source, finding));
   problems.sort(inOrder);
-  const unique = [...new Map(problems.map((problem) => [printed(problem, ""), problem])).values()];
-  return new ScenarioError(unique, source.text);
+  const unique = [...new Map(problems.map((problem) => [printed(problem), problem])).values()];
+  return new ScenarioError(unique);
 }
 
 /** What the YAML parser says to programmers, for whoever writes a scenario. */
@@ -122,9 +125,20 @@ export function syntaxError(source: Source): ScenarioError | undefined {
 }
 
 /** A problem at an offset of the text. */
-export function errorAt(source: Omit<Source, "document">, offset: number, message: string): ScenarioError {
+export function errorAt(
+  source: Pick<Source, "fileName" | "lines">,
+  offset: number,
+  message: string,
+): ScenarioError {
   const position = positionOf(source, offset);
-  return new ScenarioError([{ file: source.fileName, ...position, path: "", message }], source.text);
+  return new ScenarioError([{ file: source.fileName, ...position, path: "", message }]);
+}
+
+/** A problem with a node of YAML. */
+export function errorIn(source: Source, wrong: Node, message: string): ScenarioError {
+  const [problem] = errorAt(source, startOf(wrong) ?? 0, message).problems;
+  const quote = wrong === source.document.contents ? undefined : quoteOf(source, { wrong });
+  return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);
 }
 
 /** Line and column of an offset, from 1. */
@@ -137,33 +151,56 @@ function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: n
 export function placed(source: Source, { path: found, message, atKey }: Finding): Problem {
   const path = source.writtenAt?.(found) ?? found;
   const written = source.includedAt?.(path) ?? source;
-  const position = positionOf(written, offsetOf(written, path, atKey ?? false));
+  const spot = spotOf(written, path, atKey ?? false);
+  const quote = written.isIncluded ? undefined : quoteOf(written, spot);
   const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";
   return {
     file: written.fileName,
-    ...position,
+    ...positionOf(written, startOf(spot.wrong ?? written.document.contents) ?? 0),
     path: pathText(path),
     message: shortened(message, WHOLE_MAX),
     ...(isElsewhere && { variant }),
     ...(written.isIncluded && { included: true }),
+    ...(quote && { quote }),
   };
 }
 
+/** Nodes of YAML: what is wrong, nothing if it is the whole file; and its key, if it is the value of one. */
+interface Spot {
+  readonly wrong?: unknown;
+  readonly key?: unknown;
+}
+
 /** Where a path is in the text; where it ends early (a key is missing), the key of what should hold it. */
-function offsetOf({ document }: Source, path: Path, atKey: boolean): number {
+function spotOf({ document }: Source, path: Path, atKey: boolean): Spot {
   let node: unknown = document.contents;
-  let offset = startOf(node) ?? 0;
+  let key: unknown;
   for (const step of path) {
-    const { key, value } = child(isAlias(node) ? node.resolve(document) : node, step);
-    if (key === undefined) return offset;
-    offset = startOf(key) ?? offset;
-    node = value;
+    const pair = child(isAlias(node) ? node.resolve(document) : node, step);
+    if (pair.key === undefined) return { wrong: key };
+    [key, node] = [pair.key, pair.value];
   }
   // A list or map starts on a line of its own, and YAML makes a missing value null: the key says more.
   const isBlock = (isYamlMap(node) || isSeq(node)) && node.flow !== true;
-  const isEmpty = isScalar(node) && node.value === null;
-  return atKey || isBlock || isEmpty ? offset : (startOf(node) ?? offset);
+  const isEmpty = startOf(node) === undefined || (isScalar(node) && node.value === null);
+  return atKey || isBlock || isEmpty || key === undefined || key === node
+    ? { wrong: key }
+    : { wrong: node, key };
+}
+
+/** Characters of a key and of a value that are quoted, so that both fit 80 columns. */
+const KEY_QUOTED = 20;
+const WRONG_QUOTED = 50;
+
+function quoteOf({ text }: Source, spot: Spot): Quote | undefined {
+  const [key, wrong] = [spot.key, spot.wrong].map((node) => {
+    const written = isNode(node) && node.range ? text.slice(node.range[0], node.range[1]) : "\n";
+    // What goes over lines can have comments in it.
+    return written.includes("\n") ? undefined : written;
+  });
+  if (!wrong) return undefined;
+  return { ...(key && { key: shortened(key, KEY_QUOTED) }), wrong: shortened(wrong, WRONG_QUOTED) };
 }
 
 /** What a map has under a key; an item of a list is pointed at itself. */
@@ -187,25 +224,18 @@ function startOf(node: unknown): number | undefined {
   return (node as Node | null | undefined)?.range?.[0];
 }
 
-/** Characters of a line that are quoted, so that it fits 80 columns; and of a path and a message, whatever a file makes them say. */
-const QUOTED = 72;
+/** Characters of a path and a message, whatever a file makes them say. */
 const PATH_MAX = 120;
 const MESSAGE_MAX = 320;
 /** Of a message where it is data, as in JSON. */
 const WHOLE_MAX = 1000;
 
-/** `file:line:col path: message`, the source line, and a caret under the column. */
-function printed({ file, line, column, path, message, variant, included }: Problem, text: string): string {
+/** `file:line:col path: message`, and what is wrong with a caret under it. */
+function printed({ file, line, column, path, message, variant, quote }: Problem): string {
   const where = variant === undefined ? "" : `in the variant ${shortened(variant, PATH_MAX)}: `;
   const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
-  const written = text.split(/\r?\n/, line)[line - 1];
-  if (included || written === undefined || written.trim() === "") return head;
-  const gutter = `${String(line).padStart(5)} | `;
-  const before = visible(written.slice(Math.max(0, column - 1 - QUOTED), column - 1));
-  const sourceLine = before + visible(written.slice(column - 1, column + QUOTED));
-  const first = Math.max(0, Math.min(before.length + 1 - QUOTED / 2, sourceLine.length - QUOTED));
-  const quoted = shortened(first === 0 ? sourceLine : `…${sourceLine.slice(first + 1)}`, QUOTED);
-  // Tabs stay tabs above the caret.
-  const indent = quoted.slice(0, before.length - first).replaceAll(/[^\t]/g, " ");
-  return `${head}\n${gutter}${quoted}\n${" ".repeat(gutter.length - 2)}| ${indent}^`;
+  if (quote === undefined) return head;
+  const number = String(line).padStart(5);
+  const key = quote.key === undefined ? "" : `${quote.key}: `;
+  return `${head}\n${number} | ${key}${quote.wrong}\n${" ".repeat(number.length)} | ${" ".repeat(key.length)}^`;
 }

@@ -13,7 +13,7 @@ import {
   type Scalar,
 } from "yaml";
 import { NO_KEYS } from "../paths.ts";
-import { errorAt, type Source } from "./problems.ts";
+import { errorAt, errorIn, type Source } from "./problems.ts";
 
 /** Words, signs and blanks of a text, of which the parser needs 300 bytes and 3 us each. */
 const TOKENS_MAX = 1_000_000;
@@ -33,7 +33,7 @@ export function parsed(text: string, fileName: string): Source {
   const lines = new LineCounter();
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
-  const wrong = (message: string) => errorAt({ fileName, text, lines }, parser.offset, message);
+  const wrong = (message: string) => errorAt({ fileName, lines }, parser.offset, message);
   function* tokens() {
     let count = 0;
     for (const word of new Lexer().lex(text)) {
@@ -51,11 +51,7 @@ export function parsed(text: string, fileName: string): Source {
   const composer = new Composer({ merge: true, stringKeys: true, uniqueKeys: false });
   const [document, second] = composer.compose(tokens(), true, text.length);
   if (second !== undefined && document.errors.length === 0)
-    throw errorAt(
-      { fileName, text, lines },
-      second.range[0],
-      "a file holds one scenario: take this line away",
-    );
+    throw errorAt({ fileName, lines }, second.range[0], "a file holds one scenario: take this line away");
   return { fileName, text, document, lines };
 }
 
@@ -67,7 +63,7 @@ interface Extent {
 
 /** Throws a ScenarioError for the first thing in a document that a scenario cannot hold. Takes time in proportion to the text. */
 export function checkDocument(source: Source): void {
-  const wrong = ({ range }: Node, message: string) => errorAt(source, range?.[0] ?? 0, message);
+  const wrong = (node: Node, message: string) => errorIn(source, node, message);
   /** Undefined while it is not at its end. */
   const anchors = new Map<string, Extent | undefined>();
   let aliases = 0;

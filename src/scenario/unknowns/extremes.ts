@@ -31,7 +31,7 @@ export function checkExtremes({ ranges, asWritten }: Resolved, check: (world: Re
             message: `${end}, and then ${problem.message}; narrow it, or give the other value a range too`,
           };
         });
-        throw new ScenarioError(problems, error.text);
+        throw new ScenarioError(problems);
       }
     }
   }
