@@ -24,32 +24,32 @@ export interface Mending {
 const LEAST = 1e-3;
 
 export class Hand {
-  readonly #simulation: Simulation;
-  readonly #firstLever: number;
+  private readonly simulation: Simulation;
+  private readonly firstLever: number;
 
   constructor(simulation: Simulation) {
-    this.#simulation = simulation;
+    this.simulation = simulation;
     const { model, parts } = simulation.context;
-    this.#firstLever = model.processes.length - parts.firstQuorum;
+    this.firstLever = model.processes.length - parts.firstQuorum;
   }
 
   /** Fails a part now for so long, s, as an incident of its own; Infinity: until it is mended. */
   fail(part: number, duration: number): void {
-    const { model, events } = this.#simulation.context;
-    this.#simulation.intervene(({ failures }) => {
+    const { model, events } = this.simulation.context;
+    this.simulation.intervene(({ failures }) => {
       events.incidentOpened(model.causes.length - 1, part);
-      failures.strikeFor(this.#firstLever + part, duration);
+      failures.strikeFor(this.firstLever + part, duration);
     });
   }
 
   /** Ends now what `fail` began. What else keeps the part down stays. */
   mend(part: number): void {
-    this.#simulation.intervene(({ failures }) => failures.mend(this.#firstLever + part));
+    this.simulation.intervene(({ failures }) => failures.mend(this.firstLever + part));
   }
 
   /** Begins to empty a host for work, unless it is down or out of touch. Its cluster must have instances. */
   maintain(host: number): void {
-    this.#simulation.intervene(({ maintenance }) => maintenance.maintain(host));
+    this.simulation.intervene(({ maintenance }) => maintenance.maintain(host));
   }
 
   /**
@@ -57,13 +57,13 @@ export class Hand {
    * else begins to fail meanwhile. `mendings` are in order. Nothing remains of it; what was recorded and not taken before is lost.
    */
   lookAhead(deeds: readonly (() => void)[], within: number, mendings: readonly Mending[]): Interruption[][] {
-    const simulation = this.#simulation;
+    const simulation = this.simulation;
     const { engine } = simulation.context;
     const until = engine.queue.now + within;
     const before = simulation.snapshot();
-    const anyway = this.#downtimes(() => {}, until, mendings);
+    const anyway = this.downtimes(() => {}, until, mendings);
     const outcomes = deeds.map((deed) =>
-      this.#downtimes(deed, until, mendings)
+      this.downtimes(deed, until, mendings)
         .map((own) => ({ ...own, down: own.down - anyway[own.service].down }))
         .filter(({ down }) => down > LEAST),
     );
@@ -72,8 +72,8 @@ export class Hand {
   }
 
   /** Of all services. */
-  #downtimes(deed: () => void, until: number, mendings: readonly Mending[]): Interruption[] {
-    const simulation = this.#simulation;
+  private downtimes(deed: () => void, until: number, mendings: readonly Mending[]): Interruption[] {
+    const simulation = this.simulation;
     const { model, engine, parts } = simulation.context;
     const all = model.services.map((_, service) => {
       const lasts = !simulation.mechanisms.services.isUp(service);

@@ -12,19 +12,19 @@ export class Engine {
   /** What has been counted so far: it stays when the state goes back to an earlier one of the same replication. */
   readonly counts = new StateArrays();
   readonly timers = new Timers();
-  readonly #streamNames: string[] = [];
-  /** There from `seal` on. Declared, not defined: see event-queue.ts. */
-  declare queue: EventQueue;
-  declare streams: Streams;
+  private readonly streamNames: string[] = [];
+  /** There from `seal` on. */
+  queue!: EventQueue;
+  streams!: Streams;
 
   /** Registers a random stream under a name of its own; returns its index. */
   stream(name: string): number {
-    return this.#streamNames.push(name) - 1;
+    return this.streamNames.push(name) - 1;
   }
 
   /** Creates queue and streams; nothing can be registered afterwards. */
   seal(): void {
     this.queue = new EventQueue(this.arrays, this.timers.count);
-    this.streams = new Streams(this.arrays, this.#streamNames);
+    this.streams = new Streams(this.arrays, this.streamNames);
   }
 }

@@ -27,10 +27,8 @@
  * flatqueue has neither an order of ties nor cancelling, and 12 to 16 bytes per event where this has 28: from ten
  * thousand events on that is what counts.
  *
- * Written for the compiler, each worth 3 to 10 ns per hold: fields are declared, not defined (a defined field is
- * undefined first, and V8 then checks its type at each use) and not #private (calls of #methods check their object);
- * the hot path schedule + popUntil + sink is short enough in bytecode to be inlined as a whole into a loop, which is
- * why rare things are in methods of their own.
+ * Written for the compiler, worth 3 to 10 ns per hold: the hot path schedule + popUntil + sink is short enough in bytecode to be
+ * inlined as a whole into a loop, which is why rare things are in methods of their own.
  */
 
 import type { StateArrays } from "./arrays.ts";
@@ -86,22 +84,22 @@ const EARLIEST = Uint8Array.from({ length: 64 }, (_, outcomes) => {
 });
 
 export class EventQueue {
-  declare private readonly clock: Float64Array;
-  declare private readonly counts: Int32Array;
+  private readonly clock: Float64Array;
+  private readonly counts: Int32Array;
   /**
    * The heap: time and tag of each entry. Node 0 is the root, the children of node i are 4i + 1 to 4i + 4.
    * Times beyond the end are Infinity.
    */
-  declare private readonly times: Float64Array;
-  declare private readonly tags: Float64Array;
+  private readonly times: Float64Array;
+  private readonly tags: Float64Array;
   /** Per timer: tag of its live entry, 0 when idle. */
-  declare private readonly live: Float64Array;
-  declare private readonly incidents: Int32Array;
-  declare private readonly journal: Journal;
-  declare private readonly far: FarEvents;
-  declare private readonly timers: number;
+  private readonly live: Float64Array;
+  private readonly incidents: Int32Array;
+  private readonly journal: Journal;
+  private readonly far: FarEvents;
+  private readonly timers: number;
   /** 2^k - 1: the bits of a tag that are the timer. */
-  declare private readonly mask: number;
+  private readonly mask: number;
 
   /** A queue of `timers` idle timers (at most 2^26) at time 0, its state allocated from `arrays`. */
   constructor(arrays: StateArrays, timers: number) {

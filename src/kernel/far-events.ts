@@ -23,9 +23,9 @@ export function quantile(values: Float64Array, count: number, wanted: number): n
 }
 
 export class FarEvents {
-  declare private readonly times: Float64Array;
-  declare private readonly tags: Float64Array;
-  declare private readonly counts: Int32Array;
+  private readonly times: Float64Array;
+  private readonly tags: Float64Array;
+  private readonly counts: Int32Array;
 
   /** Room for `capacity` entries. */
   constructor(arrays: StateArrays, capacity: number) {

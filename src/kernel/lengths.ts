@@ -19,19 +19,19 @@ const EDGES = Float64Array.of(
 );
 
 export class Lengths {
-  readonly #distribution: Distribution;
+  private readonly distribution: Distribution;
   /** Chance of all intervals before each. */
-  readonly #below = new Float64Array(EDGES.length);
+  private readonly below = new Float64Array(EDGES.length);
   /** By interval: its chance as it is over that with which it is taken. */
-  readonly #ratio = new Float64Array(EDGES.length - 1);
+  private readonly ratio = new Float64Array(EDGES.length - 1);
   /** What was drawn last, s, and how often it counts. */
   duration = Number.NaN;
   weight = 1;
 
   constructor(distribution: Distribution) {
-    this.#distribution = distribution;
+    this.distribution = distribution;
     const expected = mean(distribution);
-    const bins = this.#ratio.length;
+    const bins = this.ratio.length;
     // The mean of an interval need not be exact: the ratio is, whatever the chances.
     const chances = Float64Array.from({ length: bins }, (_, i) => {
       const width = EDGES[i + 1] - EDGES[i];
@@ -40,16 +40,16 @@ export class Lengths {
     });
     const total = chances.reduce((sum, chance) => sum + chance, 0);
     for (let i = 0; i < bins; i++) {
-      this.#below[i + 1] = this.#below[i] + chances[i] / total;
-      this.#ratio[i] = ((EDGES[i + 1] - EDGES[i]) * total) / chances[i];
+      this.below[i + 1] = this.below[i] + chances[i] / total;
+      this.ratio[i] = ((EDGES[i + 1] - EDGES[i]) * total) / chances[i];
     }
   }
 
   /** Sets `duration` and `weight` from a number that is uniform over 0..1. */
   draw(number: number): void {
-    const below = this.#below;
+    const below = this.below;
     let low = 0;
-    let high = this.#ratio.length - 1;
+    let high = this.ratio.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if (below[middle] <= number) low = middle;
@@ -57,7 +57,7 @@ export class Lengths {
     }
     const within = Math.min(1, (number - below[low]) / (below[low + 1] - below[low]));
     const u = EDGES[low] + within * (EDGES[low + 1] - EDGES[low]);
-    this.duration = valueAt(this.#distribution, Math.min(1 - 2 ** -53, Math.max(Number.MIN_VALUE, u)));
-    this.weight = Number.isNaN(this.duration) ? 1 : this.#ratio[low];
+    this.duration = valueAt(this.distribution, Math.min(1 - 2 ** -53, Math.max(Number.MIN_VALUE, u)));
+    this.weight = Number.isNaN(this.duration) ? 1 : this.ratio[low];
   }
 }

@@ -6,27 +6,27 @@ import { NONE } from "./none.ts";
 const OFF = -2;
 
 export class Piles {
-  readonly #top: Int32Array;
-  readonly #below: Int32Array;
+  private readonly top: Int32Array;
+  private readonly below: Int32Array;
 
   /** A member has one owner. */
   constructor(arrays: StateArrays, owners: number, members: number) {
-    this.#top = arrays.int32(owners).fill(NONE);
-    this.#below = arrays.int32(members).fill(OFF);
+    this.top = arrays.int32(owners).fill(NONE);
+    this.below = arrays.int32(members).fill(OFF);
   }
 
   put(owner: number, member: number): void {
-    if (this.#below[member] !== OFF) return;
-    this.#below[member] = this.#top[owner];
-    this.#top[owner] = member;
+    if (this.below[member] !== OFF) return;
+    this.below[member] = this.top[owner];
+    this.top[owner] = member;
   }
 
   /** Takes a member off the pile of an owner; -1 when there is none. */
   take(owner: number): number {
-    const member = this.#top[owner];
+    const member = this.top[owner];
     if (member === NONE) return NONE;
-    this.#top[owner] = this.#below[member];
-    this.#below[member] = OFF;
+    this.top[owner] = this.below[member];
+    this.below[member] = OFF;
     return member;
   }
 }

@@ -67,13 +67,12 @@ export function nextInteger(generator: Generator): number {
 }
 
 export class Streams {
-  // Declared, not defined, and not #private: both cost time in a hot class, see event-queue.ts.
-  declare private readonly count: number;
-  declare private readonly keys: Int32Array;
+  private readonly count: number;
+  private readonly keys: Int32Array;
   /** State of each stream, and the key of the replication: words, then SEEDED. */
-  declare private readonly words: Int32Array;
-  declare private readonly replication: Int32Array;
-  declare private readonly journal: Journal;
+  private readonly words: Int32Array;
+  private readonly replication: Int32Array;
+  private readonly journal: Journal;
 
   /** Streams with the given names; people can call two things alike, and the later then goes by its index too. Call reseed before the first draw. */
   constructor(arrays: StateArrays, names: readonly string[]) {

@@ -21,56 +21,56 @@ export class ColumnLog<T extends Table> {
   readonly table: T;
   /** The arrays by column name, each at least `length` long. */
   readonly columns: ColumnsOf<T>;
-  #arrays: ColumnArray[];
-  readonly #blanks: readonly number[];
-  #capacity: number;
-  #length = 0;
+  private inOrder: ColumnArray[];
+  private readonly blanks: readonly number[];
+  private capacity: number;
+  private rows = 0;
 
   /** `capacity` is the number of rows to hold before the first doubling. */
   constructor(table: T, capacity = 256) {
     if (!Number.isInteger(capacity) || capacity < 1)
       throw new RangeError(`capacity ${capacity} is not positive`);
     this.table = table;
-    this.#capacity = capacity;
-    this.#blanks = table.columns.map(blankOf);
-    this.#arrays = table.columns.map((column) => createColumnArray(column.type, capacity));
-    this.#arrays.forEach((array, index) => {
-      array.fill(this.#blanks[index]);
+    this.capacity = capacity;
+    this.blanks = table.columns.map(blankOf);
+    this.inOrder = table.columns.map((column) => createColumnArray(column.type, capacity));
+    this.inOrder.forEach((array, index) => {
+      array.fill(this.blanks[index]);
     });
     this.columns = Object.fromEntries(
-      table.columns.map((column, index) => [column.name, this.#arrays[index]]),
+      table.columns.map((column, index) => [column.name, this.inOrder[index]]),
     ) as ColumnsOf<T>;
   }
 
   /** Number of rows. */
   get length(): number {
-    return this.#length;
+    return this.rows;
   }
 
   /** Appends a blank row and returns its index. Amortised O(1); allocates only when the arrays double. */
   add(): number {
-    if (this.#length === this.#capacity) this.#grow(this.#capacity * 2);
-    return this.#length++;
+    if (this.rows === this.capacity) this.grow(this.capacity * 2);
+    return this.rows++;
   }
 
   /** Copies rows `start` to `end` (exclusive) of the given columns, one array per column in the table's order. */
   addRows(columns: readonly ColumnArray[], start: number, end: number): void {
-    const needed = this.#length + end - start;
-    if (needed > this.#capacity) this.#grow(Math.max(needed, this.#capacity * 2));
+    const needed = this.rows + end - start;
+    if (needed > this.capacity) this.grow(Math.max(needed, this.capacity * 2));
     for (let index = 0; index < columns.length; index++) {
-      this.#arrays[index].set(columns[index].subarray(start, end), this.#length);
+      this.inOrder[index].set(columns[index].subarray(start, end), this.rows);
     }
-    this.#length = needed;
+    this.rows = needed;
   }
 
   /** The first `length` parts of a column by its position in the table: a view, valid until the next change. */
   view(index: number): ColumnArray {
-    return this.#arrays[index].subarray(0, this.#length);
+    return this.inOrder[index].subarray(0, this.rows);
   }
 
   /** The arrays in the table's order, valid until the next row is added. */
   get arrays(): readonly ColumnArray[] {
-    return this.#arrays;
+    return this.inOrder;
   }
 
   /** Removes all rows and keeps the arrays. */
@@ -80,33 +80,33 @@ export class ColumnLog<T extends Table> {
 
   /** Removes the rows from `length` on. What they held is blanked, so that a new row never shows old values. */
   truncate(length: number): void {
-    if (length === this.#length) return;
-    if (!(length >= 0 && length <= this.#length)) {
-      throw new RangeError(`cannot truncate ${this.#length} rows to ${length}`);
+    if (length === this.rows) return;
+    if (!(length >= 0 && length <= this.rows)) {
+      throw new RangeError(`cannot truncate ${this.rows} rows to ${length}`);
     }
-    for (let index = 0; index < this.#arrays.length; index++) {
-      this.#arrays[index].fill(this.#blanks[index], length, this.#length);
+    for (let index = 0; index < this.inOrder.length; index++) {
+      this.inOrder[index].fill(this.blanks[index], length, this.rows);
     }
-    this.#length = length;
+    this.rows = length;
   }
 
   /** Copies the rows into arrays of exactly their length, and clears the log. */
   take(): ColumnBatch {
-    const rows = this.#length;
-    const columns = this.#arrays.map((array) => array.slice(0, rows));
+    const rows = this.rows;
+    const columns = this.inOrder.map((array) => array.slice(0, rows));
     this.clear();
     return { table: this.table.name, rows, columns };
   }
 
-  #grow(capacity: number): void {
+  private grow(capacity: number): void {
     const byName = this.columns as Record<string, ColumnArray>;
-    this.#arrays = this.table.columns.map((column, index) => {
+    this.inOrder = this.table.columns.map((column, index) => {
       const array = createColumnArray(column.type, capacity);
-      array.set(this.#arrays[index]);
-      array.fill(this.#blanks[index], this.#capacity);
+      array.set(this.inOrder[index]);
+      array.fill(this.blanks[index], this.capacity);
       byName[column.name] = array;
       return array;
     });
-    this.#capacity = capacity;
+    this.capacity = capacity;
   }
 }

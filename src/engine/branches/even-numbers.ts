@@ -15,13 +15,13 @@ const ALONG = [2, 3, 5].map(Math.sqrt);
 const ACROSS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 
 export class EvenNumbers {
-  readonly #streams: Streams;
+  private readonly streams: Streams;
   /** Of the first branch of the way that was begun last: how many of its class had left before. */
-  #first = 0;
-  #depth = 0;
+  private first = 0;
+  private depth = 0;
 
   constructor(classes: readonly SourceClass[]) {
-    this.#streams = new Streams(
+    this.streams = new Streams(
       new StateArrays(),
       classes.map(({ name }) => name),
     );
@@ -29,16 +29,16 @@ export class EvenNumbers {
 
   /** A path begins, on this way from the ordinary history. */
   begin(seed: string, replication: number, way: readonly Departure[]): void {
-    this.#first = way[0]?.count ?? 0;
-    this.#depth = way.length;
+    this.first = way[0]?.count ?? 0;
+    this.depth = way.length;
     const alike = way.map(({ what, count }, i) => (i === 0 ? what : `${what} ${count}`));
-    this.#streams.reseed(`${seed}|branches=${alike.join("/")}`, replication);
+    this.streams.reseed(`${seed}|branches=${alike.join("/")}`, replication);
   }
 
   /** The first number of a class for the next use; each use is asked for once, in order. */
   draw(one: number, use: number): number {
-    const step = ACROSS[(this.#depth * ALONG.length + use) % ACROSS.length];
-    return (this.#streams.uniform(one) + this.#first * step) % 1;
+    const step = ACROSS[(this.depth * ALONG.length + use) % ACROSS.length];
+    return (this.streams.uniform(one) + this.first * step) % 1;
   }
 }
 

@@ -42,10 +42,10 @@ export interface Known {
 }
 
 export class Learning {
-  readonly #model: Model;
-  readonly #sources: readonly SourceClass[];
-  readonly #findings: Findings;
-  #mayBeLess: boolean;
+  private readonly model: Model;
+  private readonly sources: readonly SourceClass[];
+  private readonly findings: Findings;
+  private mayBeLess: boolean;
   /** Of the usual events in branches, so much is worth while. */
   part: number;
   /** Replications of the rounds still to come. */
@@ -54,51 +54,51 @@ export class Learning {
 
   /** With what is `known` the last round is enough. */
   constructor(model: Model, known?: Known) {
-    this.#model = model;
-    this.#sources = sourceClasses(model);
-    this.#findings = noFindings(model.services.length, this.#sources.length);
-    this.#mayBeLess = known === undefined;
+    this.model = model;
+    this.sources = sourceClasses(model);
+    this.findings = noFindings(model.services.length, this.sources.length);
+    this.mayBeLess = known === undefined;
     this.part = known?.part ?? 1;
-    this.plan = known?.plan ?? firstPlan(this.#sources, model.horizon);
+    this.plan = known?.plan ?? firstPlan(this.sources, model.horizon);
     this.left = known === undefined ? ROUNDS : ROUNDS.slice(-1);
   }
 
   get isMostlyBroken(): boolean {
-    return isMostlyBroken(this.#findings, this.#model.horizon);
+    return isMostlyBroken(this.findings, this.model.horizon);
   }
 
   /** What the replications of a round have found, one after the other. */
   add(round: readonly Findings[]): void {
-    for (const found of round) addFindings(this.#findings, found);
+    for (const found of round) addFindings(this.findings, found);
     const wasSurvey = this.left[0] === SURVEY.replications;
     this.left = this.left.slice(1);
-    const ordinary = this.#findings.ordinaryEvents / this.#findings.histories + eventsOfDemand(this.#model);
-    const events = Math.max(EVENTS_LEAST / timeOfEvents(this.#model), ordinary);
-    if (this.#mayBeLess && (wasSurvey || this.left.length === 0)) this.#spendLess(round, ordinary, events);
+    const ordinary = this.findings.ordinaryEvents / this.findings.histories + eventsOfDemand(this.model);
+    const events = Math.max(EVENTS_LEAST / timeOfEvents(this.model), ordinary);
+    if (this.mayBeLess && (wasSurvey || this.left.length === 0)) this.spendLess(round, ordinary, events);
     const around = this.left.length > 0 && this.part === 1 ? AROUND_AT_FIRST : AROUND;
-    this.plan = nextPlan(this.#sources, this.#findings, this.part * events, around);
-    if (this.#mayBeLess && !wasSurvey && this.left.length === 1 && this.#isWorthASurvey(ordinary, events)) {
+    this.plan = nextPlan(this.sources, this.findings, this.part * events, around);
+    if (this.mayBeLess && !wasSurvey && this.left.length === 1 && this.isWorthASurvey(ordinary, events)) {
       this.left = [SURVEY.replications, ...this.left];
       this.plan = scaled(this.plan, SURVEY.part);
     }
   }
 
-  #isWorthASurvey(ordinary: number, events: number): boolean {
+  private isWorthASurvey(ordinary: number, events: number): boolean {
     const { replications, part, worth } = SURVEY;
     return (
-      this.#model.instances.length > 0 &&
+      this.model.instances.length > 0 &&
       !this.isMostlyBroken &&
       replications * (ordinary + part * events) <= worth * (ordinary + events)
     );
   }
 
   /** Where fewer branches off more histories tell more, the last round has as few. */
-  #spendLess(round: readonly Findings[], ordinary: number, events: number): void {
-    const variances = (plan: BranchPlan) => variancesBy(this.#sources, this.#findings, plan);
-    const usual = nextPlan(this.#sources, this.#findings, events, AROUND);
+  private spendLess(round: readonly Findings[], ordinary: number, events: number): void {
+    const variances = (plan: BranchPlan) => variancesBy(this.sources, this.findings, plan);
+    const usual = nextPlan(this.sources, this.findings, events, AROUND);
     this.part = bestPart(round, variances(this.plan), variances(usual), ordinary, events);
     if (this.part === 1) return;
-    this.#mayBeLess = false;
+    this.mayBeLess = false;
     this.left = ROUNDS.slice(-1);
   }
 }

@@ -12,26 +12,26 @@ export class Sources {
   readonly classes: readonly SourceClass[];
   /** By source: its class, or -1 for what fails as it does, and is never made to. */
   readonly classOf: Int32Array;
-  readonly #numbers: SourceNumbers;
-  readonly #mechanisms: Failing;
+  private readonly numbers: SourceNumbers;
+  private readonly mechanisms: Failing;
   /** By source: failures to be expected in a second. */
-  readonly #rates: Float64Array;
-  readonly #repairs: readonly (Lengths | undefined)[];
+  private readonly rates: Float64Array;
+  private readonly repairs: readonly (Lengths | undefined)[];
 
   constructor({ model, sources }: Context, mechanisms: Failing) {
-    this.#mechanisms = mechanisms;
-    this.#numbers = sources;
+    this.mechanisms = mechanisms;
+    this.numbers = sources;
     this.classes = sourceClasses(model);
     this.classOf = new Int32Array(sources.count).fill(-1);
-    this.#rates = new Float64Array(this.classOf.length);
+    this.rates = new Float64Array(this.classOf.length);
     this.classes.forEach(({ members, rates }, index) => {
       members.forEach((source, i) => {
         this.classOf[source] = index;
-        this.#rates[source] = rates[i];
+        this.rates[source] = rates[i];
       });
     });
     const known = new Map<Distribution, Lengths>();
-    this.#repairs = model.processes.map(({ repair }, process) => {
+    this.repairs = model.processes.map(({ repair }, process) => {
       if (this.classOf[process] < 0) return undefined;
       const lengths = known.get(repair) ?? new Lengths(repair);
       known.set(repair, lengths);
@@ -53,12 +53,12 @@ export class Sources {
 
   /** How much likelier than on average a source is to fail now; 0 while it is failed. */
   readiness(source: number): number {
-    const { failures, commonCauses } = this.#mechanisms;
-    const { firstCommonCause, firstDiskLoss } = this.#numbers;
+    const { failures, commonCauses } = this.mechanisms;
+    const { firstCommonCause, firstDiskLoss } = this.numbers;
     if (source >= firstDiskLoss) return 1;
     const hazard =
       source < firstCommonCause ? failures.hazard(source) : commonCauses.hazard(source - firstCommonCause);
-    return hazard / this.#rates[source];
+    return hazard / this.rates[source];
   }
 
   /**
@@ -66,7 +66,7 @@ export class Sources {
    * often that counts.
    */
   drawRepair(source: number, number: number): number {
-    const lengths = this.#repairs[source];
+    const lengths = this.repairs[source];
     if (lengths === undefined) return 1;
     lengths.draw(number);
     return lengths.weight;
@@ -74,9 +74,9 @@ export class Sources {
 
   /** Makes a source fail now, with the repair drawn last. */
   fail(source: number): void {
-    const { failures, commonCauses, flaws, mistakes } = this.#mechanisms;
-    const { firstCommonCause, firstDiskLoss, firstFlaw, firstMistake, firstOnDemand } = this.#numbers;
-    if (source < firstCommonCause) failures.failNow(source, this.#repairs[source]?.duration ?? Number.NaN);
+    const { failures, commonCauses, flaws, mistakes } = this.mechanisms;
+    const { firstCommonCause, firstDiskLoss, firstFlaw, firstMistake, firstOnDemand } = this.numbers;
+    if (source < firstCommonCause) failures.failNow(source, this.repairs[source]?.duration ?? Number.NaN);
     else if (source < firstDiskLoss) commonCauses.occur(source - firstCommonCause);
     else if (source < firstFlaw) failures.loseDisks(source - firstDiskLoss);
     else if (source < firstMistake) flaws.spoil(source - firstFlaw);

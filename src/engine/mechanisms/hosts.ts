@@ -10,40 +10,40 @@ import { HOST_BOOTING, HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../state/
 import type { Context } from "./context.ts";
 
 export class Hosts {
-  readonly #context: Context;
-  readonly #bootTimer: number;
-  readonly #joinTimer: number;
-  readonly #bootStream: Int32Array;
+  private readonly context: Context;
+  private readonly bootTimer: number;
+  private readonly joinTimer: number;
+  private readonly bootStream: Int32Array;
   /** Failed processes, lost power, and not being there yet, of each host. */
-  readonly #reasons: Int32Array;
+  private readonly reasons: Int32Array;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model, engine } = context;
-    this.#bootTimer = engine.timers.block(model.hosts.length, (host) => this.#cameUp(host));
-    this.#bootStream = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|boot`));
-    this.#joinTimer = engine.timers.block(model.hosts.length, (host) => this.#join(host));
-    this.#reasons = engine.arrays.int32(model.hosts.length);
+    this.bootTimer = engine.timers.block(model.hosts.length, (host) => this.cameUp(host));
+    this.bootStream = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|boot`));
+    this.joinTimer = engine.timers.block(model.hosts.length, (host) => this.join(host));
+    this.reasons = engine.arrays.int32(model.hosts.length);
     model.hosts.forEach(({ joins }, host) => {
-      if (joins !== undefined) this.#reasons[host] = 1;
+      if (joins !== undefined) this.reasons[host] = 1;
     });
   }
 
   /** Schedules the arrival of the hosts that are not there yet. */
   start(): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     model.hosts.forEach(({ joins }, host) => {
-      if (joins !== undefined) engine.queue.schedule(this.#joinTimer + host, joins);
+      if (joins !== undefined) engine.queue.schedule(this.joinTimer + host, joins);
     });
   }
 
   /** One more reason for the host to be down. */
   fault(host: number): void {
-    if (++this.#reasons[host] > 1) return;
-    const { state, engine, events } = this.#context;
+    if (++this.reasons[host] > 1) return;
+    const { state, engine, events } = this.context;
     const phase = state.hostPhase[host];
     if (phase === HOST_IN_MAINTENANCE) return;
-    engine.queue.cancel(this.#bootTimer + host);
+    engine.queue.cancel(this.bootTimer + host);
     state.setHostPhase(host, HOST_DOWN);
     if (phase === HOST_UP) events.hostLost(host);
     else if (phase === HOST_BOOTING) events.hostStaysDown(host);
@@ -51,67 +51,67 @@ export class Hosts {
 
   /** One reason less; `boots` when what came back is the power. */
   repaired(host: number, boots: boolean): void {
-    if (--this.#reasons[host] > 0) return;
-    if (this.#context.state.hostPhase[host] === HOST_IN_MAINTENANCE) return;
-    if (boots) this.#boot(host);
-    else this.#cameUp(host);
+    if (--this.reasons[host] > 0) return;
+    if (this.context.state.hostPhase[host] === HOST_IN_MAINTENANCE) return;
+    if (boots) this.boot(host);
+    else this.cameUp(host);
   }
 
   /** Switched off and on again: down with all on it, and up after booting. */
   reset(host: number): void {
-    const { state, events } = this.#context;
+    const { state, events } = this.context;
     if (state.hostPhase[host] !== HOST_UP) return;
     state.setHostPhase(host, HOST_DOWN);
     events.hostLost(host);
-    this.#boot(host);
+    this.boot(host);
   }
 
   /** Out of service for maintenance; the host must be up and have no running instances. */
   takeOut(host: number): void {
-    this.#context.state.setHostPhase(host, HOST_IN_MAINTENANCE);
-    this.#context.events.hostTakenOut(host);
+    this.context.state.setHostPhase(host, HOST_IN_MAINTENANCE);
+    this.context.events.hostTakenOut(host);
   }
 
   /** Back from maintenance, unless something failed meanwhile. */
   putBack(host: number): void {
-    if (this.#reasons[host] === 0) {
-      this.#cameUp(host);
+    if (this.reasons[host] === 0) {
+      this.cameUp(host);
       return;
     }
-    this.#context.state.setHostPhase(host, HOST_DOWN);
-    this.#context.events.hostStaysDown(host);
+    this.context.state.setHostPhase(host, HOST_DOWN);
+    this.context.events.hostStaysDown(host);
   }
 
   /** Recomputes whether the host can be used and reached, and tells when that changed. */
   refresh(host: number): void {
-    const { state, events } = this.#context;
+    const { state, events } = this.context;
     const isAvailable = state.hostPhase[host] === HOST_UP && !state.isCutOff(host);
     if (isAvailable === (state.hostAvailable[host] === 1)) return;
     state.hostAvailable[host] = isAvailable ? 1 : 0;
     events.partChanged(host, isAvailable);
   }
 
-  #boot(host: number): void {
-    const { model, engine, state, events } = this.#context;
-    const duration = sample(model.hosts[host].boot, engine.streams, this.#bootStream[host]);
+  private boot(host: number): void {
+    const { model, engine, state, events } = this.context;
+    const duration = sample(model.hosts[host].boot, engine.streams, this.bootStream[host]);
     if (duration === 0) {
-      this.#cameUp(host);
+      this.cameUp(host);
       return;
     }
     state.setHostPhase(host, HOST_BOOTING);
     events.hostBooting(host);
-    engine.queue.schedule(this.#bootTimer + host, engine.queue.now + duration);
+    engine.queue.schedule(this.bootTimer + host, engine.queue.now + duration);
   }
 
-  #join(host: number): void {
-    const { state, events } = this.#context;
+  private join(host: number): void {
+    const { state, events } = this.context;
     state.setHostPhase(host, HOST_DOWN);
     events.hostJoined(host);
     this.repaired(host, false);
   }
 
-  #cameUp(host: number): void {
-    this.#context.state.setHostPhase(host, HOST_UP);
-    this.#context.events.hostReturned(host);
+  private cameUp(host: number): void {
+    this.context.state.setHostPhase(host, HOST_UP);
+    this.context.events.hostReturned(host);
   }
 }

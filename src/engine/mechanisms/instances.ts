@@ -8,18 +8,18 @@ import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "../state/state.ts";
 import type { Context } from "./context.ts";
 
 export class Instances {
-  readonly #context: Context;
-  readonly #startTimer: number;
-  readonly #startStream: Int32Array;
+  private readonly context: Context;
+  private readonly startTimer: number;
+  private readonly startStream: Int32Array;
   /** By instance: 1 while it starts and will not get to its end. */
-  readonly #getsStuck: Uint8Array;
+  private readonly getsStuck: Uint8Array;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model, engine } = context;
-    this.#startTimer = engine.timers.block(model.instances.length, (instance) => this.#started(instance));
-    this.#startStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|start`));
-    this.#getsStuck = engine.arrays.uint8(model.instances.length);
+    this.startTimer = engine.timers.block(model.instances.length, (instance) => this.started(instance));
+    this.startStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|start`));
+    this.getsStuck = engine.arrays.uint8(model.instances.length);
   }
 
   /**
@@ -27,47 +27,47 @@ export class Instances {
    * do its work when it should, and somebody must look at it.
    */
   startOn(instance: number, host: number, handling: number, getsStuck = false): void {
-    const { state, engine, events } = this.#context;
-    const start = sample(state.groupOf(instance).start, engine.streams, this.#startStream[instance]);
+    const { state, engine, events } = this.context;
+    const start = sample(state.groupOf(instance).start, engine.streams, this.startStream[instance]);
     if (state.hostOf[instance] !== host) {
       state.detach(instance);
       state.attach(instance, host);
     }
     state.setPhase(instance, STARTING);
-    this.#getsStuck[instance] = getsStuck ? 1 : 0;
+    this.getsStuck[instance] = getsStuck ? 1 : 0;
     events.instanceStarting(instance);
-    engine.queue.schedule(this.#startTimer + instance, engine.queue.now + handling + start);
+    engine.queue.schedule(this.startTimer + instance, engine.queue.now + handling + start);
   }
 
   /** Puts a running instance on a host at once, as the state a replication begins with. */
   beginOn(instance: number, host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     state.attach(instance, host);
     state.setPhase(instance, RUNNING);
   }
 
   /** The instance is gone with its host, or killed. It stays on that host's books until somebody is to restart it. */
   lose(instance: number): void {
-    this.#stop(instance, LOST);
-    this.#context.events.instanceLost(instance);
+    this.stop(instance, LOST);
+    this.context.events.instanceLost(instance);
   }
 
   /** Shut down on purpose, to be started again when its host is back. */
   powerOff(instance: number): void {
-    this.#context.events.instanceStopping(instance);
-    this.#stop(instance, OFF);
-    this.#context.events.instanceLost(instance);
+    this.context.events.instanceStopping(instance);
+    this.stop(instance, OFF);
+    this.context.events.instanceLost(instance);
   }
 
   /** Something in the guest is broken that no restart cures, or is repaired. */
   faultChanged(instance: number, isFailed: boolean): void {
-    this.#context.state.faults[instance] += isFailed ? 1 : -1;
+    this.context.state.faults[instance] += isFailed ? 1 : -1;
     this.refresh(instance);
   }
 
   /** All that run or start on a host are lost. */
   loseAllOn(host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (state.phase[instance] >= STARTING) this.lose(instance);
     }
@@ -75,14 +75,14 @@ export class Instances {
 
   /** Recomputes the availability of all on a host after its network or storage changed. */
   refreshAllOn(host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
       this.refresh(instance);
   }
 
   /** Recomputes whether an instance is available, and tells when that changed. */
   refresh(instance: number): void {
-    const { state, parts, events } = this.#context;
+    const { state, parts, events } = this.context;
     const host = state.hostOf[instance];
     const isStalled = state.stalled[host] === 1 && state.groupOf(instance).hangsWithHost;
     const isRunning = state.phase[instance] === RUNNING && state.hostPhase[host] === HOST_UP;
@@ -103,9 +103,9 @@ export class Instances {
     events.partChanged(parts.firstInstance + instance, isAvailable);
   }
 
-  #started(instance: number): void {
-    const { state, events } = this.#context;
-    if (this.#getsStuck[instance] === 1) {
+  private started(instance: number): void {
+    const { state, events } = this.context;
+    if (this.getsStuck[instance] === 1) {
       events.startStuck(instance);
       return;
     }
@@ -113,9 +113,9 @@ export class Instances {
     events.instanceRunning(instance);
   }
 
-  #stop(instance: number, phase: typeof OFF | typeof LOST): void {
-    const { state, engine } = this.#context;
-    engine.queue.cancel(this.#startTimer + instance);
+  private stop(instance: number, phase: typeof OFF | typeof LOST): void {
+    const { state, engine } = this.context;
+    engine.queue.cancel(this.startTimer + instance);
     state.setPhase(instance, phase);
     this.refresh(instance);
   }

@@ -41,78 +41,78 @@ function desksOf({ crews, clusters, groups }: Model): Desk[] {
 }
 
 export class Responders {
-  readonly #context: Context;
-  readonly #desks: readonly Desk[];
-  readonly #responseStream: Int32Array;
-  readonly #noticeStream: Int32Array;
+  private readonly context: Context;
+  private readonly desks: readonly Desk[];
+  private readonly responseStream: Int32Array;
+  private readonly noticeStream: Int32Array;
   /** By crew: the part that is its alarms, or NONE; and 1 while that is down. */
-  readonly #alarms: Int32Array;
-  readonly #areAlarmsDown: Uint8Array;
+  private readonly alarms: Int32Array;
+  private readonly areAlarmsDown: Uint8Array;
   /** By desk: the incident they heard of last, and when they are at work for it, s. */
-  readonly #incident: Int32Array;
-  readonly #atWork: Float64Array;
+  private readonly incident: Int32Array;
+  private readonly atWork: Float64Array;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model, engine, parts } = context;
     const desks = desksOf(model);
-    this.#desks = desks;
+    this.desks = desks;
     const streams = (purpose: string) =>
       Int32Array.from(desks, ({ name }) => engine.stream(`${name}|${purpose}`));
-    this.#responseStream = streams("response");
-    this.#noticeStream = streams("notice");
-    this.#alarms = Int32Array.from(model.crews, ({ alarms }) =>
+    this.responseStream = streams("response");
+    this.noticeStream = streams("notice");
+    this.alarms = Int32Array.from(model.crews, ({ alarms }) =>
       alarms === undefined ? NONE : parts.firstService + alarms.service,
     );
-    this.#areAlarmsDown = engine.arrays.uint8(model.crews.length);
-    this.#incident = engine.arrays.int32(desks.length).fill(NONE);
-    this.#atWork = engine.arrays.float64(desks.length);
+    this.areAlarmsDown = engine.arrays.uint8(model.crews.length);
+    this.incident = engine.arrays.int32(desks.length).fill(NONE);
+    this.atWork = engine.arrays.float64(desks.length);
   }
 
   /** A part became available or not: it may be the service that tells people. */
   partChanged(part: number, up: boolean): void {
-    for (let crew = 0; crew < this.#alarms.length; crew++) {
-      if (this.#alarms[crew] === part) this.#areAlarmsDown[crew] = up ? 0 : 1;
+    for (let crew = 0; crew < this.alarms.length; crew++) {
+      if (this.alarms[crew] === part) this.areAlarmsDown[crew] = up ? 0 : 1;
     }
   }
 
   /** When a crew, or NONE, begins with a repair for an incident that it is free for `now`; both in s. */
   repairFrom(crew: number, incident: number, now: number): number {
     if (crew === NONE) return now;
-    const { hours, onCall } = this.#desks[crew];
-    const from = Math.max(now, this.#atWorkFrom(crew, incident, now));
+    const { hours, onCall } = this.desks[crew];
+    const from = Math.max(now, this.atWorkFrom(crew, incident, now));
     return onCall === undefined ? nextOpen(hours, from) : from;
   }
 
   /** When those who start an instance are there for an incident that could be noticed from the time `since` on, s; that may be past. */
   startFrom(instance: number, incident: number, since: number): number {
-    const { crews, clusters, groups, instances } = this.#context.model;
+    const { crews, clusters, groups, instances } = this.context.model;
     const { group } = instances[instance];
     const { cluster, recovery } = groups[group];
     if (recovery?.operator !== undefined)
-      return this.#atWorkFrom(crews.length + clusters.length + group, incident, since);
+      return this.atWorkFrom(crews.length + clusters.length + group, incident, since);
     const isCrew = clusters[cluster].isStartedByCrew;
-    return this.#atWorkFrom(isCrew ? 0 : crews.length + cluster, incident, since);
+    return this.atWorkFrom(isCrew ? 0 : crews.length + cluster, incident, since);
   }
 
-  #atWorkFrom(desk: number, incident: number, since: number): number {
-    if (this.#incident[desk] !== incident) {
-      this.#incident[desk] = incident;
-      this.#atWork[desk] = this.#respond(desk, since + this.#untilNoticed(desk));
+  private atWorkFrom(desk: number, incident: number, since: number): number {
+    if (this.incident[desk] !== incident) {
+      this.incident[desk] = incident;
+      this.atWork[desk] = this.respond(desk, since + this.untilNoticed(desk));
     }
-    return this.#atWork[desk];
+    return this.atWork[desk];
   }
 
-  #respond(desk: number, called: number): number {
-    const { engine, path } = this.#context;
-    const { response, hours, onCall } = this.#desks[desk];
-    const stream = this.#responseStream[desk];
+  private respond(desk: number, called: number): number {
+    const { engine, path } = this.context;
+    const { response, hours, onCall } = this.desks[desk];
+    const stream = this.responseStream[desk];
     const open = nextOpen(hours, called);
     if (onCall !== undefined && open > called) {
       const woken = called + path.duration(onCall, engine.streams, stream);
       return woken <= open
         ? woken
-        : Math.min(woken, open + sample(response, engine.streams, this.#noticeStream[desk]));
+        : Math.min(woken, open + sample(response, engine.streams, this.noticeStream[desk]));
     }
     const duration = path.duration(response, engine.streams, stream);
     return hours === undefined || onCall !== undefined
@@ -120,10 +120,10 @@ export class Responders {
       : afterHours(hours, called, duration);
   }
 
-  #untilNoticed(desk: number): number {
-    const { crew } = this.#desks[desk];
-    const alarms = crew === NONE ? undefined : this.#context.model.crews[crew].alarms;
-    if (alarms === undefined || this.#areAlarmsDown[crew] === 0) return 0;
-    return sample(alarms.otherwise, this.#context.engine.streams, this.#noticeStream[desk]);
+  private untilNoticed(desk: number): number {
+    const { crew } = this.desks[desk];
+    const alarms = crew === NONE ? undefined : this.context.model.crews[crew].alarms;
+    if (alarms === undefined || this.areAlarmsDown[crew] === 0) return 0;
+    return sample(alarms.otherwise, this.context.engine.streams, this.noticeStream[desk]);
   }
 }

@@ -7,18 +7,18 @@ import { flatten, type Lists } from "../../model/lists.ts";
 import type { Context } from "./context.ts";
 
 export class Services {
-  readonly #context: Context;
+  private readonly context: Context;
   /** Terms each part occurs in. */
-  readonly #termsOf: Lists;
-  readonly #serviceOf: Int32Array;
-  readonly #need: Int32Array;
-  readonly #available: Int32Array;
-  readonly #unmetTerms: Int32Array;
+  private readonly termsOf: Lists;
+  private readonly serviceOf: Int32Array;
+  private readonly need: Int32Array;
+  private readonly available: Int32Array;
+  private readonly unmetTerms: Int32Array;
   /** Clusters each service manages. */
-  readonly #clustersOf: Lists;
+  private readonly clustersOf: Lists;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model, engine, parts } = context;
     const terms = model.services.flatMap(({ terms: own }, service) =>
       own.map((term) => ({ ...term, service })),
@@ -27,54 +27,54 @@ export class Services {
     terms.forEach((term, index) => {
       for (const part of term.parts) termsOf[parts.of(part)].push(index);
     });
-    this.#termsOf = flatten(termsOf);
-    this.#serviceOf = Int32Array.from(terms, ({ service }) => service);
-    this.#need = Int32Array.from(terms, ({ need }) => need);
-    this.#available = engine.arrays.int32(terms.length);
-    this.#unmetTerms = engine.arrays.int32(model.services.length);
-    for (const { service } of terms) this.#unmetTerms[service]++;
+    this.termsOf = flatten(termsOf);
+    this.serviceOf = Int32Array.from(terms, ({ service }) => service);
+    this.need = Int32Array.from(terms, ({ need }) => need);
+    this.available = engine.arrays.int32(terms.length);
+    this.unmetTerms = engine.arrays.int32(model.services.length);
+    for (const { service } of terms) this.unmetTerms[service]++;
     const clustersOf: number[][] = model.services.map(() => []);
     model.clusters.forEach(({ management }, cluster) => {
       if (management >= 0) clustersOf[management].push(cluster);
     });
-    this.#clustersOf = flatten(clustersOf);
-    for (let service = 0; service < clustersOf.length; service++) this.#manage(service);
+    this.clustersOf = flatten(clustersOf);
+    for (let service = 0; service < clustersOf.length; service++) this.manage(service);
   }
 
   isUp(service: number): boolean {
-    return this.#unmetTerms[service] === 0;
+    return this.unmetTerms[service] === 0;
   }
 
   /** A part became available, or is so no more. */
   partChanged(part: number, up: boolean): void {
-    const { start, items } = this.#termsOf;
+    const { start, items } = this.termsOf;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const term = items[i];
       if (up) {
-        if (++this.#available[term] === this.#need[term]) this.#termMet(this.#serviceOf[term]);
-      } else if (--this.#available[term] === this.#need[term] - 1) this.#termUnmet(this.#serviceOf[term]);
+        if (++this.available[term] === this.need[term]) this.termMet(this.serviceOf[term]);
+      } else if (--this.available[term] === this.need[term] - 1) this.termUnmet(this.serviceOf[term]);
     }
   }
 
   /** A failure process of the service itself is like a term that is not met. */
   faultChanged(service: number, isFailed: boolean): void {
-    if (isFailed) this.#termUnmet(service);
-    else this.#termMet(service);
+    if (isFailed) this.termUnmet(service);
+    else this.termMet(service);
   }
 
-  #termMet(service: number): void {
-    if (--this.#unmetTerms[service] === 0) this.#turned(service);
+  private termMet(service: number): void {
+    if (--this.unmetTerms[service] === 0) this.turned(service);
   }
 
-  #termUnmet(service: number): void {
-    if (++this.#unmetTerms[service] === 1) this.#turned(service);
+  private termUnmet(service: number): void {
+    if (++this.unmetTerms[service] === 1) this.turned(service);
   }
 
-  #turned(service: number): void {
-    const { parts, events } = this.#context;
-    const { start, items } = this.#clustersOf;
+  private turned(service: number): void {
+    const { parts, events } = this.context;
+    const { start, items } = this.clustersOf;
     const isUp = this.isUp(service);
-    this.#manage(service);
+    this.manage(service);
     events.partChanged(parts.firstService + service, isUp);
     for (let i = start[service]; i < start[service + 1]; i++) {
       if (isUp) events.managementReturned(items[i]);
@@ -83,10 +83,9 @@ export class Services {
   }
 
   /** Clusters that a service manages have management while it is up. */
-  #manage(service: number): void {
-    const { start, items } = this.#clustersOf;
+  private manage(service: number): void {
+    const { start, items } = this.clustersOf;
     const isDown = this.isUp(service) ? 0 : 1;
-    for (let i = start[service]; i < start[service + 1]; i++)
-      this.#context.state.unmanaged[items[i]] = isDown;
+    for (let i = start[service]; i < start[service + 1]; i++) this.context.state.unmanaged[items[i]] = isDown;
   }
 }

@@ -36,45 +36,45 @@ const NOT_STRANDED = -1;
 
 export class Activity implements Partial<Events> {
   readonly rows = new ColumnLog(ACTIVITY);
-  readonly #model: Model;
-  readonly #engine: Engine;
-  readonly #counts: Float64Array;
-  readonly #strandedSince: Float64Array;
-  readonly #stranded: Float64Array;
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly counts: Float64Array;
+  private readonly strandedSince: Float64Array;
+  private readonly stranded: Float64Array;
   /** By cluster: demand and unmet demand since a time, cores, and both summed up to then, core-seconds. */
-  readonly #since: Float64Array;
-  readonly #demandNow: Float64Array;
-  readonly #unmetNow: Float64Array;
-  readonly #demanded: Float64Array;
-  readonly #unmet: Float64Array;
+  private readonly since: Float64Array;
+  private readonly demandNow: Float64Array;
+  private readonly unmetNow: Float64Array;
+  private readonly demanded: Float64Array;
+  private readonly unmet: Float64Array;
 
   constructor({ model, engine }: Context) {
-    this.#model = model;
-    this.#engine = engine;
+    this.model = model;
+    this.engine = engine;
     const { arrays } = engine;
-    this.#counts = arrays.float64(COUNTERS.length);
-    this.#strandedSince = arrays.float64(model.instances.length).fill(NOT_STRANDED);
-    this.#stranded = arrays.float64(1);
-    this.#since = arrays.float64(model.clusters.length);
-    this.#demandNow = arrays.float64(model.clusters.length);
-    this.#unmetNow = arrays.float64(model.clusters.length);
-    this.#demanded = arrays.float64(model.clusters.length);
-    this.#unmet = arrays.float64(model.clusters.length);
+    this.counts = arrays.float64(COUNTERS.length);
+    this.strandedSince = arrays.float64(model.instances.length).fill(NOT_STRANDED);
+    this.stranded = arrays.float64(1);
+    this.since = arrays.float64(model.clusters.length);
+    this.demandNow = arrays.float64(model.clusters.length);
+    this.unmetNow = arrays.float64(model.clusters.length);
+    this.demanded = arrays.float64(model.clusters.length);
+    this.unmet = arrays.float64(model.clusters.length);
   }
 
   /** What counts: a column each. */
-  readonly hostLost = () => this.#count(COUNTER.host_failures);
-  readonly instanceLost = () => this.#count(COUNTER.instance_failures);
-  readonly restartFailed = () => this.#count(COUNTER.restarts_failed);
-  readonly instanceRunning = () => this.#count(COUNTER.restarts);
-  readonly maintenanceBegan = () => this.#count(COUNTER.maintenance_hosts);
-  readonly leaderElected = () => this.#count(COUNTER.elections);
-  readonly quorumLost = () => this.#count(COUNTER.quorum_losses);
-  readonly dataLost = () => this.#count(COUNTER.data_losses);
-  readonly hostFenced = () => this.#count(COUNTER.fencings);
-  readonly volumeDown = () => this.#count(COUNTER.volume_outages);
-  readonly volumeLost = () => this.#count(COUNTER.volumes_lost);
-  readonly pieceRebuilt = () => this.#count(COUNTER.rebuilds);
+  readonly hostLost = () => this.count(COUNTER.host_failures);
+  readonly instanceLost = () => this.count(COUNTER.instance_failures);
+  readonly restartFailed = () => this.count(COUNTER.restarts_failed);
+  readonly instanceRunning = () => this.count(COUNTER.restarts);
+  readonly maintenanceBegan = () => this.count(COUNTER.maintenance_hosts);
+  readonly leaderElected = () => this.count(COUNTER.elections);
+  readonly quorumLost = () => this.count(COUNTER.quorum_losses);
+  readonly dataLost = () => this.count(COUNTER.data_losses);
+  readonly hostFenced = () => this.count(COUNTER.fencings);
+  readonly volumeDown = () => this.count(COUNTER.volume_outages);
+  readonly volumeLost = () => this.count(COUNTER.volumes_lost);
+  readonly pieceRebuilt = () => this.count(COUNTER.rebuilds);
 
   migrationEnded(
     _instance: number,
@@ -83,53 +83,52 @@ export class Activity implements Partial<Events> {
     reason: MigrationReason,
     outcome: MigrationOutcome,
   ): void {
-    this.#count(COUNTER.migrations);
-    if (outcome !== COMPLETED) this.#count(COUNTER.migrations_failed);
-    if (reason === REBALANCING) this.#count(COUNTER.rebalancing_moves);
+    this.count(COUNTER.migrations);
+    if (outcome !== COMPLETED) this.count(COUNTER.migrations_failed);
+    if (reason === REBALANCING) this.count(COUNTER.rebalancing_moves);
   }
 
   instanceStranded(instance: number): void {
-    if (this.#strandedSince[instance] === NOT_STRANDED)
-      this.#strandedSince[instance] = this.#engine.queue.now;
+    if (this.strandedSince[instance] === NOT_STRANDED) this.strandedSince[instance] = this.engine.queue.now;
   }
 
   instanceStarting(instance: number): void {
-    if (this.#strandedSince[instance] === NOT_STRANDED) return;
-    this.#stranded[0] += this.#engine.queue.now - this.#strandedSince[instance];
-    this.#strandedSince[instance] = NOT_STRANDED;
+    if (this.strandedSince[instance] === NOT_STRANDED) return;
+    this.stranded[0] += this.engine.queue.now - this.strandedSince[instance];
+    this.strandedSince[instance] = NOT_STRANDED;
   }
 
   demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
-    this.#settleDemand(cluster, since);
-    this.#demandNow[cluster] = demanded;
-    this.#unmetNow[cluster] = unmet;
+    this.settleDemand(cluster, since);
+    this.demandNow[cluster] = demanded;
+    this.unmetNow[cluster] = unmet;
   }
 
   end(events: number, incidents: number): void {
-    for (let instance = 0; instance < this.#strandedSince.length; instance++) this.instanceStarting(instance);
-    for (let cluster = 0; cluster < this.#since.length; cluster++)
-      this.#settleDemand(cluster, this.#engine.queue.now);
+    for (let instance = 0; instance < this.strandedSince.length; instance++) this.instanceStarting(instance);
+    for (let cluster = 0; cluster < this.since.length; cluster++)
+      this.settleDemand(cluster, this.engine.queue.now);
     const row = this.rows.add();
     const { columns } = this.rows;
     columns.events[row] = events;
-    columns.simulated_s[row] = this.#model.horizon;
+    columns.simulated_s[row] = this.model.horizon;
     columns.incidents[row] = incidents;
-    for (const counter of COUNTERS) columns[counter][row] = this.#counts[COUNTER[counter]];
-    columns.stranded_instance_s[row] = this.#stranded[0];
-    columns.unmet_cpu_core_s[row] = sum(this.#unmet);
-    columns.demanded_cpu_core_s[row] = sum(this.#demanded);
+    for (const counter of COUNTERS) columns[counter][row] = this.counts[COUNTER[counter]];
+    columns.stranded_instance_s[row] = this.stranded[0];
+    columns.unmet_cpu_core_s[row] = sum(this.unmet);
+    columns.demanded_cpu_core_s[row] = sum(this.demanded);
   }
 
   /** One more; `counter` is one of COUNTER. */
-  #count(counter: number): void {
-    this.#counts[counter]++;
+  private count(counter: number): void {
+    this.counts[counter]++;
   }
 
-  #settleDemand(cluster: number, until: number): void {
-    const elapsed = until - this.#since[cluster];
-    this.#demanded[cluster] += elapsed * this.#demandNow[cluster];
-    this.#unmet[cluster] += elapsed * this.#unmetNow[cluster];
-    this.#since[cluster] = until;
+  private settleDemand(cluster: number, until: number): void {
+    const elapsed = until - this.since[cluster];
+    this.demanded[cluster] += elapsed * this.demandNow[cluster];
+    this.unmet[cluster] += elapsed * this.unmetNow[cluster];
+    this.since[cluster] = until;
   }
 }
 

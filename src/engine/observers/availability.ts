@@ -27,98 +27,98 @@ const PHASE_COLUMNS = PHASES.map((phase) => `${phase}_s` as const);
 export class Availability implements Partial<Events> {
   readonly outages = new ColumnLog(OUTAGES);
   readonly totals = new ColumnLog(REPLICATIONS);
-  readonly #firstService: number;
-  readonly #model: Model;
-  readonly #engine: Engine;
-  readonly #incidents: Incidents;
-  readonly #blame: Blame;
-  readonly #downSince: Float64Array;
-  readonly #incident: Int32Array;
-  readonly #path: Path;
+  private readonly firstService: number;
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly incidents: Incidents;
+  private readonly blame: Blame;
+  private readonly downSince: Float64Array;
+  private readonly incident: Int32Array;
+  private readonly path: Path;
   /** Expected in a replication, by what has ended so far. */
-  readonly #counted: Float64Array;
-  readonly #downtime: Float64Array;
-  readonly #count: Float64Array;
-  readonly #ofInfrastructure: Float64Array;
-  readonly #software: ReadonlySet<number>;
-  readonly #longest: Float64Array;
+  private readonly figures: Float64Array;
+  private readonly downtime: Float64Array;
+  private readonly count: Float64Array;
+  private readonly ofInfrastructure: Float64Array;
+  private readonly software: ReadonlySet<number>;
+  private readonly longest: Float64Array;
   /** Outages written in this replication. */
-  readonly #number: Int32Array;
+  private readonly number: Int32Array;
 
   constructor({ model, engine, parts, path }: Context, incidents: Incidents, blame: Blame) {
-    this.#firstService = parts.firstService;
-    this.#model = model;
-    this.#engine = engine;
-    this.#incidents = incidents;
-    this.#blame = blame;
+    this.firstService = parts.firstService;
+    this.model = model;
+    this.engine = engine;
+    this.incidents = incidents;
+    this.blame = blame;
     const services = model.services.length;
-    this.#downSince = engine.arrays.float64(services).fill(UP);
-    this.#incident = engine.arrays.int32(services);
-    this.#path = path;
-    this.#counted = engine.counts.float64(FIGURES * services);
-    this.#downtime = this.#counted.subarray(0, services);
-    this.#count = this.#counted.subarray(services, 2 * services);
-    this.#ofInfrastructure = this.#counted.subarray(2 * services);
-    this.#software = new Set(softwareCauses(model));
-    this.#longest = engine.counts.float64(services);
-    this.#number = engine.counts.int32(1);
+    this.downSince = engine.arrays.float64(services).fill(UP);
+    this.incident = engine.arrays.int32(services);
+    this.path = path;
+    this.figures = engine.counts.float64(FIGURES * services);
+    this.downtime = this.figures.subarray(0, services);
+    this.count = this.figures.subarray(services, 2 * services);
+    this.ofInfrastructure = this.figures.subarray(2 * services);
+    this.software = new Set(softwareCauses(model));
+    this.longest = engine.counts.float64(services);
+    this.number = engine.counts.int32(1);
   }
 
   partChanged(part: number, up: boolean): void {
-    const service = part - this.#firstService;
+    const service = part - this.firstService;
     if (service < 0) return;
-    if (up) this.#close(service, false);
-    else this.#open(service);
+    if (up) this.close(service, false);
+    else this.open(service);
   }
 
   /** The horizon is reached: it cuts off the outages under way. */
   cutOff(): void {
-    for (let service = 0; service < this.#downSince.length; service++) this.#close(service, true);
+    for (let service = 0; service < this.downSince.length; service++) this.close(service, true);
   }
 
   /** Of what has ended so far: the `FIGURES` of all services, one kind after the other. No copy. */
   counted(): Float64Array {
-    return this.#counted;
+    return this.figures;
   }
 
   /** Writes the totals. */
   end(): void {
-    const observed = this.#model.horizon - this.#model.warmUp;
-    for (let service = 0; service < this.#downSince.length; service++) {
+    const observed = this.model.horizon - this.model.warmUp;
+    for (let service = 0; service < this.downSince.length; service++) {
       const row = this.totals.add();
       const { columns } = this.totals;
       columns.service[row] = service;
       columns.observed_s[row] = observed;
-      columns.downtime_s[row] = this.#downtime[service];
-      columns.outages[row] = this.#count[service];
-      columns.longest_outage_s[row] = this.#longest[service];
+      columns.downtime_s[row] = this.downtime[service];
+      columns.outages[row] = this.count[service];
+      columns.longest_outage_s[row] = this.longest[service];
     }
   }
 
-  #open(service: number): void {
-    this.#downSince[service] = this.#engine.queue.now;
-    this.#incident[service] = this.#engine.queue.incident;
-    this.#incidents.serviceLost();
-    this.#blame.serviceDown(service);
+  private open(service: number): void {
+    this.downSince[service] = this.engine.queue.now;
+    this.incident[service] = this.engine.queue.incident;
+    this.incidents.serviceLost();
+    this.blame.serviceDown(service);
   }
 
-  #close(service: number, censored: boolean): void {
-    if (this.#downSince[service] === UP) return;
-    const start = Math.max(this.#downSince[service], this.#model.warmUp);
-    const duration = this.#engine.queue.now - start;
-    this.#downSince[service] = UP;
-    this.#blame.serviceUp(service);
-    if (!censored) this.#incidents.serviceBack(this.#incident[service]);
-    const { weight, branch } = this.#path;
+  private close(service: number, censored: boolean): void {
+    if (this.downSince[service] === UP) return;
+    const start = Math.max(this.downSince[service], this.model.warmUp);
+    const duration = this.engine.queue.now - start;
+    this.downSince[service] = UP;
+    this.blame.serviceUp(service);
+    if (!censored) this.incidents.serviceBack(this.incident[service]);
+    const { weight, branch } = this.path;
     if (!(duration > 0) || weight === 0) return;
-    const outage = this.#number[0]++;
-    this.#blame.writeChains(service, outage);
-    this.#downtime[service] += weight * duration;
-    this.#count[service] += weight;
-    if (duration > this.#longest[service]) this.#longest[service] = duration;
+    const outage = this.number[0]++;
+    this.blame.writeChains(service, outage);
+    this.downtime[service] += weight * duration;
+    this.count[service] += weight;
+    if (duration > this.longest[service]) this.longest[service] = duration;
     const row = this.outages.add();
     const { columns } = this.outages;
-    const incident = this.#incident[service];
+    const incident = this.incident[service];
     columns.branch[row] = branch;
     columns.weight[row] = weight;
     columns.outage[row] = outage;
@@ -126,14 +126,14 @@ export class Availability implements Partial<Events> {
     columns.start_s[row] = start;
     columns.duration_s[row] = duration;
     columns.incident[row] = incident;
-    columns.cause[row] = this.#incidents.causeOf(incident);
-    if (this.#software.size > 0 && !this.#software.has(columns.cause[row]))
-      this.#ofInfrastructure[service] += weight * duration;
-    columns.part[row] = this.#incidents.partOf(incident);
+    columns.cause[row] = this.incidents.causeOf(incident);
+    if (this.software.size > 0 && !this.software.has(columns.cause[row]))
+      this.ofInfrastructure[service] += weight * duration;
+    columns.part[row] = this.incidents.partOf(incident);
     columns.censored[row] = censored ? 1 : 0;
-    columns.contributing[row] = this.#blame.contributors(service);
+    columns.contributing[row] = this.blame.contributors(service);
     for (let phase = 0; phase < PHASE_COLUMNS.length; phase++) {
-      const seconds = this.#blame.secondsIn(service, phase);
+      const seconds = this.blame.secondsIn(service, phase);
       if (seconds > 0) columns[PHASE_COLUMNS[phase]][row] = seconds;
     }
   }

@@ -27,167 +27,167 @@ import { Waiting } from "./waiting.ts";
 export class Blame {
   readonly chains = new ColumnLog(CHAINS);
   readonly parts = new ColumnLog(PARTS);
-  readonly #model: Model;
-  readonly #engine: Engine;
-  readonly #parts: Parts;
-  readonly #incidents: Incidents;
-  readonly #partTimes: PartTimes;
-  readonly #terms: Terms;
-  readonly #tree: FaultTree;
-  readonly #counterfactual: Counterfactual;
-  readonly #waiting: Waiting;
-  readonly #causal: CausalChains;
-  readonly #path: Path;
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly numbering: Parts;
+  private readonly incidents: Incidents;
+  private readonly partTimes: PartTimes;
+  private readonly terms: Terms;
+  private readonly tree: FaultTree;
+  private readonly counterfactual: Counterfactual;
+  private readonly waiting: Waiting;
+  private readonly causal: CausalChains;
+  private readonly path: Path;
 
   /** By service: 1 while it is down, and the seconds of its current outage by phase. How many are down. */
-  readonly #isDown: Uint8Array;
+  private readonly isDown: Uint8Array;
   /** By service: 1 until its outage has been looked at; the incident that set the outage off. */
-  readonly #isNew: Uint8Array;
-  readonly #trigger: Int32Array;
-  readonly #phases: Float64Array;
-  readonly #downCount: Int32Array;
+  private readonly isNew: Uint8Array;
+  private readonly trigger: Int32Array;
+  private readonly phases: Float64Array;
+  private readonly downCount: Int32Array;
   /** Time up to which everything is booked, s. */
-  readonly #bookedTo: Float64Array;
-  readonly #times: BookedTimes;
+  private readonly bookedTo: Float64Array;
+  private readonly times: BookedTimes;
 
   /** Parts found to blame for one service at one moment; `marked` keeps each from being taken twice. */
-  readonly #found: Int32Array;
-  #foundCount = 0;
-  readonly #marked: Uint8Array;
+  private readonly found: Int32Array;
+  private foundCount = 0;
+  private readonly marked: Uint8Array;
   /** By part found: its incident. */
-  readonly #incidentFound: Int32Array;
+  private readonly incidentFound: Int32Array;
   /** The chains that were found, one after the other: incident, length, parts. */
-  #chains: number[] = [];
-  readonly #keepChain: Finder = (incident, chain, depth) => {
-    const part = this.#incidents.partOf(incident);
-    if (this.#marked[part] === 0) this.#incidentFound[part] = incident;
-    else if (this.#incidentFound[part] === incident) return;
-    this.#keepCulprit(part);
-    this.#chains.push(incident, depth);
-    for (let i = 0; i < depth; i++) this.#chains.push(chain[i]);
+  private chainsFound: number[] = [];
+  private readonly keepChain: Finder = (incident, chain, depth) => {
+    const part = this.incidents.partOf(incident);
+    if (this.marked[part] === 0) this.incidentFound[part] = incident;
+    else if (this.incidentFound[part] === incident) return;
+    this.keepCulprit(part);
+    this.chainsFound.push(incident, depth);
+    for (let i = 0; i < depth; i++) this.chainsFound.push(chain[i]);
   };
-  readonly #keepPart: Finder = (incident) => this.#keepCulprit(this.#incidents.partOf(incident));
-  readonly #keepCulprit = (part: number) => {
-    if (this.#marked[part] === 1) return;
-    this.#marked[part] = 1;
-    this.#found[this.#foundCount++] = part;
+  private readonly keepPart: Finder = (incident) => this.keepCulprit(this.incidents.partOf(incident));
+  private readonly keepCulprit = (part: number) => {
+    if (this.marked[part] === 1) return;
+    this.marked[part] = 1;
+    this.found[this.foundCount++] = part;
   };
 
   constructor(context: Context, reasons: Reasons, incidents: Incidents, partTimes: PartTimes) {
     const { model, engine, state, parts, path } = context;
-    this.#model = model;
-    this.#engine = engine;
-    this.#parts = parts;
-    this.#path = path;
-    this.#incidents = incidents;
-    this.#partTimes = partTimes;
+    this.model = model;
+    this.engine = engine;
+    this.numbering = parts;
+    this.path = path;
+    this.incidents = incidents;
+    this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
     const culprits = new Culprits(context, reasons, incidents);
-    this.#terms = new Terms(model, parts, reasons, {
+    this.terms = new Terms(model, parts, reasons, {
       culpritOf: (part) => culprits.of(part),
-      phaseOf: (part) => this.#waiting.phaseOfPart(part),
+      phaseOf: (part) => this.waiting.phaseOfPart(part),
     });
-    this.#tree = new FaultTree(model, parts, state, reasons, this.#terms);
-    this.#counterfactual = new Counterfactual(model, parts, state, reasons, this.#terms, partOf);
-    this.#waiting = new Waiting(model, parts, state, reasons, this.#terms);
+    this.tree = new FaultTree(model, parts, state, reasons, this.terms);
+    this.counterfactual = new Counterfactual(model, parts, state, reasons, this.terms, partOf);
+    this.waiting = new Waiting(model, parts, state, reasons, this.terms);
     const partCount = partNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;
-    this.#causal = new CausalChains(arrays, services);
-    this.#isDown = arrays.uint8(services);
-    this.#isNew = arrays.uint8(services);
-    this.#trigger = arrays.int32(services);
-    this.#phases = arrays.float64(services * PHASES.length);
-    this.#downCount = arrays.int32(1);
-    this.#bookedTo = arrays.float64(1);
-    this.#times = new BookedTimes(context);
-    this.#found = new Int32Array(partCount);
-    this.#marked = new Uint8Array(partCount);
-    this.#incidentFound = new Int32Array(partCount);
+    this.causal = new CausalChains(arrays, services);
+    this.isDown = arrays.uint8(services);
+    this.isNew = arrays.uint8(services);
+    this.trigger = arrays.int32(services);
+    this.phases = arrays.float64(services * PHASES.length);
+    this.downCount = arrays.int32(1);
+    this.bookedTo = arrays.float64(1);
+    this.times = new BookedTimes(context);
+    this.found = new Int32Array(partCount);
+    this.marked = new Uint8Array(partCount);
+    this.incidentFound = new Int32Array(partCount);
   }
 
   /** Books the time since the last change; to be called before anything that matters here changes. */
   settle(): void {
-    if (this.#downCount[0] > 0 && this.#engine.queue.now > this.#bookedTo[0]) this.#bookAll();
+    if (this.downCount[0] > 0 && this.engine.queue.now > this.bookedTo[0]) this.bookAll();
   }
 
-  #bookAll(): void {
-    const { now } = this.#engine.queue;
-    const from = this.#bookedTo[0];
-    this.#bookedTo[0] = now;
-    this.#terms.update();
-    for (let service = 0; service < this.#isDown.length; service++) {
-      if (this.#isDown[service] === 1 && this.#isNew[service] === 1) this.#findChains(service);
+  private bookAll(): void {
+    const { now } = this.engine.queue;
+    const from = this.bookedTo[0];
+    this.bookedTo[0] = now;
+    this.terms.update();
+    for (let service = 0; service < this.isDown.length; service++) {
+      if (this.isDown[service] === 1 && this.isNew[service] === 1) this.findChains(service);
     }
-    const elapsed = now - Math.max(from, this.#model.warmUp);
+    const elapsed = now - Math.max(from, this.model.warmUp);
     if (!(elapsed > 0)) return;
-    for (let service = 0; service < this.#isDown.length; service++) {
-      if (this.#isDown[service] === 1) this.#book(service, elapsed);
+    for (let service = 0; service < this.isDown.length; service++) {
+      if (this.isDown[service] === 1) this.book(service, elapsed);
     }
   }
 
   serviceDown(service: number): void {
-    this.#isDown[service] = 1;
-    this.#downCount[0]++;
-    this.#bookedTo[0] = this.#engine.queue.now;
-    this.#phases.fill(0, service * PHASES.length, (service + 1) * PHASES.length);
-    this.#isNew[service] = 1;
-    this.#trigger[service] = this.#engine.queue.incident;
-    this.#causal.begin(service);
+    this.isDown[service] = 1;
+    this.downCount[0]++;
+    this.bookedTo[0] = this.engine.queue.now;
+    this.phases.fill(0, service * PHASES.length, (service + 1) * PHASES.length);
+    this.isNew[service] = 1;
+    this.trigger[service] = this.engine.queue.incident;
+    this.causal.begin(service);
   }
 
   /** An outage is over, or the horizon cuts it off; it counts as often as the path it ends on. */
   serviceUp(service: number): void {
-    if (this.#isDown[service] === 0) return;
-    this.#isDown[service] = 0;
-    this.#downCount[0]--;
-    this.#times.close(service, this.#path.weight);
+    if (this.isDown[service] === 0) return;
+    this.isDown[service] = 0;
+    this.downCount[0]--;
+    this.times.close(service, this.path.weight);
   }
 
   /** Incidents that took part in taking a service down. */
   contributors(service: number): number {
-    return this.#causal.count(service);
+    return this.causal.count(service);
   }
 
   /** Seconds of the current outage of a service spent in a phase. */
   secondsIn(service: number, phase: number): number {
-    return this.#phases[service * PHASES.length + phase];
+    return this.phases[service * PHASES.length + phase];
   }
 
   /** Writes the chains that led to an outage of a service, which is over. */
   writeChains(service: number, outage: number): void {
-    for (let chain = 0; chain < this.#causal.count(service); chain++) {
-      const incident = this.#causal.incidentOf(service, chain);
-      const part = this.#incidents.partOf(incident);
-      const length = this.#causal.lengthOf(service, chain);
+    for (let chain = 0; chain < this.causal.count(service); chain++) {
+      const incident = this.causal.incidentOf(service, chain);
+      const part = this.incidents.partOf(incident);
+      const length = this.causal.lengthOf(service, chain);
       let step = 0;
-      if (this.#causal.partAt(service, chain, length - 1) !== part) {
-        this.#writeStep(outage, incident, step++, part);
+      if (this.causal.partAt(service, chain, length - 1) !== part) {
+        this.writeStep(outage, incident, step++, part);
       }
       for (let i = length - 1; i >= 0; i--) {
-        this.#writeStep(outage, incident, step++, this.#causal.partAt(service, chain, i));
+        this.writeStep(outage, incident, step++, this.causal.partAt(service, chain, i));
       }
     }
   }
 
   /** The horizon is reached: one row per part that failed, and one per service it had a part in taking down. */
   end(): void {
-    const services = this.#model.services.length;
+    const services = this.model.services.length;
     if (services === 0) return;
-    for (const part of this.#times.parts) {
-      const failed = this.#partTimes.failedTime(part);
-      if (failed > 0) this.#writePart(part, NONE, failed, 0, 0, 0);
+    for (const part of this.times.parts) {
+      const failed = this.partTimes.failedTime(part);
+      if (failed > 0) this.writePart(part, NONE, failed, 0, 0, 0);
       for (let service = 0; service < services; service++) {
-        const contributing = this.#times.total(CONTRIBUTING, service, part);
+        const contributing = this.times.total(CONTRIBUTING, service, part);
         if (contributing === 0) continue;
-        const critical = this.#times.total(CRITICAL, service, part);
-        this.#writePart(
+        const critical = this.times.total(CRITICAL, service, part);
+        this.writePart(
           part,
           service,
           failed,
           contributing,
           critical,
-          this.#times.total(DIRECT, service, part),
+          this.times.total(DIRECT, service, part),
         );
       }
     }
@@ -197,55 +197,55 @@ export class Blame {
    * Looks at an outage when all that happens at its first instant has happened: chains from the root causes that were needed
    * together, the later ones rather than the earlier, and the one that set it off.
    */
-  #findChains(service: number): void {
-    this.#isNew[service] = 0;
-    const trigger = this.#trigger[service];
+  private findChains(service: number): void {
+    this.isNew[service] = 0;
+    const trigger = this.trigger[service];
     const chains: number[] = [];
-    this.#chains = chains;
-    this.#findParts(service, this.#keepChain);
-    const found = this.#found.subarray(0, this.#foundCount);
-    found.sort((a, b) => this.#incidentFound[a] - this.#incidentFound[b]);
-    const last = trigger === NONE ? NONE : this.#incidents.partOf(trigger);
-    const needed = this.#counterfactual.keepNeeded(found, last, service);
-    for (let i = 0; i < needed; i++) this.#marked[this.#found[i]] = 1;
-    this.#causal.begin(service);
+    this.chainsFound = chains;
+    this.findParts(service, this.keepChain);
+    const found = this.found.subarray(0, this.foundCount);
+    found.sort((a, b) => this.incidentFound[a] - this.incidentFound[b]);
+    const last = trigger === NONE ? NONE : this.incidents.partOf(trigger);
+    const needed = this.counterfactual.keepNeeded(found, last, service);
+    for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 1;
+    this.causal.begin(service);
     for (let at = 0; at < chains.length; at += 2 + chains[at + 1]) {
       const incident = chains[at];
-      if (this.#marked[this.#incidents.partOf(incident)] === 1)
-        this.#causal.keep(incident, chains, at + 2, chains[at + 1]);
+      if (this.marked[this.incidents.partOf(incident)] === 1)
+        this.causal.keep(incident, chains, at + 2, chains[at + 1]);
     }
-    this.#causal.end(trigger, this.#parts.firstService + service);
-    for (let i = 0; i < needed; i++) this.#marked[this.#found[i]] = 0;
+    this.causal.end(trigger, this.numbering.firstService + service);
+    for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 0;
   }
 
   /** Puts the parts to blame for a service that is down into `found`. */
-  #findParts(service: number, find: Finder, blame?: (culprit: number) => void): void {
-    this.#foundCount = 0;
-    this.#tree.visit(service, find, blame);
-    for (let i = 0; i < this.#foundCount; i++) this.#marked[this.#found[i]] = 0;
+  private findParts(service: number, find: Finder, blame?: (culprit: number) => void): void {
+    this.foundCount = 0;
+    this.tree.visit(service, find, blame);
+    for (let i = 0; i < this.foundCount; i++) this.marked[this.found[i]] = 0;
   }
 
-  #book(service: number, elapsed: number): void {
-    this.#phases[service * PHASES.length + this.#waiting.phaseOf(service)] += elapsed;
-    this.#findParts(service, this.#keepPart, this.#keepCulprit);
-    for (let i = 0; i < this.#foundCount; i++) {
-      const part = this.#found[i];
-      const isCritical = this.#counterfactual.isUpWithout(part, service);
-      this.#times.book(service, part, elapsed, isCritical, isCritical && this.#partTimes.isFailed(part));
+  private book(service: number, elapsed: number): void {
+    this.phases[service * PHASES.length + this.waiting.phaseOf(service)] += elapsed;
+    this.findParts(service, this.keepPart, this.keepCulprit);
+    for (let i = 0; i < this.foundCount; i++) {
+      const part = this.found[i];
+      const isCritical = this.counterfactual.isUpWithout(part, service);
+      this.times.book(service, part, elapsed, isCritical, isCritical && this.partTimes.isFailed(part));
     }
   }
 
-  #writeStep(outage: number, incident: number, step: number, part: number): void {
+  private writeStep(outage: number, incident: number, step: number, part: number): void {
     const row = this.chains.add();
     const { columns } = this.chains;
     columns.outage[row] = outage;
     columns.incident[row] = incident;
-    columns.cause[row] = this.#incidents.causeOf(incident);
+    columns.cause[row] = this.incidents.causeOf(incident);
     columns.step[row] = step;
     columns.part[row] = part;
   }
 
-  #writePart(
+  private writePart(
     part: number,
     service: number,
     failed: number,

@@ -19,12 +19,12 @@ const WIDTH = TIMES + 1;
 export class BookedTimes {
   /** Those with which an incident can begin: of instances only those that fail, are worked on or in a script. Each has an account with each service. */
   readonly parts: readonly number[];
-  readonly #positionOf: Int32Array;
-  readonly #journal: Journal;
-  readonly #outage: Float64Array;
+  private readonly positionOf: Int32Array;
+  private readonly journal: Journal;
+  private readonly outage: Float64Array;
   /** By service: the account opened last in its outage. */
-  readonly #last: Int32Array;
-  readonly #all: Float64Array;
+  private readonly last: Int32Array;
+  private readonly all: Float64Array;
 
   constructor({ model, engine, parts }: Context) {
     const instances = new Set([
@@ -39,26 +39,26 @@ export class BookedTimes {
       (part) =>
         part < parts.firstInstance || part >= parts.firstDomain || instances.has(part - parts.firstInstance),
     );
-    this.#positionOf = new Int32Array(all.length);
+    this.positionOf = new Int32Array(all.length);
     this.parts.forEach((part, position) => {
-      this.#positionOf[part] = position;
+      this.positionOf[part] = position;
     });
     const accounts = model.services.length * this.parts.length;
-    this.#journal = engine.arrays.journal(accounts, WIDTH);
-    this.#outage = this.#journal.float64();
-    this.#last = engine.arrays.int32(model.services.length).fill(NONE);
-    this.#all = engine.counts.float64(TIMES * accounts);
+    this.journal = engine.arrays.journal(accounts, WIDTH);
+    this.outage = this.journal.float64();
+    this.last = engine.arrays.int32(model.services.length).fill(NONE);
+    this.all = engine.counts.float64(TIMES * accounts);
   }
 
   /** Books time of an outage of a service to a part. */
   book(service: number, part: number, elapsed: number, isCritical: boolean, isDirect: boolean): void {
-    const account = this.#accountOf(service, part);
-    const outage = this.#outage;
+    const account = this.accountOf(service, part);
+    const outage = this.outage;
     const at = WIDTH * account;
-    this.#journal.changing(account);
+    this.journal.changing(account);
     if (outage[at + CONTRIBUTING] === 0) {
-      outage[at + TIMES] = this.#last[service];
-      this.#last[service] = account;
+      outage[at + TIMES] = this.last[service];
+      this.last[service] = account;
     }
     outage[at + CONTRIBUTING] += elapsed;
     if (isCritical) outage[at + CRITICAL] += elapsed;
@@ -67,23 +67,23 @@ export class BookedTimes {
 
   /** The outage of a service is over and counts so often. */
   close(service: number, weight: number): void {
-    const outage = this.#outage;
-    for (let account = this.#last[service]; account !== NONE; account = outage[WIDTH * account + TIMES] | 0) {
-      this.#journal.changing(account);
+    const outage = this.outage;
+    for (let account = this.last[service]; account !== NONE; account = outage[WIDTH * account + TIMES] | 0) {
+      this.journal.changing(account);
       for (let time = 0; time < TIMES; time++) {
-        this.#all[TIMES * account + time] += weight * outage[WIDTH * account + time];
+        this.all[TIMES * account + time] += weight * outage[WIDTH * account + time];
         outage[WIDTH * account + time] = 0;
       }
     }
-    this.#last[service] = NONE;
+    this.last[service] = NONE;
   }
 
   /** One of the times, of all outages that are over. */
   total(time: number, service: number, part: number): number {
-    return this.#all[TIMES * this.#accountOf(service, part) + time];
+    return this.all[TIMES * this.accountOf(service, part) + time];
   }
 
-  #accountOf(service: number, part: number): number {
-    return service * this.parts.length + this.#positionOf[part];
+  private accountOf(service: number, part: number): number {
+    return service * this.parts.length + this.positionOf[part];
   }
 }

@@ -37,25 +37,25 @@ const OF_INSTANCE = [
 
 export class Conditions {
   readonly listener: Partial<Events>;
-  readonly #context: Context;
-  readonly #reasons: Reasons;
+  private readonly context: Context;
+  private readonly reasons: Reasons;
   /** As far as it has been recorded. */
-  readonly #known: Moment;
+  private readonly known: Moment;
   /** By instance: 1 from the start of a migration, which may have waited for its turn, to its end. */
-  readonly #isMigrating: Uint8Array;
-  readonly #touched = new Set<number>();
-  #rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
+  private readonly isMigrating: Uint8Array;
+  private readonly touched = new Set<number>();
+  private rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
 
   /** To be called before the engine is sealed. */
   constructor(context: Context, reasons: Reasons) {
-    this.#context = context;
-    this.#reasons = reasons;
+    this.context = context;
+    this.reasons = reasons;
     const { model, engine, parts, state } = context;
-    this.#known = {
+    this.known = {
       conditions: engine.arrays.uint8(parts.count),
       hosts: engine.arrays.int32(parts.count).fill(NONE),
     };
-    const touch = (part: number) => void this.#touched.add(part);
+    const touch = (part: number) => void this.touched.add(part);
     const touchInstance = (instance: number) => touch(parts.firstInstance + instance);
     const touchOwner = (process: number) => touch(parts.ownerOf(model.processes[process]));
     const touchHost = (host: number) => {
@@ -63,9 +63,9 @@ export class Conditions {
       for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
         touchInstance(instance);
     };
-    this.#isMigrating = engine.arrays.uint8(model.instances.length);
+    this.isMigrating = engine.arrays.uint8(model.instances.length);
     const migrates = (flag: number) => (instance: number) => {
-      this.#isMigrating[instance] = flag;
+      this.isMigrating[instance] = flag;
       touchInstance(instance);
     };
     this.listener = {
@@ -82,39 +82,39 @@ export class Conditions {
   /** A replication has been brought up: changes are those from here on. */
   begin(): void {
     const { conditions, hosts } = this.moment();
-    this.#known.conditions.set(conditions);
-    this.#known.hosts.set(hosts);
+    this.known.conditions.set(conditions);
+    this.known.hosts.set(hosts);
     this.take();
   }
 
   /** Looks at every part. */
   moment(): Moment {
-    const { conditions, hosts } = this.#known;
+    const { conditions, hosts } = this.known;
     return {
-      conditions: conditions.map((_, part) => CONDITIONS.indexOf(this.#of(part))),
-      hosts: hosts.map((_, part) => this.#hostOf(part)),
+      conditions: conditions.map((_, part) => CONDITIONS.indexOf(this.of(part))),
+      hosts: hosts.map((_, part) => this.hostOf(part)),
     };
   }
 
   /** Notes what an event has changed, once all that follows from it at once has happened. */
   record(): void {
-    if (this.#touched.size === 0) return;
-    const { conditions, hosts } = this.#known;
-    for (const part of this.#touched) {
-      const condition = CONDITIONS.indexOf(this.#of(part));
-      const host = this.#hostOf(part);
+    if (this.touched.size === 0) return;
+    const { conditions, hosts } = this.known;
+    for (const part of this.touched) {
+      const condition = CONDITIONS.indexOf(this.of(part));
+      const host = this.hostOf(part);
       if (condition === conditions[part] && host === hosts[part]) continue;
       conditions[part] = condition;
       hosts[part] = host;
-      this.#rows.push([this.#context.engine.queue.now, part, condition, host]);
+      this.rows.push([this.context.engine.queue.now, part, condition, host]);
     }
-    this.#touched.clear();
+    this.touched.clear();
   }
 
   /** The changes since the last call. */
   take(): MomentChanges {
-    const rows = this.#rows;
-    this.#rows = [];
+    const rows = this.rows;
+    this.rows = [];
     const column = (index: number) => rows.map((row) => row[index]);
     return {
       times: new Float64Array(column(0)),
@@ -124,22 +124,22 @@ export class Conditions {
     };
   }
 
-  #hostOf(part: number): number {
-    const { state, parts } = this.#context;
+  private hostOf(part: number): number {
+    const { state, parts } = this.context;
     if (part < parts.firstInstance || part >= parts.firstDomain) return NONE;
     const host = state.hostOf[part - parts.firstInstance];
-    return host === NONE ? this.#known.hosts[part] : host;
+    return host === NONE ? this.known.hosts[part] : host;
   }
 
-  #of(part: number): Condition {
-    const { firstInstance, firstDomain } = this.#context.parts;
-    if (part < firstInstance) return this.#ofHost(part);
-    if (part < firstDomain) return this.#ofInstance(part - firstInstance);
-    return this.#reasons.up[part] === 1 ? "up" : "down";
+  private of(part: number): Condition {
+    const { firstInstance, firstDomain } = this.context.parts;
+    if (part < firstInstance) return this.ofHost(part);
+    if (part < firstDomain) return this.ofInstance(part - firstInstance);
+    return this.reasons.up[part] === 1 ? "up" : "down";
   }
 
-  #ofHost(host: number): Condition {
-    const { state } = this.#context;
+  private ofHost(host: number): Condition {
+    const { state } = this.context;
     if (state.hostPhase[host] !== HOST_UP) return OF_HOST_PHASE[state.hostPhase[host]];
     if (state.isCutOff(host)) return "cut-off";
     if (state.stalled[host] === 1) return "stalled";
@@ -148,18 +148,18 @@ export class Conditions {
     return state.networkShare[host] < 1 || state.cpuShare[host] < 1 ? "slow" : "up";
   }
 
-  #ofInstance(instance: number): Condition {
-    const { state } = this.#context;
+  private ofInstance(instance: number): Condition {
+    const { state } = this.context;
     if (state.phase[instance] === OFF) return "off";
     if (state.phase[instance] === STARTING) return "starting";
-    if (state.phase[instance] === LOST) return this.#ofLost(instance);
-    if (state.available[instance] === 1) return this.#isMigrating[instance] === 0 ? "up" : "migrating";
+    if (state.phase[instance] === LOST) return this.ofLost(instance);
+    if (state.available[instance] === 1) return this.isMigrating[instance] === 0 ? "up" : "migrating";
     if (state.faults[instance] > 0) return "down";
     return state.isCutOff(state.hostOf[instance]) ? "cut-off" : "stalled";
   }
 
-  #ofLost(instance: number): Condition {
-    const phase = this.#reasons.instancePhase[instance];
+  private ofLost(instance: number): Condition {
+    const phase = this.reasons.instancePhase[instance];
     if (phase === DETECTION) return "lost";
     if (phase === OPERATOR) return "needs-people";
     return phase === RESTART ? "queued" : "stranded";

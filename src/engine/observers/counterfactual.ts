@@ -14,26 +14,26 @@ import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHA
 import type { Terms } from "./terms.ts";
 
 export class Counterfactual {
-  readonly #model: Model;
-  readonly #parts: Parts;
-  readonly #state: ClusterState;
-  readonly #reasons: Reasons;
-  readonly #terms: Terms;
-  readonly #partOf: (incident: number) => number;
+  private readonly model: Model;
+  private readonly parts: Parts;
+  private readonly state: ClusterState;
+  private readonly reasons: Reasons;
+  private readonly terms: Terms;
+  private readonly partOf: (incident: number) => number;
   /** By part: the last question in which it was found up, and the last pass that asked for it. Until answered it counts as down. */
-  readonly #upIn: Float64Array;
-  readonly #asked: Float64Array;
-  #question = 0;
-  #stamp = 0;
+  private readonly upIn: Float64Array;
+  private readonly asked: Float64Array;
+  private question = 0;
+  private stamp = 0;
   /** By part: the last pass that relied on its being down. Whether one of these has turned out to be up. */
-  readonly #takenAsDown: Float64Array;
-  #wasWrong = false;
+  private readonly takenAsDown: Float64Array;
+  private wasWrong = false;
   /** By part: 1 for those taken as if they had never failed. */
-  readonly #excused: Uint8Array;
-  readonly #excusedParts: number[] = [];
+  private readonly excused: Uint8Array;
+  private readonly excusedParts: number[] = [];
   /** By cluster: whether there would be more room, in the pass with this stamp. */
-  readonly #roomAsked: Float64Array;
-  readonly #roomAnswer: Uint8Array;
+  private readonly roomAsked: Float64Array;
+  private readonly roomAnswer: Uint8Array;
 
   /** `partOf` is the part whose failure began an incident. */
   constructor(
@@ -44,25 +44,25 @@ export class Counterfactual {
     terms: Terms,
     partOf: (incident: number) => number,
   ) {
-    this.#model = model;
-    this.#parts = parts;
-    this.#state = state;
-    this.#reasons = reasons;
-    this.#terms = terms;
-    this.#partOf = partOf;
-    this.#asked = new Float64Array(parts.count);
-    this.#upIn = new Float64Array(parts.count);
-    this.#takenAsDown = new Float64Array(parts.count);
-    this.#excused = new Uint8Array(partNames(model).length);
-    this.#roomAsked = new Float64Array(model.clusters.length);
-    this.#roomAnswer = new Uint8Array(model.clusters.length);
+    this.model = model;
+    this.parts = parts;
+    this.state = state;
+    this.reasons = reasons;
+    this.terms = terms;
+    this.partOf = partOf;
+    this.asked = new Float64Array(parts.count);
+    this.upIn = new Float64Array(parts.count);
+    this.takenAsDown = new Float64Array(parts.count);
+    this.excused = new Uint8Array(partNames(model).length);
+    this.roomAsked = new Float64Array(model.clusters.length);
+    this.roomAnswer = new Uint8Array(model.clusters.length);
   }
 
   /** Whether a service would be up without the failures of one part. */
   isUpWithout(part: number, service: number): boolean {
-    this.#excuse(part);
-    const isUp = this.#ask(service);
-    this.#accuseLast();
+    this.excuse(part);
+    const isUp = this.ask(service);
+    this.accuseLast();
     return isUp;
   }
 
@@ -73,189 +73,189 @@ export class Counterfactual {
   keepNeeded(parts: Int32Array, last: number, service: number): number {
     let kept = 0;
     for (const part of parts) {
-      this.#excuse(part);
-      if (part !== last && !this.#ask(service)) continue;
-      this.#accuseLast();
+      this.excuse(part);
+      if (part !== last && !this.ask(service)) continue;
+      this.accuseLast();
       parts[kept++] = part;
     }
-    while (this.#excusedParts.length > 0) this.#accuseLast();
+    while (this.excusedParts.length > 0) this.accuseLast();
     return kept;
   }
 
-  #excuse(part: number): void {
-    this.#excused[part] = 1;
-    this.#excusedParts.push(part);
+  private excuse(part: number): void {
+    this.excused[part] = 1;
+    this.excusedParts.push(part);
   }
 
-  #accuseLast(): void {
-    this.#excused[this.#excusedParts.pop() as number] = 0;
+  private accuseLast(): void {
+    this.excused[this.excusedParts.pop() as number] = 0;
   }
 
   /** Management may rest on instances that wait for management: a pass that was wrong about a part in such a circle is made again. */
-  #ask(service: number): boolean {
-    this.#question++;
+  private ask(service: number): boolean {
+    this.question++;
     do {
-      this.#stamp++;
-      this.#wasWrong = false;
-      if (this.#isUp(this.#parts.firstService + service)) return true;
-    } while (this.#wasWrong);
+      this.stamp++;
+      this.wasWrong = false;
+      if (this.isUp(this.parts.firstService + service)) return true;
+    } while (this.wasWrong);
     return false;
   }
 
-  #isUp(part: number): boolean {
-    if (this.#reasons.up[part] === 1 || this.#upIn[part] === this.#question) return true;
-    if (this.#asked[part] === this.#stamp) {
-      this.#takenAsDown[part] = this.#stamp;
+  private isUp(part: number): boolean {
+    if (this.reasons.up[part] === 1 || this.upIn[part] === this.question) return true;
+    if (this.asked[part] === this.stamp) {
+      this.takenAsDown[part] = this.stamp;
       return false;
     }
-    this.#asked[part] = this.#stamp;
-    if (!this.#wouldBeUp(part)) return false;
-    this.#upIn[part] = this.#question;
-    this.#wasWrong ||= this.#takenAsDown[part] === this.#stamp;
+    this.asked[part] = this.stamp;
+    if (!this.wouldBeUp(part)) return false;
+    this.upIn[part] = this.question;
+    this.wasWrong ||= this.takenAsDown[part] === this.stamp;
     return true;
   }
 
-  #wouldBeUp(part: number): boolean {
-    const { firstInstance, firstDomain, firstQuorum, firstService } = this.#parts;
-    if (part < firstInstance) return this.#isHostUp(part);
-    if (part < firstDomain) return this.#isInstanceUp(part - firstInstance);
-    if (part < firstQuorum) return this.#isDomainUp(part - firstDomain);
-    if (part < firstService) return this.#isQuorumUp(part - firstQuorum);
-    return this.#isServiceUp(part - firstService);
+  private wouldBeUp(part: number): boolean {
+    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
+    if (part < firstInstance) return this.isHostUp(part);
+    if (part < firstDomain) return this.isInstanceUp(part - firstInstance);
+    if (part < firstQuorum) return this.isDomainUp(part - firstDomain);
+    if (part < firstService) return this.isQuorumUp(part - firstQuorum);
+    return this.isServiceUp(part - firstService);
   }
 
-  #isServiceUp(service: number): boolean {
-    if (!this.#areProcessesBlamed(this.#reasons.processesOfService, service)) return false;
-    for (const term of this.#terms.of(service)) {
+  private isServiceUp(service: number): boolean {
+    if (!this.areProcessesBlamed(this.reasons.processesOfService, service)) return false;
+    for (const term of this.terms.of(service)) {
       let { lacking } = term;
       if (lacking <= 0) continue;
-      for (const part of this.#excusedParts) lacking -= term.keptBy.get(part) ?? 0;
+      for (const part of this.excusedParts) lacking -= term.keptBy.get(part) ?? 0;
       const { tangled } = term;
-      for (let i = 0; i < tangled.length && lacking > 0; i++) if (this.#isUp(tangled[i])) lacking--;
+      for (let i = 0; i < tangled.length && lacking > 0; i++) if (this.isUp(tangled[i])) lacking--;
       if (lacking > 0) return false;
     }
     return true;
   }
 
-  #isQuorumUp(quorum: number): boolean {
-    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.#reasons;
-    if (dataIncident[quorum] !== NONE && !this.#isBlamed(dataIncident[quorum])) return false;
+  private isQuorumUp(quorum: number): boolean {
+    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
+    if (dataIncident[quorum] !== NONE && !this.isBlamed(dataIncident[quorum])) return false;
     const first = firstMember[quorum];
     const end = firstMember[quorum + 1];
     let now = 0;
     let without = 0;
     for (let member = first; member < end; member++) {
-      if (this.#reasons.canVote(member)) now++;
-      if (this.#reasons.isIn[member] === 0) continue;
-      const hasDisk = diskIncident[member] === NONE || this.#isBlamed(diskIncident[member]);
-      if (hasDisk && this.#isUp(memberPart[member])) without++;
+      if (this.reasons.canVote(member)) now++;
+      if (this.reasons.isIn[member] === 0) continue;
+      const hasDisk = diskIncident[member] === NONE || this.isBlamed(diskIncident[member]);
+      if (hasDisk && this.isUp(memberPart[member])) without++;
     }
-    const majority = this.#reasons.majorityOf(quorum);
+    const majority = this.reasons.majorityOf(quorum);
     if (now < majority) return without >= majority;
-    return this.#isBlamed(downIncident[this.#parts.firstQuorum + quorum]);
+    return this.isBlamed(downIncident[this.parts.firstQuorum + quorum]);
   }
 
-  #isInstanceUp(instance: number): boolean {
-    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.#reasons;
+  private isInstanceUp(instance: number): boolean {
+    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
     const host = instanceHost[instance];
-    if (!this.#areProcessesBlamed(this.#reasons.processesOfInstance, instance)) return false;
+    if (!this.areProcessesBlamed(this.reasons.processesOfInstance, instance)) return false;
     if (instancePhase[instance] <= MAINTENANCE && instanceIncident[instance] !== NONE) {
-      const isItsHostBack = host === NONE || this.#isUp(host);
-      if (this.#isBlamed(instanceIncident[instance]))
-        return isItsHostBack || !this.#reasons.waitsForItsHost(instance);
-      if (this.#reasons.waitsForItsHost(instance))
-        return host !== NONE && this.#reasons.up[host] === 0 && isItsHostBack;
-      if (this.#reasons.waitsForManagement(instance)) return this.#isManagementUp(instance);
-      if (instancePhase[instance] === STORAGE) return this.#isVolumeNearer(instance);
-      return instancePhase[instance] === CAPACITY && this.#isThereMoreRoom(instance);
+      const isItsHostBack = host === NONE || this.isUp(host);
+      if (this.isBlamed(instanceIncident[instance]))
+        return isItsHostBack || !this.reasons.waitsForItsHost(instance);
+      if (this.reasons.waitsForItsHost(instance))
+        return host !== NONE && this.reasons.up[host] === 0 && isItsHostBack;
+      if (this.reasons.waitsForManagement(instance)) return this.isManagementUp(instance);
+      if (instancePhase[instance] === STORAGE) return this.isVolumeNearer(instance);
+      return instancePhase[instance] === CAPACITY && this.isThereMoreRoom(instance);
     }
-    const by = this.#reasons.unavailableBy(instance);
+    const by = this.reasons.unavailableBy(instance);
     if (by === BY_FAULT) return true;
-    if (by === BY_HOST) return host !== NONE && this.#isUp(host);
-    if (by === BY_STALL) return host !== NONE && this.#areReasonsGone(host, this.#reasons.stalledBy, STALLED);
-    if (by === BY_VOLUME && this.#isVolumeNearer(instance)) return true;
-    return this.#isBlamed(downIncident[this.#parts.firstInstance + instance]);
+    if (by === BY_HOST) return host !== NONE && this.isUp(host);
+    if (by === BY_STALL) return host !== NONE && this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
+    if (by === BY_VOLUME && this.isVolumeNearer(instance)) return true;
+    return this.isBlamed(downIncident[this.parts.firstInstance + instance]);
   }
 
   /** One more of what its volume lacks would be there: taken as enough, as a volume goes with the last that it can spare. */
-  #isVolumeNearer(instance: number): boolean {
-    const backend = this.#reasons.backendOf(instance);
-    if (backend !== NONE && this.#reasons.up[backend] === 0) return this.#isUp(backend);
-    return this.#reasons.holdersDown(instance).some((part) => this.#isUp(part));
+  private isVolumeNearer(instance: number): boolean {
+    const backend = this.reasons.backendOf(instance);
+    if (backend !== NONE && this.reasons.up[backend] === 0) return this.isUp(backend);
+    return this.reasons.holdersDown(instance).some((part) => this.isUp(part));
   }
 
-  #isManagementUp(instance: number): boolean {
-    const { management } = this.#model.clusters[this.#state.clusterOf(instance)];
-    return this.#isUp(this.#parts.firstService + management);
+  private isManagementUp(instance: number): boolean {
+    const { management } = this.model.clusters[this.state.clusterOf(instance)];
+    return this.isUp(this.parts.firstService + management);
   }
 
   /** One more host of the cluster would be up, with its storage: taken as enough for one instance. */
-  #isThereMoreRoom(instance: number): boolean {
-    const cluster = this.#state.clusterOf(instance);
-    if (this.#roomAsked[cluster] === this.#stamp) return this.#roomAnswer[cluster] === 1;
-    const isMore = this.#model.clusters[cluster].hosts.some((host) => {
-      const isStalled = this.#reasons.isStalled(host);
-      if (!isStalled && this.#reasons.up[host] === 1) return false;
-      return this.#isUp(host) && (!isStalled || this.#areReasonsGone(host, this.#reasons.stalledBy, STALLED));
+  private isThereMoreRoom(instance: number): boolean {
+    const cluster = this.state.clusterOf(instance);
+    if (this.roomAsked[cluster] === this.stamp) return this.roomAnswer[cluster] === 1;
+    const isMore = this.model.clusters[cluster].hosts.some((host) => {
+      const isStalled = this.reasons.isStalled(host);
+      if (!isStalled && this.reasons.up[host] === 1) return false;
+      return this.isUp(host) && (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STALLED));
     });
-    this.#roomAsked[cluster] = this.#stamp;
-    this.#roomAnswer[cluster] = isMore ? 1 : 0;
+    this.roomAsked[cluster] = this.stamp;
+    this.roomAnswer[cluster] = isMore ? 1 : 0;
     return isMore;
   }
 
-  #isHostUp(host: number): boolean {
-    if (!this.#areReasonsGone(host, this.#reasons.unreachableBy, UNREACHABLE)) return false;
-    const { nestedIn } = this.#model.hosts[host];
-    const outer = nestedIn === undefined ? NONE : this.#parts.firstInstance + nestedIn;
-    if (outer !== NONE && !this.#isUp(outer)) return false;
-    if (!this.#reasons.isOnItsWayBack(host) && this.#hasReason(host, outer)) return true;
-    return this.#isBlamed(this.#reasons.downIncident[host]);
+  private isHostUp(host: number): boolean {
+    if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE)) return false;
+    const { nestedIn } = this.model.hosts[host];
+    const outer = nestedIn === undefined ? NONE : this.parts.firstInstance + nestedIn;
+    if (outer !== NONE && !this.isUp(outer)) return false;
+    if (!this.reasons.isOnItsWayBack(host) && this.hasReason(host, outer)) return true;
+    return this.isBlamed(this.reasons.downIncident[host]);
   }
 
   /** Whether anything that is failed now keeps the host from being available. */
-  #hasReason(host: number, outer: number): boolean {
-    if (outer !== NONE && this.#reasons.up[outer] === 0) return true;
-    if (this.#reasons.felt(host).some(({ effect }) => UNREACHABLE.has(effect))) return true;
-    const { start, items } = this.#reasons.processesOfHost;
+  private hasReason(host: number, outer: number): boolean {
+    if (outer !== NONE && this.reasons.up[outer] === 0) return true;
+    if (this.reasons.felt(host).some(({ effect }) => UNREACHABLE.has(effect))) return true;
+    const { start, items } = this.reasons.processesOfHost;
     for (let i = start[host]; i < start[host + 1]; i++) {
-      if (this.#reasons.processIncident[items[i]] !== NONE) return true;
+      if (this.reasons.processIncident[items[i]] !== NONE) return true;
     }
     return false;
   }
 
   /** Nothing with one of these effects would keep the host from serving; `processes` are its own that have one. */
-  #areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
-    if (!this.#areProcessesBlamed(processes, host)) return false;
-    return this.#reasons
+  private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
+    if (!this.areProcessesBlamed(processes, host)) return false;
+    return this.reasons
       .felt(host)
-      .every((requirement) => !effects.has(requirement.effect) || this.#isMet(requirement));
+      .every((requirement) => !effects.has(requirement.effect) || this.isMet(requirement));
   }
 
-  #isDomainUp(domain: number): boolean {
-    if (this.#reasons.isStarting(domain))
-      return this.#isBlamed(this.#reasons.downIncident[this.#parts.firstDomain + domain]);
+  private isDomainUp(domain: number): boolean {
+    if (this.reasons.isStarting(domain))
+      return this.isBlamed(this.reasons.downIncident[this.parts.firstDomain + domain]);
     return (
-      this.#areProcessesBlamed(this.#reasons.processesOfDomain, domain) &&
-      this.#reasons.felt(this.#parts.firstDomain + domain).every((requirement) => this.#isMet(requirement))
+      this.areProcessesBlamed(this.reasons.processesOfDomain, domain) &&
+      this.reasons.felt(this.parts.firstDomain + domain).every((requirement) => this.isMet(requirement))
     );
   }
 
-  #areProcessesBlamed({ start, items }: Lists, owner: number): boolean {
-    const { processIncident } = this.#reasons;
+  private areProcessesBlamed({ start, items }: Lists, owner: number): boolean {
+    const { processIncident } = this.reasons;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const incident = processIncident[items[i]];
-      if (incident !== NONE && !this.#isBlamed(incident)) return false;
+      if (incident !== NONE && !this.isBlamed(incident)) return false;
     }
     return true;
   }
 
-  #isMet({ need, domains }: Requirement): boolean {
+  private isMet({ need, domains }: Requirement): boolean {
     let up = 0;
-    for (const domain of domains) if (this.#isUp(this.#parts.firstDomain + domain)) up++;
+    for (const domain of domains) if (this.isUp(this.parts.firstDomain + domain)) up++;
     return up >= need;
   }
 
-  #isBlamed(incident: number): boolean {
-    return incident !== NONE && this.#excused[this.#partOf(incident)] === 1;
+  private isBlamed(incident: number): boolean {
+    return incident !== NONE && this.excused[this.partOf(incident)] === 1;
   }
 }

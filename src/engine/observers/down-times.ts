@@ -16,20 +16,20 @@ export interface DownTime {
 
 /** For plain histories: it knows nothing of branches and snapshots. */
 export class DownTimes implements Partial<Events> {
-  readonly #context: Context;
-  readonly #withPlanned: boolean;
-  readonly #plannedCauses: ReadonlySet<number | undefined>;
-  readonly #open = new Map<number, DownTime>();
-  #causes: number[] = [];
-  #all: DownTime[] = [];
+  private readonly context: Context;
+  private readonly withPlanned: boolean;
+  private readonly plannedCauses: ReadonlySet<number | undefined>;
+  private readonly open = new Map<number, DownTime>();
+  private causes: number[] = [];
+  private all: DownTime[] = [];
 
   /** Unless `withPlanned`, what is taken out of service for work is not down; a service that is down by it is. */
   constructor(context: Context, withPlanned: boolean) {
-    this.#context = context;
-    this.#withPlanned = withPlanned;
+    this.context = context;
+    this.withPlanned = withPlanned;
     const { model } = context;
     const work = model.changes.flatMap(({ stages }) => stages.flatMap((stage) => stage.work ?? []));
-    this.#plannedCauses = new Set([
+    this.plannedCauses = new Set([
       ...(["maintenance", "rollout", "rebalancing", "warning"] as const).map((one) =>
         engineCause(model, one),
       ),
@@ -38,45 +38,45 @@ export class DownTimes implements Partial<Events> {
   }
 
   incidentOpened(cause: number): void {
-    this.#causes[this.#context.engine.queue.incident] = cause;
+    this.causes[this.context.engine.queue.incident] = cause;
   }
 
   partChanged(part: number, up: boolean): void {
-    const open = this.#open.get(part);
+    const open = this.open.get(part);
     if (!up) {
-      if (this.#withPlanned || !this.#isPlanned(part)) this.#begin(part);
+      if (this.withPlanned || !this.isPlanned(part)) this.begin(part);
     } else if (open !== undefined) {
-      open.end = this.#context.engine.queue.now;
-      this.#open.delete(part);
+      open.end = this.context.engine.queue.now;
+      this.open.delete(part);
     }
   }
 
   /** A host that does not come back from planned work has failed. */
   hostStaysDown(host: number): void {
-    this.#begin(host);
+    this.begin(host);
   }
 
   /** Those of the replication, in the order of their starts; the next may begin. */
   take(): readonly DownTime[] {
-    const all = this.#all;
-    this.#all = [];
-    this.#causes = [];
-    this.#open.clear();
+    const all = this.all;
+    this.all = [];
+    this.causes = [];
+    this.open.clear();
     return all;
   }
 
-  #begin(part: number): void {
-    if (this.#open.has(part)) return;
-    const { now, incident } = this.#context.engine.queue;
-    const downTime = { part, start: now, end: Infinity, cause: this.#causes[incident] };
-    this.#open.set(part, downTime);
-    this.#all.push(downTime);
+  private begin(part: number): void {
+    if (this.open.has(part)) return;
+    const { now, incident } = this.context.engine.queue;
+    const downTime = { part, start: now, end: Infinity, cause: this.causes[incident] };
+    this.open.set(part, downTime);
+    this.all.push(downTime);
   }
 
-  #isPlanned(part: number): boolean {
-    const { engine, parts, state } = this.#context;
+  private isPlanned(part: number): boolean {
+    const { engine, parts, state } = this.context;
     if (part >= parts.firstService) return false;
     if (part < parts.firstInstance && state.hostPhase[part] === HOST_IN_MAINTENANCE) return true;
-    return this.#plannedCauses.has(this.#causes[engine.queue.incident]);
+    return this.plannedCauses.has(this.causes[engine.queue.incident]);
   }
 }

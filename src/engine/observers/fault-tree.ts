@@ -20,257 +20,257 @@ export const DEPTH_MAX = 32;
 export type Finder = (incident: number, chain: Int32Array, depth: number) => void;
 
 export class FaultTree {
-  readonly #model: Model;
-  readonly #parts: Parts;
-  readonly #state: ClusterState;
-  readonly #reasons: Reasons;
-  readonly #terms: Terms;
-  readonly #chain = new Int32Array(DEPTH_MAX);
+  private readonly model: Model;
+  private readonly parts: Parts;
+  private readonly state: ClusterState;
+  private readonly reasons: Reasons;
+  private readonly terms: Terms;
+  private readonly chain = new Int32Array(DEPTH_MAX);
   /** Each part is entered once in a visit; `stamp` is that of the visit. */
-  readonly #entered: Float64Array;
-  readonly #stallEntered: Float64Array;
-  readonly #clusterEntered: Float64Array;
-  #stamp = 0;
-  #find: Finder = () => {};
-  #blame: ((culprit: number) => void) | undefined;
+  private readonly entered: Float64Array;
+  private readonly stallEntered: Float64Array;
+  private readonly clusterEntered: Float64Array;
+  private stamp = 0;
+  private find: Finder = () => {};
+  private blame: ((culprit: number) => void) | undefined;
 
   constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: Terms) {
-    this.#model = model;
-    this.#parts = parts;
-    this.#state = state;
-    this.#reasons = reasons;
-    this.#terms = terms;
-    this.#entered = new Float64Array(parts.count);
-    this.#stallEntered = new Float64Array(model.hosts.length);
-    this.#clusterEntered = new Float64Array(model.clusters.length);
+    this.model = model;
+    this.parts = parts;
+    this.state = state;
+    this.reasons = reasons;
+    this.terms = terms;
+    this.entered = new Float64Array(parts.count);
+    this.stallEntered = new Float64Array(model.hosts.length);
+    this.clusterEntered = new Float64Array(model.clusters.length);
   }
 
   /** Tells `find` of all incidents that keep a service down; with `blame`, tells that instead of the culprits which terms know, and chains are cut short. */
   visit(service: number, find: Finder, blame?: (culprit: number) => void): void {
-    this.#stamp++;
-    this.#find = find;
-    this.#blame = blame;
-    this.#enter(this.#parts.firstService + service, 0);
+    this.stamp++;
+    this.find = find;
+    this.blame = blame;
+    this.enter(this.parts.firstService + service, 0);
   }
 
-  #enter(part: number, depth: number): void {
-    if (this.#entered[part] === this.#stamp || depth === DEPTH_MAX) return;
-    this.#entered[part] = this.#stamp;
-    this.#chain[depth] = part;
-    const { firstInstance, firstDomain, firstQuorum, firstService } = this.#parts;
-    if (part < firstInstance) this.#enterHost(part, depth + 1);
-    else if (part < firstDomain) this.#enterInstance(part - firstInstance, depth + 1);
-    else if (part < firstQuorum) this.#enterDomain(part - firstDomain, depth + 1);
-    else if (part < firstService) this.#enterQuorum(part - firstQuorum, depth + 1);
-    else this.#enterService(part - firstService, depth + 1);
+  private enter(part: number, depth: number): void {
+    if (this.entered[part] === this.stamp || depth === DEPTH_MAX) return;
+    this.entered[part] = this.stamp;
+    this.chain[depth] = part;
+    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
+    if (part < firstInstance) this.enterHost(part, depth + 1);
+    else if (part < firstDomain) this.enterInstance(part - firstInstance, depth + 1);
+    else if (part < firstQuorum) this.enterDomain(part - firstDomain, depth + 1);
+    else if (part < firstService) this.enterQuorum(part - firstQuorum, depth + 1);
+    else this.enterService(part - firstService, depth + 1);
   }
 
-  #enterService(service: number, depth: number): void {
-    this.#findFailed(this.#reasons.processesOfService, service, depth);
-    for (const term of this.#terms.of(service)) {
+  private enterService(service: number, depth: number): void {
+    this.findFailed(this.reasons.processesOfService, service, depth);
+    for (const term of this.terms.of(service)) {
       if (term.lacking <= 0) continue;
-      const blame = this.#blame;
+      const blame = this.blame;
       if (blame !== undefined) for (const culprit of term.keptBy.keys()) blame(culprit);
-      for (const part of blame === undefined ? term.down : term.tangled) this.#enter(part, depth);
+      for (const part of blame === undefined ? term.down : term.tangled) this.enter(part, depth);
     }
   }
 
-  #enterIfDown(part: number, depth: number): void {
-    if (this.#reasons.up[part] === 0) this.#enter(part, depth);
+  private enterIfDown(part: number, depth: number): void {
+    if (this.reasons.up[part] === 0) this.enter(part, depth);
   }
 
-  #enterQuorum(quorum: number, depth: number): void {
-    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.#reasons;
-    if (dataIncident[quorum] !== NONE) this.#found(dataIncident[quorum], depth);
+  private enterQuorum(quorum: number, depth: number): void {
+    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
+    if (dataIncident[quorum] !== NONE) this.found(dataIncident[quorum], depth);
     const first = firstMember[quorum];
     const end = firstMember[quorum + 1];
     let voters = 0;
-    for (let member = first; member < end; member++) if (this.#reasons.canVote(member)) voters++;
-    if (voters >= this.#reasons.majorityOf(quorum)) {
-      this.#findAmongMembers(first, end, downIncident[this.#parts.firstQuorum + quorum], depth);
+    for (let member = first; member < end; member++) if (this.reasons.canVote(member)) voters++;
+    if (voters >= this.reasons.majorityOf(quorum)) {
+      this.findAmongMembers(first, end, downIncident[this.parts.firstQuorum + quorum], depth);
       return;
     }
     for (let member = first; member < end; member++) {
-      if (this.#reasons.isIn[member] === 0) continue;
-      if (diskIncident[member] !== NONE) this.#foundAt(memberPart[member], diskIncident[member], depth);
-      this.#enterIfDown(memberPart[member], depth);
+      if (this.reasons.isIn[member] === 0) continue;
+      if (diskIncident[member] !== NONE) this.foundAt(memberPart[member], diskIncident[member], depth);
+      this.enterIfDown(memberPart[member], depth);
     }
   }
 
   /** The group only lacks a leader: the chain leads through the member that left, if it is still away. */
-  #findAmongMembers(first: number, end: number, incident: number, depth: number): void {
-    const { memberPart } = this.#reasons;
+  private findAmongMembers(first: number, end: number, incident: number, depth: number): void {
+    const { memberPart } = this.reasons;
     for (let member = first; member < end; member++) {
-      if (this.#seek(memberPart[member], incident, depth)) return;
+      if (this.seek(memberPart[member], incident, depth)) return;
     }
-    this.#found(incident, depth);
+    this.found(incident, depth);
   }
 
-  #enterInstance(instance: number, depth: number): void {
-    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.#reasons;
-    const part = this.#parts.firstInstance + instance;
+  private enterInstance(instance: number, depth: number): void {
+    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
+    const part = this.parts.firstInstance + instance;
     const host = instanceHost[instance];
-    this.#findFailed(this.#reasons.processesOfInstance, instance, depth);
-    if (instanceIncident[instance] !== NONE && this.#isLost(instance)) {
-      if (this.#reasons.waitsForItsHost(instance) && host !== NONE) this.#enterIfDown(host, depth);
-      this.#findThrough(host, instanceIncident[instance], depth);
-      if (instancePhase[instance] === CAPACITY) this.#enterHostsThatLack(instance, depth);
-      if (instancePhase[instance] === STORAGE) this.#enterVolume(instance, depth);
-      if (this.#reasons.waitsForManagement(instance)) this.#enterManagement(instance, depth);
+    this.findFailed(this.reasons.processesOfInstance, instance, depth);
+    if (instanceIncident[instance] !== NONE && this.isLost(instance)) {
+      if (this.reasons.waitsForItsHost(instance) && host !== NONE) this.enterIfDown(host, depth);
+      this.findThrough(host, instanceIncident[instance], depth);
+      if (instancePhase[instance] === CAPACITY) this.enterHostsThatLack(instance, depth);
+      if (instancePhase[instance] === STORAGE) this.enterVolume(instance, depth);
+      if (this.reasons.waitsForManagement(instance)) this.enterManagement(instance, depth);
       return;
     }
-    const by = this.#reasons.unavailableBy(instance);
+    const by = this.reasons.unavailableBy(instance);
     if (by === BY_FAULT) return;
     if (by !== BY_HOST && by !== BY_STALL) {
-      if (by === BY_VOLUME) this.#enterVolume(instance, depth);
-      this.#found(downIncident[part], depth);
-    } else if (host !== NONE && by === BY_HOST) this.#enterIfDown(host, depth);
-    else if (host !== NONE) this.#enterStalledHost(host, depth);
+      if (by === BY_VOLUME) this.enterVolume(instance, depth);
+      this.found(downIncident[part], depth);
+    } else if (host !== NONE && by === BY_HOST) this.enterIfDown(host, depth);
+    else if (host !== NONE) this.enterStalledHost(host, depth);
   }
 
   /** It does not run: what took it down is `instanceIncident`. */
-  #isLost(instance: number): boolean {
-    return this.#reasons.instancePhase[instance] <= MAINTENANCE;
+  private isLost(instance: number): boolean {
+    return this.reasons.instancePhase[instance] <= MAINTENANCE;
   }
 
   /** There would be room if the hosts of the cluster that are down, or without storage, were not. */
-  #enterHostsThatLack(instance: number, depth: number): void {
-    const cluster = this.#state.clusterOf(instance);
-    if (this.#clusterEntered[cluster] === this.#stamp) return;
-    this.#clusterEntered[cluster] = this.#stamp;
-    for (const host of this.#model.clusters[cluster].hosts) {
-      this.#enterIfDown(host, depth);
-      if (this.#reasons.isStalled(host)) this.#enterStalledHost(host, depth);
+  private enterHostsThatLack(instance: number, depth: number): void {
+    const cluster = this.state.clusterOf(instance);
+    if (this.clusterEntered[cluster] === this.stamp) return;
+    this.clusterEntered[cluster] = this.stamp;
+    for (const host of this.model.clusters[cluster].hosts) {
+      this.enterIfDown(host, depth);
+      if (this.reasons.isStalled(host)) this.enterStalledHost(host, depth);
     }
   }
 
   /** Whatever of the instance's volume is away. */
-  #enterVolume(instance: number, depth: number): void {
-    const backend = this.#reasons.backendOf(instance);
-    if (backend !== NONE) this.#enterIfDown(backend, depth);
-    for (const part of this.#reasons.holdersDown(instance)) this.#enter(part, depth);
+  private enterVolume(instance: number, depth: number): void {
+    const backend = this.reasons.backendOf(instance);
+    if (backend !== NONE) this.enterIfDown(backend, depth);
+    for (const part of this.reasons.holdersDown(instance)) this.enter(part, depth);
   }
 
-  #enterManagement(instance: number, depth: number): void {
-    const { management } = this.#model.clusters[this.#state.clusterOf(instance)];
-    this.#enter(this.#parts.firstService + management, depth);
+  private enterManagement(instance: number, depth: number): void {
+    const { management } = this.model.clusters[this.state.clusterOf(instance)];
+    this.enter(this.parts.firstService + management, depth);
   }
 
-  #enterHost(host: number, depth: number): void {
-    const { unreachableBy, processIncident, downIncident } = this.#reasons;
+  private enterHost(host: number, depth: number): void {
+    const { unreachableBy, processIncident, downIncident } = this.reasons;
     let isExplained = false;
     const { start, items } = unreachableBy;
     for (let i = start[host]; i < start[host + 1]; i++) {
       const incident = processIncident[items[i]];
       if (incident === NONE) continue;
       isExplained = true;
-      this.#found(incident, depth);
+      this.found(incident, depth);
     }
-    for (const requirement of this.#reasons.felt(host)) {
+    for (const requirement of this.reasons.felt(host)) {
       if (!UNREACHABLE.has(requirement.effect)) continue;
       isExplained = true;
-      this.#enterRequirement(requirement, depth);
+      this.enterRequirement(requirement, depth);
     }
-    const { nestedIn } = this.#model.hosts[host];
-    if (nestedIn !== undefined && this.#reasons.up[this.#parts.firstInstance + nestedIn] === 0) {
+    const { nestedIn } = this.model.hosts[host];
+    if (nestedIn !== undefined && this.reasons.up[this.parts.firstInstance + nestedIn] === 0) {
       isExplained = true;
-      this.#enter(this.#parts.firstInstance + nestedIn, depth);
+      this.enter(this.parts.firstInstance + nestedIn, depth);
     }
-    if (!isExplained || this.#reasons.isOnItsWayBack(host)) this.#found(downIncident[host], depth);
+    if (!isExplained || this.reasons.isOnItsWayBack(host)) this.found(downIncident[host], depth);
   }
 
   /** A host that is up but has lost its storage. */
-  #enterStalledHost(host: number, depth: number): void {
-    if (this.#stallEntered[host] === this.#stamp || depth === DEPTH_MAX) return;
-    this.#stallEntered[host] = this.#stamp;
-    this.#chain[depth] = host;
-    for (const requirement of this.#reasons.felt(host)) {
-      if (STALLED.has(requirement.effect)) this.#enterRequirement(requirement, depth + 1);
+  private enterStalledHost(host: number, depth: number): void {
+    if (this.stallEntered[host] === this.stamp || depth === DEPTH_MAX) return;
+    this.stallEntered[host] = this.stamp;
+    this.chain[depth] = host;
+    for (const requirement of this.reasons.felt(host)) {
+      if (STALLED.has(requirement.effect)) this.enterRequirement(requirement, depth + 1);
     }
-    this.#findFailed(this.#reasons.stalledBy, host, depth + 1);
+    this.findFailed(this.reasons.stalledBy, host, depth + 1);
   }
 
   /** The incidents in which the failed processes of an owner failed. */
-  #findFailed({ start, items }: Lists, owner: number, depth: number): void {
+  private findFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
-      this.#found(this.#reasons.processIncident[items[i]], depth);
+      this.found(this.reasons.processIncident[items[i]], depth);
   }
 
-  #enterRequirement({ domains }: Requirement, depth: number): void {
-    for (const domain of domains) this.#enterIfDown(this.#parts.firstDomain + domain, depth);
+  private enterRequirement({ domains }: Requirement, depth: number): void {
+    for (const domain of domains) this.enterIfDown(this.parts.firstDomain + domain, depth);
   }
 
-  #enterDomain(domain: number, depth: number): void {
-    this.#findFailed(this.#reasons.processesOfDomain, domain, depth);
-    for (const requirement of this.#reasons.felt(this.#parts.firstDomain + domain)) {
-      this.#enterRequirement(requirement, depth);
+  private enterDomain(domain: number, depth: number): void {
+    this.findFailed(this.reasons.processesOfDomain, domain, depth);
+    for (const requirement of this.reasons.felt(this.parts.firstDomain + domain)) {
+      this.enterRequirement(requirement, depth);
     }
-    if (this.#reasons.isStarting(domain))
-      this.#found(this.#reasons.downIncident[this.#parts.firstDomain + domain], depth);
+    if (this.reasons.isStarting(domain))
+      this.found(this.reasons.downIncident[this.parts.firstDomain + domain], depth);
   }
 
   /** The incident an instance was lost in; the chain goes through its host while that is down because of it. */
-  #findThrough(host: number, incident: number, depth: number): void {
-    const isForChains = this.#blame === undefined && host !== NONE;
-    if (!isForChains || !this.#seek(host, incident, depth)) this.#found(incident, depth);
+  private findThrough(host: number, incident: number, depth: number): void {
+    const isForChains = this.blame === undefined && host !== NONE;
+    if (!isForChains || !this.seek(host, incident, depth)) this.found(incident, depth);
   }
 
   /** Looks for an incident at and behind a part that is down; true when it was found, and told. */
-  #seek(part: number, incident: number, depth: number): boolean {
-    if (this.#reasons.up[part] === 1 || depth === DEPTH_MAX) return false;
-    this.#chain[depth] = part;
-    const { firstInstance, firstDomain } = this.#parts;
-    if (part < firstInstance) return this.#seekAtHost(part, incident, depth + 1);
-    if (part >= firstDomain) return this.#seekAtDomain(part - firstDomain, incident, depth + 1);
+  private seek(part: number, incident: number, depth: number): boolean {
+    if (this.reasons.up[part] === 1 || depth === DEPTH_MAX) return false;
+    this.chain[depth] = part;
+    const { firstInstance, firstDomain } = this.parts;
+    if (part < firstInstance) return this.seekAtHost(part, incident, depth + 1);
+    if (part >= firstDomain) return this.seekAtDomain(part - firstDomain, incident, depth + 1);
     const instance = part - firstInstance;
-    if (this.#reasons.instanceIncident[instance] !== incident) return false;
-    this.#findThrough(this.#reasons.instanceHost[instance], incident, depth + 1);
+    if (this.reasons.instanceIncident[instance] !== incident) return false;
+    this.findThrough(this.reasons.instanceHost[instance], incident, depth + 1);
     return true;
   }
 
-  #seekAtHost(host: number, incident: number, depth: number): boolean {
-    const { nestedIn } = this.#model.hosts[host];
-    const { firstInstance } = this.#parts;
-    if (nestedIn !== undefined && this.#seek(firstInstance + nestedIn, incident, depth)) return true;
-    if (this.#seekBehind(host, incident, depth)) return true;
+  private seekAtHost(host: number, incident: number, depth: number): boolean {
+    const { nestedIn } = this.model.hosts[host];
+    const { firstInstance } = this.parts;
+    if (nestedIn !== undefined && this.seek(firstInstance + nestedIn, incident, depth)) return true;
+    if (this.seekBehind(host, incident, depth)) return true;
     const isHere =
-      this.#reasons.downIncident[host] === incident ||
-      hasFailedIn(this.#reasons.processesOfHost, host, this.#reasons.processIncident, incident);
-    if (isHere) this.#found(incident, depth);
+      this.reasons.downIncident[host] === incident ||
+      hasFailedIn(this.reasons.processesOfHost, host, this.reasons.processIncident, incident);
+    if (isHere) this.found(incident, depth);
     return isHere;
   }
 
-  #seekAtDomain(domain: number, incident: number, depth: number): boolean {
-    if (this.#seekBehind(this.#parts.firstDomain + domain, incident, depth)) return true;
+  private seekAtDomain(domain: number, incident: number, depth: number): boolean {
+    if (this.seekBehind(this.parts.firstDomain + domain, incident, depth)) return true;
     const isHere = hasFailedIn(
-      this.#reasons.processesOfDomain,
+      this.reasons.processesOfDomain,
       domain,
-      this.#reasons.processIncident,
+      this.reasons.processIncident,
       incident,
     );
-    if (isHere) this.#found(incident, depth);
+    if (isHere) this.found(incident, depth);
     return isHere;
   }
 
   /** Looks behind the requirements that a host or domain (a part) suffers from. */
-  #seekBehind(part: number, incident: number, depth: number): boolean {
-    for (const { domains } of this.#reasons.felt(part)) {
+  private seekBehind(part: number, incident: number, depth: number): boolean {
+    for (const { domains } of this.reasons.felt(part)) {
       for (const domain of domains) {
-        if (this.#seek(this.#parts.firstDomain + domain, incident, depth)) return true;
+        if (this.seek(this.parts.firstDomain + domain, incident, depth)) return true;
       }
     }
     return false;
   }
 
-  #found(incident: number, depth: number): void {
-    if (incident !== NONE) this.#find(incident, this.#chain, depth);
+  private found(incident: number, depth: number): void {
+    if (incident !== NONE) this.find(incident, this.chain, depth);
   }
 
   /** Found at a part that is not entered itself. */
-  #foundAt(part: number, incident: number, depth: number): void {
+  private foundAt(part: number, incident: number, depth: number): void {
     if (depth === DEPTH_MAX) return;
-    this.#chain[depth] = part;
-    this.#found(incident, depth + 1);
+    this.chain[depth] = part;
+    this.found(incident, depth + 1);
   }
 }
 

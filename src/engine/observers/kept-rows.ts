@@ -9,38 +9,38 @@ interface Branch {
 
 export class KeptRows {
   /** As they are now: they are replaced when they grow. */
-  readonly #columns: () => readonly ColumnArray[];
-  readonly #branches: Branch[] = [];
+  private readonly columns: () => readonly ColumnArray[];
+  private readonly branches: Branch[] = [];
 
   constructor(columns: () => readonly ColumnArray[]) {
-    this.#columns = columns;
+    this.columns = columns;
   }
 
   /** A branch begins; there are so many rows. */
   begin(rows: number): void {
-    this.#branches.push({ first: rows, before: new Map() });
+    this.branches.push({ first: rows, before: new Map() });
   }
 
   /** The first row of the branch under way. */
   get first(): number {
-    return this.#branches[this.#branches.length - 1].first;
+    return this.branches[this.branches.length - 1].first;
   }
 
   /** A row is about to change. */
   changing(row: number): void {
-    if (this.#branches.length === 0) return;
-    const { first, before } = this.#branches[this.#branches.length - 1];
+    if (this.branches.length === 0) return;
+    const { first, before } = this.branches[this.branches.length - 1];
     if (row >= first || before.has(row)) return;
     before.set(
       row,
-      this.#columns().map((column) => column[row]),
+      this.columns().map((column) => column[row]),
     );
   }
 
   /** The branch begun last is over: what it changed is as it was. */
   end(): void {
-    const columns = this.#columns();
-    for (const [row, values] of this.#branches.pop()?.before ?? []) {
+    const columns = this.columns();
+    for (const [row, values] of this.branches.pop()?.before ?? []) {
       for (let i = 0; i < columns.length; i++) columns[i][row] = values[i];
     }
   }

@@ -8,10 +8,10 @@ import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/
 
 export class MigrationRows implements Partial<Events> {
   readonly rows = new ColumnLog(MIGRATIONS);
-  readonly #engine: Engine;
+  private readonly engine: Engine;
 
   constructor({ engine }: Context) {
-    this.#engine = engine;
+    this.engine = engine;
   }
 
   migrationEnded(
@@ -25,7 +25,7 @@ export class MigrationRows implements Partial<Events> {
     rounds: number,
     transferred: number,
   ): void {
-    const { now, incident } = this.#engine.queue;
+    const { now, incident } = this.engine.queue;
     const row = this.rows.add();
     const { columns } = this.rows;
     columns.incident[row] = incident;

@@ -11,55 +11,55 @@ import type { Context } from "../mechanisms/context.ts";
 import type { Path } from "../state/path.ts";
 
 export class PartTimes {
-  readonly #engine: Engine;
-  readonly #warmUp: number;
-  readonly #path: Path;
+  private readonly engine: Engine;
+  private readonly warmUp: number;
+  private readonly path: Path;
   /** By part: what of it is failed now; since when there is anything; time until then, s. */
-  readonly #reasons: Int32Array;
-  readonly #since: Float64Array;
-  readonly #time: Float64Array;
+  private readonly reasons: Int32Array;
+  private readonly since: Float64Array;
+  private readonly time: Float64Array;
 
   constructor({ model, engine, path }: Context) {
-    this.#engine = engine;
-    this.#warmUp = model.warmUp;
+    this.engine = engine;
+    this.warmUp = model.warmUp;
     const parts = partNames(model).length;
-    this.#reasons = engine.arrays.int32(parts);
-    this.#since = engine.arrays.float64(parts);
-    this.#time = engine.counts.float64(parts);
-    this.#path = path;
+    this.reasons = engine.arrays.int32(parts);
+    this.since = engine.arrays.float64(parts);
+    this.time = engine.counts.float64(parts);
+    this.path = path;
   }
 
   /** One more reason for a part to count as failed; -1 is nothing. */
   began(part: number): void {
     if (part === NONE) return;
-    if (this.#reasons[part]++ === 0) this.#since[part] = this.#engine.queue.now;
+    if (this.reasons[part]++ === 0) this.since[part] = this.engine.queue.now;
   }
 
   ended(part: number): void {
     if (part === NONE) return;
-    if (--this.#reasons[part] === 0) this.#time[part] += this.#path.weight * this.#sinceThen(part);
+    if (--this.reasons[part] === 0) this.time[part] += this.path.weight * this.sinceThen(part);
   }
 
   isFailed(part: number): boolean {
-    return this.#reasons[part] > 0;
+    return this.reasons[part] > 0;
   }
 
   /** The horizon is reached: it ends what is failed. */
   cutOff(): void {
-    for (let part = 0; part < this.#reasons.length; part++) {
-      if (this.#reasons[part] === 0) continue;
-      this.#reasons[part] = 1;
+    for (let part = 0; part < this.reasons.length; part++) {
+      if (this.reasons[part] === 0) continue;
+      this.reasons[part] = 1;
       this.ended(part);
     }
   }
 
   /** Observed time in which a part was failed, up to its last repair or the horizon, s. */
   failedTime(part: number): number {
-    return this.#time[part];
+    return this.time[part];
   }
 
-  #sinceThen(part: number): number {
-    const from = Math.max(this.#since[part], this.#warmUp);
-    return Math.max(0, this.#engine.queue.now - from);
+  private sinceThen(part: number): number {
+    const from = Math.max(this.since[part], this.warmUp);
+    return Math.max(0, this.engine.queue.now - from);
   }
 }

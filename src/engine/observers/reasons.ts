@@ -60,7 +60,7 @@ export class Reasons implements Partial<Events> {
   /** By failure process: the incident it failed in, -1 while it works. */
   readonly processIncident: Int32Array;
   /** And what it waits for meanwhile. */
-  readonly #processPhase: Uint8Array;
+  private readonly processPhase: Uint8Array;
   /** By host: what it does when it is not in service: boots, is in maintenance, or is down. */
   readonly hostPhase: Uint8Array;
   /** By instance: what it waits for while it does not run; NOTHING when it runs. */
@@ -69,8 +69,8 @@ export class Reasons implements Partial<Events> {
   readonly instanceIncident: Int32Array;
   readonly instanceHost: Int32Array;
   /** By host: 1 while it has lost its storage. By instance: 1 when its guest was paused as it became unavailable. */
-  readonly #isStalled: Uint8Array;
-  readonly #isPaused: Uint8Array;
+  private readonly stalled: Uint8Array;
+  private readonly isPaused: Uint8Array;
   /** By member of a quorum group: the incident its disk was lost in, -1 while it has one. */
   readonly diskIncident: Int32Array;
   /** By member: 1 while it belongs to its group. */
@@ -80,8 +80,8 @@ export class Reasons implements Partial<Events> {
   /** By quorum group: the incident in which most of its disks were lost, -1 while it has its data. */
   readonly dataIncident: Int32Array;
   /** By host and domain (parts): the number of its first requirement. By requirement that is felt late: 1 when it is. */
-  readonly #firstRequirement: Int32Array;
-  readonly #isFelt: Uint8Array;
+  private readonly firstRequirement: Int32Array;
+  private readonly isFelt: Uint8Array;
   /** Failure processes of each host, domain, instance and service; and those of each host that make it unreachable, or take its storage. */
   readonly processesOfHost: Lists;
   readonly unreachableBy: Lists;
@@ -94,39 +94,39 @@ export class Reasons implements Partial<Events> {
   /** Number of the moment that is being explained: what was worked out in another is not to be trusted. */
   moment = 0;
   /** What `holdersDown` said last. */
-  #lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
+  private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** By process: its part. By service: 1 if it manages a cluster. */
-  readonly #ownerOf: Int32Array;
-  readonly #isManagement: Uint8Array;
+  private readonly ownerOf: Int32Array;
+  private readonly isManagement: Uint8Array;
   /** By process: what it waits for when it fails; some stand for planned work. */
-  readonly #firstPhase: Uint8Array;
+  private readonly firstPhase: Uint8Array;
   /** By cluster: hosts that are up and have their storage. */
-  readonly #serving: Int32Array;
+  private readonly serving: Int32Array;
 
-  readonly #holders: Holders;
-  readonly #model: Model;
-  readonly #engine: Engine;
-  readonly #state: ClusterState;
-  readonly #parts: Parts;
+  private readonly holders: Holders;
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly state: ClusterState;
+  private readonly parts: Parts;
 
   constructor({ model, engine, state, parts }: Context, holders: Holders) {
-    this.#holders = holders;
-    this.#model = model;
-    this.#engine = engine;
-    this.#state = state;
-    this.#parts = parts;
+    this.holders = holders;
+    this.model = model;
+    this.engine = engine;
+    this.state = state;
+    this.parts = parts;
     const { arrays } = engine;
     const instances = model.instances.length;
     this.up = arrays.uint8(parts.count);
     this.downIncident = arrays.int32(parts.count).fill(NONE);
     this.processIncident = arrays.int32(model.processes.length).fill(NONE);
-    this.#processPhase = arrays.uint8(model.processes.length);
+    this.processPhase = arrays.uint8(model.processes.length);
     this.hostPhase = arrays.uint8(model.hosts.length).fill(NOTHING);
     this.instancePhase = arrays.uint8(instances).fill(NOTHING);
     this.instanceIncident = arrays.int32(instances).fill(NONE);
     this.instanceHost = arrays.int32(instances).fill(NONE);
-    this.#isStalled = arrays.uint8(model.hosts.length);
-    this.#isPaused = arrays.uint8(instances);
+    this.stalled = arrays.uint8(model.hosts.length);
+    this.isPaused = arrays.uint8(instances);
     this.memberPart = Int32Array.from(
       model.quorums.flatMap(({ members }) => members.map((member) => parts.of(member))),
     );
@@ -137,17 +137,17 @@ export class Reasons implements Partial<Events> {
     this.diskIncident = arrays.int32(this.memberPart.length).fill(NONE);
     this.isIn = arrays.uint8(this.memberPart.length).fill(1);
     this.dataIncident = arrays.int32(model.quorums.length).fill(NONE);
-    this.#firstRequirement = new Int32Array(parts.count);
+    this.firstRequirement = new Int32Array(parts.count);
     let requirements = 0;
     model.hosts.forEach(({ requirements: own }, host) => {
-      this.#firstRequirement[host] = requirements;
+      this.firstRequirement[host] = requirements;
       requirements += own.length;
     });
     model.domains.forEach(({ requirements: own }, domain) => {
-      this.#firstRequirement[parts.firstDomain + domain] = requirements;
+      this.firstRequirement[parts.firstDomain + domain] = requirements;
       requirements += own.length;
     });
-    this.#isFelt = arrays.uint8(requirements);
+    this.isFelt = arrays.uint8(requirements);
     this.processesOfHost = processesOf(model, "host", model.hosts.length);
     this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE);
     this.stalledBy = processesOf(model, "host", model.hosts.length, STALLED);
@@ -155,40 +155,40 @@ export class Reasons implements Partial<Events> {
     this.processesOfInstance = processesOf(model, "instance", instances);
     this.processesOfService = processesOf(model, "service", model.services.length);
     const planned = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
-    this.#firstPhase = Uint8Array.from(model.processes, (_, process) =>
+    this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
       planned.has(process) ? MAINTENANCE : REPAIR,
     );
     this.changes = new Changes(parts.count);
-    this.#ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
-    this.#isManagement = new Uint8Array(model.services.length);
-    for (const { management } of model.clusters) if (management >= 0) this.#isManagement[management] = 1;
-    this.#serving = arrays.int32(model.clusters.length);
+    this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
+    this.isManagement = new Uint8Array(model.services.length);
+    for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
+    this.serving = arrays.int32(model.clusters.length);
   }
 
   processFailed(process: number): void {
-    this.processIncident[process] = this.#engine.queue.incident;
-    this.#processWaits(process, this.#firstPhase[process]);
+    this.processIncident[process] = this.engine.queue.incident;
+    this.processWaits(process, this.firstPhase[process]);
   }
 
   faultHidden(process: number): void {
-    this.#processWaits(process, DETECTION);
+    this.processWaits(process, DETECTION);
   }
 
   faultNoticed(process: number): void {
-    this.#processWaits(process, REPAIR);
+    this.processWaits(process, REPAIR);
   }
 
   repairAwaited(process: number): void {
-    this.#processWaits(process, OPERATOR);
+    this.processWaits(process, OPERATOR);
   }
 
   repairBegan(process: number): void {
-    this.#processWaits(process, REPAIR);
+    this.processWaits(process, REPAIR);
   }
 
-  #processWaits(process: number, phase: Phase): void {
-    this.#processPhase[process] = phase;
-    this.#changed(this.#ownerOf[process]);
+  private processWaits(process: number, phase: Phase): void {
+    this.processPhase[process] = phase;
+    this.changed(this.ownerOf[process]);
   }
 
   /** The farthest of what the failed processes of an owner wait for; `otherwise` if there is none. */
@@ -197,122 +197,122 @@ export class Reasons implements Partial<Events> {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const process = items[i];
       if (this.processIncident[process] === NONE) continue;
-      farthest = Math.max(farthest, this.#processPhase[process]);
+      farthest = Math.max(farthest, this.processPhase[process]);
     }
     return farthest === NONE ? otherwise : farthest;
   }
 
   processRepaired(process: number): void {
     this.processIncident[process] = NONE;
-    const part = this.#ownerOf[process];
-    this.#changed(part);
+    const part = this.ownerOf[process];
+    this.changed(part);
     // A broken instance may have been moved since it became unavailable.
-    const instance = part - this.#parts.firstInstance;
-    if (instance >= 0 && part < this.#parts.firstDomain && this.instancePhase[instance] === NOTHING)
-      this.instanceHost[instance] = this.#state.hostOf[instance];
+    const instance = part - this.parts.firstInstance;
+    if (instance >= 0 && part < this.parts.firstDomain && this.instancePhase[instance] === NOTHING)
+      this.instanceHost[instance] = this.state.hostOf[instance];
   }
 
   partChanged(part: number, up: boolean): void {
-    const { firstInstance, firstService } = this.#parts;
-    if (part < firstInstance) this.#setHost(part, up ? 1 : 0, this.#isStalled[part]);
-    else if (part >= firstService && this.#isManagement[part - firstService] === 1) this.changes.addAll();
-    else this.#changed(part);
+    const { firstInstance, firstService } = this.parts;
+    if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.stalled[part]);
+    else if (part >= firstService && this.isManagement[part - firstService] === 1) this.changes.addAll();
+    else this.changed(part);
     this.up[part] = up ? 1 : 0;
     if (up) return;
-    this.downIncident[part] = this.#engine.queue.incident;
+    this.downIncident[part] = this.engine.queue.incident;
     const instance = part - firstInstance;
-    if (instance >= 0 && part < this.#parts.firstDomain) this.#instanceUnavailable(instance);
+    if (instance >= 0 && part < this.parts.firstDomain) this.instanceUnavailable(instance);
   }
 
   hostLost(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.#hostChanged(host);
-    this.downIncident[host] = this.#engine.queue.incident;
+    this.hostChanged(host);
+    this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostBooting(host: number): void {
     this.hostPhase[host] = BOOT;
-    this.#hostChanged(host);
-    this.downIncident[host] = this.#engine.queue.incident;
+    this.hostChanged(host);
+    this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostStaysDown(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   requirementFelt(part: number, position: number, isFelt: boolean): void {
-    this.#isFelt[this.#firstRequirement[part] + position] = isFelt ? 1 : 0;
-    this.#changed(part);
+    this.isFelt[this.firstRequirement[part] + position] = isFelt ? 1 : 0;
+    this.changed(part);
   }
 
   hostTakenOut(host: number): void {
     this.hostPhase[host] = MAINTENANCE;
-    this.#hostChanged(host);
-    this.downIncident[host] = this.#engine.queue.incident;
+    this.hostChanged(host);
+    this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostReturned(host: number): void {
     this.hostPhase[host] = NOTHING;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   effectBegan(host: number, effect: Effect): void {
-    if (effect === "stall") this.#setHost(host, this.up[host], 1);
+    if (effect === "stall") this.setHost(host, this.up[host], 1);
   }
 
   effectEnded(host: number, effect: Effect): void {
-    if (effect === "stall") this.#setHost(host, this.up[host], 0);
+    if (effect === "stall") this.setHost(host, this.up[host], 0);
   }
 
   instanceLost(instance: number): void {
-    this.#instanceUnavailable(instance);
+    this.instanceUnavailable(instance);
   }
 
   instanceWaiting(instance: number): void {
-    this.#waits(instance, RESTART);
+    this.waits(instance, RESTART);
   }
 
   instanceStranded(instance: number): void {
-    this.#waits(instance, CAPACITY);
+    this.waits(instance, CAPACITY);
   }
 
   operatorCalled(instance: number): void {
-    this.#waits(instance, OPERATOR);
+    this.waits(instance, OPERATOR);
   }
 
   instanceStarting(instance: number): void {
-    this.#waits(instance, BOOT);
+    this.waits(instance, BOOT);
   }
 
-  #waits(instance: number, phase: Phase): void {
-    const isWithoutVolume = phase === CAPACITY && this.#state.volumeDown[instance] === 1;
+  private waits(instance: number, phase: Phase): void {
+    const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
     this.instancePhase[instance] = isWithoutVolume ? STORAGE : phase;
-    this.changes.add(this.#parts.firstInstance + instance);
+    this.changes.add(this.parts.firstInstance + instance);
   }
 
   instanceRunning(instance: number): void {
     this.instancePhase[instance] = NOTHING;
-    this.#isPaused[instance] = 0;
-    this.instanceHost[instance] = this.#state.hostOf[instance];
-    this.changes.add(this.#parts.firstInstance + instance);
+    this.isPaused[instance] = 0;
+    this.instanceHost[instance] = this.state.hostOf[instance];
+    this.changes.add(this.parts.firstInstance + instance);
   }
 
   voterDiskLost(quorum: number, member: number): void {
-    this.diskIncident[this.#memberOf(quorum, member)] = this.#engine.queue.incident;
+    this.diskIncident[this.memberOf(quorum, member)] = this.engine.queue.incident;
   }
 
   voterReplaced(quorum: number, member: number): void {
-    this.diskIncident[this.#memberOf(quorum, member)] = NONE;
-    this.isIn[this.#memberOf(quorum, member)] = 1;
+    this.diskIncident[this.memberOf(quorum, member)] = NONE;
+    this.isIn[this.memberOf(quorum, member)] = 1;
   }
 
   voterLeft(quorum: number, member: number): void {
-    this.isIn[this.#memberOf(quorum, member)] = 0;
+    this.isIn[this.memberOf(quorum, member)] = 0;
   }
 
   rebuildBegan(quorum: number): void {
-    this.dataIncident[quorum] = this.#engine.queue.incident;
+    this.dataIncident[quorum] = this.engine.queue.incident;
   }
 
   rebuildStopped(quorum: number): void {
@@ -320,7 +320,7 @@ export class Reasons implements Partial<Events> {
   }
 
   dataLost(quorum: number): void {
-    this.dataIncident[quorum] = this.#engine.queue.incident;
+    this.dataIncident[quorum] = this.engine.queue.incident;
   }
 
   dataRestored(quorum: number): void {
@@ -345,22 +345,22 @@ export class Reasons implements Partial<Events> {
 
   /** Parts that hold a piece of an instance's volume and are down. */
   holdersDown(instance: number): readonly number[] {
-    const set = this.#holders.dataSetOf(instance);
-    const last = this.#lastHolders;
+    const set = this.holders.dataSetOf(instance);
+    const last = this.lastHolders;
     if (last.set === set && last.moment === this.moment) return last.down;
     const down: number[] = [];
-    this.#holders.visitHolders(instance, (part) => {
+    this.holders.visitHolders(instance, (part) => {
       if (this.up[part] === 0) down.push(part);
     });
-    this.#lastHolders = { set, moment: this.moment, down };
+    this.lastHolders = { set, moment: this.moment, down };
     return down;
   }
 
   /** The domain an instance's volume hangs on, as a part; -1 where there is none. */
   backendOf(instance: number): number {
-    const { store } = this.#state.groupOf(instance);
-    const own = store < 0 ? undefined : this.#model.stores[store];
-    return own?.kind === "external" ? this.#parts.firstDomain + own.domain : NONE;
+    const { store } = this.state.groupOf(instance);
+    const own = store < 0 ? undefined : this.model.stores[store];
+    return own?.kind === "external" ? this.parts.firstDomain + own.domain : NONE;
   }
 
   /** Whether a host is out of service though nothing of it is failed: it boots, or is in maintenance. */
@@ -373,42 +373,42 @@ export class Reasons implements Partial<Events> {
     if (this.isBroken(instance)) return BY_FAULT;
     const host = this.instanceHost[instance];
     if (host !== NONE && this.up[host] === 0) return BY_HOST;
-    if (host !== NONE && this.#isStalled[host] === 1 && this.#state.groupOf(instance).hangsWithHost)
+    if (host !== NONE && this.stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
       return BY_STALL;
-    return this.#isPaused[instance] === 1 ? BY_PAUSE : BY_VOLUME;
+    return this.isPaused[instance] === 1 ? BY_PAUSE : BY_VOLUME;
   }
 
   /** Whether a failure process of an instance itself is failed, whatever else keeps it down. */
   isBroken(instance: number): boolean {
-    return this.#isAnyFailed(this.processesOfInstance, instance);
+    return this.isAnyFailed(this.processesOfInstance, instance);
   }
 
   /** Whether a host's or domain's requirement is met. */
   isMet(requirement: Requirement): boolean {
     let up = 0;
-    for (const domain of requirement.domains) up += this.up[this.#parts.firstDomain + domain];
+    for (const domain of requirement.domains) up += this.up[this.parts.firstDomain + domain];
     return up >= requirement.need;
   }
 
   /** The unmet requirements that a host or domain (a part) suffers from, some of them only after a time. */
   felt(part: number): readonly Requirement[] {
-    const { hosts, domains } = this.#model;
-    const { requirements } = part < hosts.length ? hosts[part] : domains[part - this.#parts.firstDomain];
+    const { hosts, domains } = this.model;
+    const { requirements } = part < hosts.length ? hosts[part] : domains[part - this.parts.firstDomain];
     if (requirements.length === 0) return NO_REQUIREMENTS;
-    const first = this.#firstRequirement[part];
+    const first = this.firstRequirement[part];
     return requirements.filter(
       (requirement, position) =>
-        !this.isMet(requirement) && (requirement.after === undefined || this.#isFelt[first + position] === 1),
+        !this.isMet(requirement) && (requirement.after === undefined || this.isFelt[first + position] === 1),
     );
   }
 
   /** Whether a domain that is down has all it needs, and starts. */
   isStarting(domain: number): boolean {
-    if (this.#isAnyFailed(this.processesOfDomain, domain)) return false;
-    return this.felt(this.#parts.firstDomain + domain).length === 0;
+    if (this.isAnyFailed(this.processesOfDomain, domain)) return false;
+    return this.felt(this.parts.firstDomain + domain).length === 0;
   }
 
-  #isAnyFailed({ start, items }: Lists, owner: number): boolean {
+  private isAnyFailed({ start, items }: Lists, owner: number): boolean {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       if (this.processIncident[items[i]] !== NONE) return true;
     }
@@ -419,8 +419,8 @@ export class Reasons implements Partial<Events> {
   waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== RESTART && phase !== CAPACITY) return false;
-    const { management, recovery } = this.#model.clusters[this.#state.clusterOf(instance)];
-    if (management < 0 || this.up[this.#parts.firstService + management] === 1) return false;
+    const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
+    if (management < 0 || this.up[this.parts.firstService + management] === 1) return false;
     return recovery.needsManagement || recovery.detection === "management";
   }
 
@@ -428,67 +428,65 @@ export class Reasons implements Partial<Events> {
   waitsForItsHost(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== OPERATOR) return false;
-    return (
-      !this.#state.groupOf(instance).restartsElsewhere || this.#state.recoveryOf(instance).by === "nobody"
-    );
+    return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
   }
 
   /** Whether a host has lost its storage. */
   isStalled(host: number): boolean {
-    return this.#isStalled[host] === 1;
+    return this.stalled[host] === 1;
   }
 
   /** Whether instances of a cluster can start anywhere: a host is up and has its storage. */
   isAnyHostServing(cluster: number): boolean {
-    return this.#serving[cluster] > 0;
+    return this.serving[cluster] > 0;
   }
 
   /** Whether the host of a lost instance is on its way back, and would start it then. */
   mayResume(instance: number): boolean {
     const host = this.instanceHost[instance];
-    return this.#state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
+    return this.state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
   }
 
-  #changed(part: number): void {
-    if (part < this.#parts.firstInstance) this.#hostChanged(part);
-    else if (part >= this.#parts.firstDomain && part < this.#parts.firstQuorum) this.changes.addAll();
+  private changed(part: number): void {
+    if (part < this.parts.firstInstance) this.hostChanged(part);
+    else if (part >= this.parts.firstDomain && part < this.parts.firstQuorum) this.changes.addAll();
     else this.changes.add(part);
   }
 
   /** While no host of a cluster serves, all its instances wait for the nearest. */
-  #hostChanged(host: number): void {
-    const isOwn = this.#state.isBare[host] === 1 || this.isAnyHostServing(this.#model.hosts[host].cluster);
+  private hostChanged(host: number): void {
+    const isOwn = this.state.isBare[host] === 1 || this.isAnyHostServing(this.model.hosts[host].cluster);
     if (isOwn) this.changes.add(host);
     else this.changes.addAll();
   }
 
-  #setHost(host: number, up: number, isStalled: number): void {
-    const change = (up & ~isStalled) - (this.up[host] & ~this.#isStalled[host]);
-    this.#isStalled[host] = isStalled;
-    this.#hostChanged(host);
-    if (change === 0 || this.#state.isBare[host] === 1) return;
-    const { cluster } = this.#model.hosts[host];
-    this.#serving[cluster] += change;
-    if (this.#serving[cluster] === 0) this.changes.addAll();
+  private setHost(host: number, up: number, isStalled: number): void {
+    const change = (up & ~isStalled) - (this.up[host] & ~this.stalled[host]);
+    this.stalled[host] = isStalled;
+    this.hostChanged(host);
+    if (change === 0 || this.state.isBare[host] === 1) return;
+    const { cluster } = this.model.hosts[host];
+    this.serving[cluster] += change;
+    if (this.serving[cluster] === 0) this.changes.addAll();
   }
 
   /** Reads, at the moment of the change, what became of an instance that is not available any more. */
-  #instanceUnavailable(instance: number): void {
-    const state = this.#state;
+  private instanceUnavailable(instance: number): void {
+    const state = this.state;
     const host = state.hostOf[instance];
     this.instanceHost[instance] = host;
-    this.changes.add(this.#parts.firstInstance + instance);
+    this.changes.add(this.parts.firstInstance + instance);
     const phase = state.phase[instance];
     if (phase === OFF || phase === LOST) {
       this.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;
-      this.instanceIncident[instance] = this.#engine.queue.incident;
+      this.instanceIncident[instance] = this.engine.queue.incident;
     } else if (phase === RUNNING) {
       this.instancePhase[instance] = NOTHING;
-      this.#isPaused[instance] = state.paused[instance];
+      this.isPaused[instance] = state.paused[instance];
     }
   }
 
-  #memberOf(quorum: number, part: number): number {
+  private memberOf(quorum: number, part: number): number {
     let member = this.firstMember[quorum];
     while (this.memberPart[member] !== part) member++;
     return member;

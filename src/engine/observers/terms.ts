@@ -18,25 +18,25 @@ export interface Explainer {
 }
 
 export class Terms {
-  readonly #parts: Parts;
-  readonly #reasons: Reasons;
-  readonly #explainer: Explainer;
-  readonly #ofService: readonly (readonly Term[])[];
+  private readonly parts: Parts;
+  private readonly reasons: Reasons;
+  private readonly explainer: Explainer;
+  private readonly ofService: readonly (readonly Term[])[];
   /** By service: 1 while its terms are kept up to date. */
-  readonly #isKnown: Uint8Array;
+  private readonly isKnown: Uint8Array;
   /** By part: service, term and position, for each time it occurs. */
-  readonly #occurrences: Lists;
+  private readonly occurrences: Lists;
   /** By host: the instances (parts) that were explained by it. */
-  readonly #explainedBy: number[][];
+  private readonly explainedBy: number[][];
   /** By part: the host in whose list it was put last, or -1 when that has been emptied. */
-  readonly #listedAt: Int32Array;
+  private readonly listedAt: Int32Array;
 
   constructor(model: Model, parts: Parts, reasons: Reasons, explainer: Explainer) {
-    this.#parts = parts;
-    this.#reasons = reasons;
-    this.#explainer = explainer;
+    this.parts = parts;
+    this.reasons = reasons;
+    this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
-    this.#ofService = model.services.map(({ terms }, service) =>
+    this.ofService = model.services.map(({ terms }, service) =>
       terms.map((term, index) => {
         const own = Int32Array.from(term.parts, (part) => parts.of(part));
         own.forEach((part, position) => {
@@ -45,58 +45,57 @@ export class Terms {
         return new Term(term.need, own);
       }),
     );
-    this.#occurrences = flatten(occurrences);
-    this.#isKnown = new Uint8Array(model.services.length);
-    this.#explainedBy = model.hosts.map(() => []);
-    this.#listedAt = new Int32Array(parts.count).fill(NONE);
+    this.occurrences = flatten(occurrences);
+    this.isKnown = new Uint8Array(model.services.length);
+    this.explainedBy = model.hosts.map(() => []);
+    this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
 
   /** Takes note of what has changed since the last call. */
   update(): void {
-    this.#reasons.moment++;
-    const { changes } = this.#reasons;
-    if (changes.takeAll()) this.#isKnown.fill(0);
+    this.reasons.moment++;
+    const { changes } = this.reasons;
+    if (changes.takeAll()) this.isKnown.fill(0);
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
-      if (part < this.#parts.firstInstance) this.#hostChanged(part);
-      const { start, items } = this.#occurrences;
+      if (part < this.parts.firstInstance) this.hostChanged(part);
+      const { start, items } = this.occurrences;
       for (let i = start[part]; i < start[part + 1]; i += 3) {
-        if (this.#isKnown[items[i]] === 1)
-          this.#explain(this.#ofService[items[i]][items[i + 1]], items[i + 2]);
+        if (this.isKnown[items[i]] === 1) this.explain(this.ofService[items[i]][items[i + 1]], items[i + 2]);
       }
     }
   }
 
   /** The terms of a service as of the last `update`. */
   of(service: number): readonly Term[] {
-    const terms = this.#ofService[service];
-    if (this.#isKnown[service] === 1) return terms;
-    this.#isKnown[service] = 1;
+    const terms = this.ofService[service];
+    if (this.isKnown[service] === 1) return terms;
+    this.isKnown[service] = 1;
     for (const term of terms) {
-      for (let position = 0; position < term.parts.length; position++) this.#explain(term, position);
+      for (let position = 0; position < term.parts.length; position++) this.explain(term, position);
     }
     return terms;
   }
 
-  #explain(term: Term, position: number): void {
+  private explain(term: Term, position: number): void {
     const part = term.parts[position];
-    const culprit = this.#reasons.up[part] === 1 ? UP : this.#explainer.culpritOf(part);
-    if (culprit !== UP && part >= this.#parts.firstInstance && part < this.#parts.firstDomain)
-      this.#hangOnHost(part);
-    term.set(position, culprit, culprit < 0 ? NOTHING : this.#explainer.phaseOf(part));
+    const culprit = this.reasons.up[part] === 1 ? UP : this.explainer.culpritOf(part);
+    if (culprit !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
+      this.hangOnHost(part);
+    term.set(position, culprit, culprit < 0 ? NOTHING : this.explainer.phaseOf(part));
   }
 
-  #hangOnHost(part: number): void {
-    const host = this.#reasons.instanceHost[part - this.#parts.firstInstance];
-    if (host === NONE || this.#listedAt[part] === host) return;
-    this.#listedAt[part] = host;
-    this.#explainedBy[host].push(part);
+  private hangOnHost(part: number): void {
+    const host = this.reasons.instanceHost[part - this.parts.firstInstance];
+    if (host === NONE || this.listedAt[part] === host) return;
+    this.listedAt[part] = host;
+    this.explainedBy[host].push(part);
   }
 
-  #hostChanged(host: number): void {
-    const instances = this.#explainedBy[host];
+  private hostChanged(host: number): void {
+    const instances = this.explainedBy[host];
     for (let part = instances.pop(); part !== undefined; part = instances.pop()) {
-      if (this.#listedAt[part] === host) this.#listedAt[part] = NONE;
-      this.#reasons.changes.add(part);
+      if (this.listedAt[part] === host) this.listedAt[part] = NONE;
+      this.reasons.changes.add(part);
     }
   }
 }

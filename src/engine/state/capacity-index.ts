@@ -30,28 +30,28 @@ function leastFor(reservation: number): number {
 export type Weigh = (cpu: number, memory: number) => number;
 
 export class CapacityIndex {
-  readonly #leaves: number;
-  readonly #cpu: Float64Array;
-  readonly #memory: Float64Array;
-  readonly #score: Float64Array;
+  private readonly leaves: number;
+  private readonly cpu: Float64Array;
+  private readonly memory: Float64Array;
+  private readonly score: Float64Array;
   // The search under way.
-  #best = NONE;
-  #bestScore = 0;
-  #weigh: Weigh | undefined;
+  private bestPosition = NONE;
+  private bestScore = 0;
+  private weigh: Weigh | undefined;
 
   constructor(arrays: StateArrays, hosts: number) {
-    this.#leaves = 1 << (32 - Math.clz32(Math.max(1, hosts) - 1));
-    this.#cpu = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);
-    this.#memory = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);
-    this.#score = arrays.float64(2 * this.#leaves).fill(Number.NEGATIVE_INFINITY);
+    this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts) - 1));
+    this.cpu = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
+    this.memory = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
+    this.score = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
   }
 
   /** Sets what host number `position` of the cluster has free; -Infinity takes it out. */
   update(position: number, cpu: number, memory: number, score: number): void {
-    const leaf = this.#leaves + position;
-    setLeaf(this.#cpu, leaf, cpu);
-    setLeaf(this.#memory, leaf, memory);
-    setLeaf(this.#score, leaf, score);
+    const leaf = this.leaves + position;
+    setLeaf(this.cpu, leaf, cpu);
+    setLeaf(this.memory, leaf, memory);
+    setLeaf(this.score, leaf, score);
   }
 
   /**
@@ -59,50 +59,53 @@ export class CapacityIndex {
    * first. -1 when there is none. With `weigh` the score is what that says.
    */
   best(cpu: number, memory: number, accepts: (position: number) => boolean, weigh?: Weigh): number {
-    this.#weigh = weigh;
-    this.#best = NONE;
-    this.#bestScore = Number.NEGATIVE_INFINITY;
-    this.#search(1, leastFor(cpu), leastFor(memory), accepts);
-    return this.#best;
+    this.weigh = weigh;
+    this.bestPosition = NONE;
+    this.bestScore = Number.NEGATIVE_INFINITY;
+    this.search(1, leastFor(cpu), leastFor(memory), accepts);
+    return this.bestPosition;
   }
 
   /** Free at a position, cores and bytes. */
   cpuAt(position: number): number {
-    return this.#cpu[this.#leaves + position];
+    return this.cpu[this.leaves + position];
   }
 
   memoryAt(position: number): number {
-    return this.#memory[this.#leaves + position];
+    return this.memory[this.leaves + position];
   }
 
   /** The best score below a node, or more. */
-  #scoreOf(node: number): number {
-    return this.#weigh === undefined ? this.#score[node] : this.#weigh(this.#cpu[node], this.#memory[node]);
+  private scoreOf(node: number): number {
+    return this.weigh === undefined ? this.score[node] : this.weigh(this.cpu[node], this.memory[node]);
   }
 
-  #search(node: number, cpu: number, memory: number, accepts: (position: number) => boolean): void {
-    if (this.#cpu[node] < cpu || this.#memory[node] < memory) return;
-    const score = this.#scoreOf(node);
-    if (score < this.#bestScore || (score === this.#bestScore && this.#best >= 0 && !this.#isBefore(node)))
+  private search(node: number, cpu: number, memory: number, accepts: (position: number) => boolean): void {
+    if (this.cpu[node] < cpu || this.memory[node] < memory) return;
+    const score = this.scoreOf(node);
+    if (
+      score < this.bestScore ||
+      (score === this.bestScore && this.bestPosition >= 0 && !this.isBefore(node))
+    )
       return;
-    if (node >= this.#leaves) {
-      const position = node - this.#leaves;
-      if (this.#score[node] === Number.NEGATIVE_INFINITY || !accepts(position)) return;
-      this.#best = position;
-      this.#bestScore = score;
+    if (node >= this.leaves) {
+      const position = node - this.leaves;
+      if (this.score[node] === Number.NEGATIVE_INFINITY || !accepts(position)) return;
+      this.bestPosition = position;
+      this.bestScore = score;
       return;
     }
     const left = 2 * node;
-    const rightFirst = this.#scoreOf(left + 1) > this.#scoreOf(left);
-    this.#search(rightFirst ? left + 1 : left, cpu, memory, accepts);
-    this.#search(rightFirst ? left : left + 1, cpu, memory, accepts);
+    const rightFirst = this.scoreOf(left + 1) > this.scoreOf(left);
+    this.search(rightFirst ? left + 1 : left, cpu, memory, accepts);
+    this.search(rightFirst ? left : left + 1, cpu, memory, accepts);
   }
 
   /** Whether the first leaf below `node` comes before the best one so far. */
-  #isBefore(node: number): boolean {
+  private isBefore(node: number): boolean {
     let first = node;
-    while (first < this.#leaves) first *= 2;
-    return first - this.#leaves < this.#best;
+    while (first < this.leaves) first *= 2;
+    return first - this.leaves < this.bestPosition;
   }
 }
 

@@ -46,9 +46,9 @@ export function fitsEmptyHost(host: Host, group: InstanceGroup): boolean {
 }
 
 export class NumaNodes {
-  readonly #model: Model;
-  readonly #reservedMemory: Float64Array;
-  readonly #sizes: readonly NodeSize[];
+  private readonly model: Model;
+  private readonly reservedMemory: Float64Array;
+  private readonly sizes: readonly NodeSize[];
   /** By host: its first node in the arrays below. */
   readonly first: Int32Array;
   /** By node: what bound instances claim there, targets of migrations included: cores, ordinary memory, huge pages. */
@@ -56,16 +56,16 @@ export class NumaNodes {
   readonly memory: Float64Array;
   readonly hugePages: Float64Array;
   /** By host: bytes claimed of the huge pages set aside. */
-  readonly #hugeTaken: Float64Array;
+  private readonly hugeTaken: Float64Array;
   /** By instance: the node of its host, and of the host it is being migrated to, counted from 0; -1: none. */
   readonly nodeOf: Int32Array;
   readonly targetNodeOf: Int32Array;
 
   /** `reservedMemory`: by host, what all instances on it claim. */
   constructor(model: Model, arrays: StateArrays, reservedMemory: Float64Array) {
-    this.#model = model;
-    this.#reservedMemory = reservedMemory;
-    this.#sizes = model.hosts.map(nodeOfHost);
+    this.model = model;
+    this.reservedMemory = reservedMemory;
+    this.sizes = model.hosts.map(nodeOfHost);
     this.first = new Int32Array(model.hosts.length);
     let count = 0;
     model.hosts.forEach(({ numaNodes }, host) => {
@@ -75,46 +75,46 @@ export class NumaNodes {
     this.cpu = arrays.float64(count);
     this.memory = arrays.float64(count);
     this.hugePages = arrays.float64(count);
-    this.#hugeTaken = arrays.float64(model.hosts.length);
+    this.hugeTaken = arrays.float64(model.hosts.length);
     this.nodeOf = arrays.int32(model.instances.length).fill(NONE);
     this.targetNodeOf = arrays.int32(model.instances.length).fill(NONE);
   }
 
   /** Whether an instance that fits on the host as a whole also finds its kind of memory there, and a node if bound. */
   fits(group: InstanceGroup, host: number): boolean {
-    const { memory, hugePages } = this.#model.hosts[host];
+    const { memory, hugePages } = this.model.hosts[host];
     if (hugePages > 0 && !group.hugePages) {
-      const ordinary = this.#reservedMemory[host] - this.#hugeTaken[host];
+      const ordinary = this.reservedMemory[host] - this.hugeTaken[host];
       if (!fitsInto(memory - hugePages - ordinary, group.reservedMemory)) return false;
     }
-    return !group.numaBound || this.#nodeFor(group, host) !== NONE;
+    return !group.numaBound || this.nodeFor(group, host) !== NONE;
   }
 
   /** The instance has been put on a host. */
   attached(instance: number, host: number): void {
-    const group = this.#groupOf(instance);
+    const group = this.groupOf(instance);
     if (!group.numaBound) return;
-    this.nodeOf[instance] = this.#take(group, host);
+    this.nodeOf[instance] = this.take(group, host);
   }
 
   /** The instance has been taken off its host. */
   detached(instance: number, host: number): void {
     if (this.nodeOf[instance] === NONE) return;
-    this.#claim(this.#groupOf(instance), host, this.nodeOf[instance], -1);
+    this.claim(this.groupOf(instance), host, this.nodeOf[instance], -1);
     this.nodeOf[instance] = NONE;
   }
 
   /** Room has been reserved where the instance is being migrated to. */
   targetReserved(instance: number, host: number): void {
-    const group = this.#groupOf(instance);
+    const group = this.groupOf(instance);
     if (!group.numaBound) return;
-    this.targetNodeOf[instance] = this.#take(group, host);
+    this.targetNodeOf[instance] = this.take(group, host);
   }
 
   /** The room at the target has been given back. */
   targetReleased(instance: number, host: number): void {
     if (this.targetNodeOf[instance] === NONE) return;
-    this.#claim(this.#groupOf(instance), host, this.targetNodeOf[instance], -1);
+    this.claim(this.groupOf(instance), host, this.targetNodeOf[instance], -1);
     this.targetNodeOf[instance] = NONE;
   }
 
@@ -125,29 +125,29 @@ export class NumaNodes {
   }
 
   /** Claims room in the best node; in the first if there is room in none, which placement never lets happen. */
-  #take(group: InstanceGroup, host: number): number {
-    const node = Math.max(0, this.#nodeFor(group, host));
-    this.#claim(group, host, node, 1);
+  private take(group: InstanceGroup, host: number): number {
+    const node = Math.max(0, this.nodeFor(group, host));
+    this.claim(group, host, node, 1);
     return node;
   }
 
-  #claim(group: InstanceGroup, host: number, node: number, sign: 1 | -1): void {
+  private claim(group: InstanceGroup, host: number, node: number, sign: 1 | -1): void {
     const at = this.first[host] + node;
     this.cpu[at] += sign * group.reservedCpu;
-    if (group.hugePages && this.#model.hosts[host].hugePages > 0) {
+    if (group.hugePages && this.model.hosts[host].hugePages > 0) {
       this.hugePages[at] += sign * group.reservedMemory;
-      this.#hugeTaken[host] += sign * group.reservedMemory;
+      this.hugeTaken[host] += sign * group.reservedMemory;
     } else this.memory[at] += sign * group.reservedMemory;
   }
 
   /** The node with the most free cores that has room for a bound instance, of equals the first; -1: none. */
-  #nodeFor(group: InstanceGroup, host: number): number {
-    const size = this.#sizes[host];
+  private nodeFor(group: InstanceGroup, host: number): number {
+    const size = this.sizes[host];
     const usesHugePages = group.hugePages && size.hugePages > 0;
     const memory = usesHugePages ? size.hugePages : size.memory;
     const taken = usesHugePages ? this.hugePages : this.memory;
     const first = this.first[host];
-    const end = first + this.#model.hosts[host].numaNodes;
+    const end = first + this.model.hosts[host].numaNodes;
     let best = NONE;
     let mostCores = Number.NEGATIVE_INFINITY;
     for (let at = first; at < end; at++) {
@@ -160,7 +160,7 @@ export class NumaNodes {
     return best;
   }
 
-  #groupOf(instance: number): InstanceGroup {
-    return this.#model.groups[this.#model.instances[instance].group];
+  private groupOf(instance: number): InstanceGroup {
+    return this.model.groups[this.model.instances[instance].group];
   }
 }

@@ -14,60 +14,60 @@ import type { Streams } from "../../kernel/streams.ts";
 const BY_LENGTH = 3;
 
 export class Path {
-  readonly #weight: Float64Array;
-  readonly #branch: Int32Array;
-  readonly #ratio: Float64Array;
-  readonly #drawn: Int32Array;
-  readonly #lengths = new Map<Distribution, Lengths>();
+  private readonly weightNow: Float64Array;
+  private readonly branchNow: Int32Array;
+  private readonly ratioNow: Float64Array;
+  private readonly drawn: Int32Array;
+  private readonly lengths = new Map<Distribution, Lengths>();
   /** To be told when a duration has changed the weight. */
   weightChanged = (): void => {};
 
   constructor(arrays: StateArrays) {
-    this.#weight = arrays.float64(1).fill(1);
-    this.#branch = arrays.int32(1).fill(NONE);
-    this.#drawn = arrays.int32(1);
-    this.#ratio = arrays.float64(1).fill(1);
+    this.weightNow = arrays.float64(1).fill(1);
+    this.branchNow = arrays.int32(1).fill(NONE);
+    this.drawn = arrays.int32(1);
+    this.ratioNow = arrays.float64(1).fill(1);
   }
 
   /** How often in a replication something like this happens, by expectation. */
   get weight(): number {
-    return this.#weight[0];
+    return this.weightNow[0];
   }
 
   set weight(weight: number) {
-    this.#weight[0] = weight;
+    this.weightNow[0] = weight;
   }
 
   /**
    * Draws a duration that decides how long things are down: in a branch long ones more often, for which the path weighs less.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
-    if (this.branch === NONE || this.#drawn[0]++ >= BY_LENGTH) return sample(distribution, streams, stream);
-    let lengths = this.#lengths.get(distribution);
+    if (this.branch === NONE || this.drawn[0]++ >= BY_LENGTH) return sample(distribution, streams, stream);
+    let lengths = this.lengths.get(distribution);
     if (lengths === undefined) {
       lengths = new Lengths(distribution);
-      this.#lengths.set(distribution, lengths);
+      this.lengths.set(distribution, lengths);
     }
     lengths.draw(streams.uniform(stream));
     if (Number.isNaN(lengths.duration)) return sample(distribution, streams, stream);
     this.weight *= lengths.weight;
-    this.#ratio[0] *= lengths.weight;
+    this.ratioNow[0] *= lengths.weight;
     this.weightChanged();
     return lengths.duration;
   }
 
   /** Number of the branch within its replication, from 0; -1 in the ordinary history. */
   get branch(): number {
-    return this.#branch[0];
+    return this.branchNow[0];
   }
 
   set branch(branch: number) {
-    this.#branch[0] = branch;
-    this.#ratio[0] = 1;
+    this.branchNow[0] = branch;
+    this.ratioNow[0] = 1;
   }
 
   /** How often the durations drawn since the branch began come, over how often they are drawn. */
   get ratio(): number {
-    return this.#ratio[0];
+    return this.ratioNow[0];
   }
 }

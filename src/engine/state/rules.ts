@@ -18,16 +18,16 @@ const FORBIDDEN = 0;
 export class Rules {
   /** The rules of each instance. */
   readonly of: Lists;
-  readonly #rules: readonly Rule[];
+  private readonly rules: readonly Rule[];
   /** By rule, then host. */
-  readonly #placeOfHost: readonly Int32Array[];
+  private readonly placeOfHost: readonly Int32Array[];
   /** By rule, with what is being migrated counted at its source, at its target, and at both. */
-  readonly #now: Tallies;
-  readonly #soon: Tallies;
-  readonly #taken: Tallies;
+  private readonly now: Tallies;
+  private readonly soon: Tallies;
+  private readonly taken: Tallies;
   /** By position in `of`: the place at which the instance is counted now, and that at which it is soon. */
-  readonly #at: Int32Array;
-  readonly #to: Int32Array;
+  private readonly at: Int32Array;
+  private readonly to: Int32Array;
 
   constructor({ rules, instances }: Model, arrays: StateArrays) {
     const rulesOf: number[][] = instances.map(() => []);
@@ -35,8 +35,8 @@ export class Rules {
       for (const instance of rule.instances) rulesOf[instance].push(index);
     });
     this.of = flatten(rulesOf);
-    this.#rules = rules;
-    this.#placeOfHost = rules.map(({ kind, placeOfHost, allowed }) =>
+    this.rules = rules;
+    this.placeOfHost = rules.map(({ kind, placeOfHost, allowed }) =>
       kind === "pin" ? Int32Array.from(allowed, (is) => (is === 1 ? NONE : FORBIDDEN)) : placeOfHost,
     );
     const sizes = rules.map((rule) => ({
@@ -44,18 +44,18 @@ export class Rules {
       // One that arrives is counted twice for a moment.
       things: rule.instances.length + 1,
     }));
-    this.#now = new Tallies(arrays, sizes);
-    this.#soon = new Tallies(arrays, sizes);
-    this.#taken = new Tallies(arrays, sizes);
-    this.#at = arrays.int32(this.of.items.length).fill(NONE);
-    this.#to = arrays.int32(this.of.items.length).fill(NONE);
+    this.now = new Tallies(arrays, sizes);
+    this.soon = new Tallies(arrays, sizes);
+    this.taken = new Tallies(arrays, sizes);
+    this.at = arrays.int32(this.of.items.length).fill(NONE);
+    this.to = arrays.int32(this.of.items.length).fill(NONE);
   }
 
   /** A host is there from now on, and so is its place. */
   hostJoined(host: number): void {
-    this.#placeOfHost.forEach((places, rule) => {
+    this.placeOfHost.forEach((places, rule) => {
       if (places[host] === NONE) return;
-      for (const tallies of [this.#now, this.#soon, this.#taken]) tallies.open(rule, places[host]);
+      for (const tallies of [this.now, this.soon, this.taken]) tallies.open(rule, places[host]);
     });
   }
 
@@ -64,60 +64,58 @@ export class Rules {
     const { start, items } = this.of;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
       const rule = items[i];
-      const at = host === NONE ? NONE : this.#placeOfHost[rule][host];
-      const to = host === NONE || target === NONE ? at : this.#placeOfHost[rule][target];
-      this.#now.move(rule, this.#at[i], at);
-      this.#soon.move(rule, this.#to[i], to);
-      this.#taken.move(rule, this.#at[i], at);
-      this.#taken.move(rule, this.#to[i] === this.#at[i] ? NONE : this.#to[i], to === at ? NONE : to);
-      this.#at[i] = at;
-      this.#to[i] = to;
+      const at = host === NONE ? NONE : this.placeOfHost[rule][host];
+      const to = host === NONE || target === NONE ? at : this.placeOfHost[rule][target];
+      this.now.move(rule, this.at[i], at);
+      this.soon.move(rule, this.to[i], to);
+      this.taken.move(rule, this.at[i], at);
+      this.taken.move(rule, this.to[i] === this.at[i] ? NONE : this.to[i], to === at ? NONE : to);
+      this.at[i] = at;
+      this.to[i] = to;
     }
   }
 
   isKept(rule: number): boolean {
-    return this.#now.most[rule] <= this.#mostAllowed(rule, this.#now.fewest[rule]);
+    return this.now.most[rule] <= this.mostAllowed(rule, this.now.fewest[rule]);
   }
 
   /** Whether a rule is kept when all migrations are over. */
   willBeKept(rule: number): boolean {
-    return this.#soon.most[rule] <= this.#mostAllowed(rule, this.#soon.fewest[rule]);
+    return this.soon.most[rule] <= this.mostAllowed(rule, this.soon.fewest[rule]);
   }
 
   /** Whether too many will be at the place of a host then, of a spread nowhere more: one of them has to go. */
   willBeTooManyAt(rule: number, host: number): boolean {
-    const place = this.#placeOfHost[rule][host];
+    const place = this.placeOfHost[rule][host];
     if (place === NONE) return false;
-    const count = this.#soon.at(rule, place);
-    if (this.#rules[rule].kind === "spread" && count < this.#soon.most[rule]) return false;
-    return count > this.#mostAllowed(rule, this.#soon.fewest[rule]);
+    const count = this.soon.at(rule, place);
+    if (this.rules[rule].kind === "spread" && count < this.soon.most[rule]) return false;
+    return count > this.mostAllowed(rule, this.soon.fewest[rule]);
   }
 
   /** Whether the rule at a position of `of` allows its instance on a host, wherever that is now. */
   allows(position: number, host: number): boolean {
     const rule = this.of.items[position];
-    if (this.#placeOfHost[rule][host] === NONE) return this.#rules[rule].kind !== "spread";
-    const at = this.#at[position];
-    const to = this.#to[position];
-    let fewest = this.#taken.fewest[rule];
-    if (at !== NONE) fewest = Math.min(fewest, this.#taken.at(rule, at) - 1);
-    if (to !== NONE) fewest = Math.min(fewest, this.#taken.at(rule, to) - 1);
-    return this.othersAt(position, host) < this.#mostAllowed(rule, fewest);
+    if (this.placeOfHost[rule][host] === NONE) return this.rules[rule].kind !== "spread";
+    const at = this.at[position];
+    const to = this.to[position];
+    let fewest = this.taken.fewest[rule];
+    if (at !== NONE) fewest = Math.min(fewest, this.taken.at(rule, at) - 1);
+    if (to !== NONE) fewest = Math.min(fewest, this.taken.at(rule, to) - 1);
+    return this.othersAt(position, host) < this.mostAllowed(rule, fewest);
   }
 
   /** Of the rule at a position of `of`: how many other instances are at the place of a host, or on their way there. */
   othersAt(position: number, host: number): number {
     const rule = this.of.items[position];
-    const place = this.#placeOfHost[rule][host];
+    const place = this.placeOfHost[rule][host];
     if (place === NONE) return 0;
-    return (
-      this.#taken.at(rule, place) - (place === this.#at[position] || place === this.#to[position] ? 1 : 0)
-    );
+    return this.taken.at(rule, place) - (place === this.at[position] || place === this.to[position] ? 1 : 0);
   }
 
   /** At one place, if that with the fewest has so many. */
-  #mostAllowed(rule: number, fewest: number): number {
-    const { kind, maxSkew } = this.#rules[rule];
+  private mostAllowed(rule: number, fewest: number): number {
+    const { kind, maxSkew } = this.rules[rule];
     if (maxSkew !== undefined) return fewest + maxSkew;
     return kind === "pin" ? 0 : 1;
   }

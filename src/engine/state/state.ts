@@ -97,7 +97,7 @@ export class ClusterState {
   /** Doubly linked list of the instances on each host (targets of migrations are not in it). */
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
-  readonly #previousOn: Int32Array;
+  private readonly previousOn: Int32Array;
   /** By host: the instances that are being migrated to it, and how many are from it. */
   readonly arriving: ShortLists;
   readonly departing: Int32Array;
@@ -112,8 +112,8 @@ export class ClusterState {
   readonly totals: Totals;
   readonly rules: Rules;
   /** As the model has it, in fewer steps. */
-  readonly #groupOf: readonly InstanceGroup[];
-  readonly #positionOfHost: Int32Array;
+  private readonly groups: readonly InstanceGroup[];
+  private readonly positionOfHost: Int32Array;
 
   constructor(model: Model, engine: Engine) {
     this.model = model;
@@ -159,44 +159,44 @@ export class ClusterState {
     this.available = arrays.uint8(instances);
     this.firstOn = arrays.int32(hosts).fill(NONE);
     this.nextOn = arrays.int32(instances).fill(NONE);
-    this.#previousOn = arrays.int32(instances).fill(NONE);
+    this.previousOn = arrays.int32(instances).fill(NONE);
     this.arriving = new ShortLists(arrays, hosts, instances);
     this.departing = arrays.int32(hosts);
     this.changedHosts = new Piles(arrays, model.clusters.length, hosts);
     this.rules = new Rules(model, arrays);
-    this.#groupOf = model.instances.map(({ group }) => model.groups[group]);
+    this.groups = model.instances.map(({ group }) => model.groups[group]);
     this.unmanaged = arrays.uint8(model.clusters.length);
     this.capacity = model.clusters.map((cluster) => new CapacityIndex(arrays, cluster.hosts.length));
-    this.#positionOfHost = new Int32Array(hosts);
+    this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
-        this.#positionOfHost[host] = position;
+        this.positionOfHost[host] = position;
       });
     }
     this.totals = new Totals(model, arrays);
     for (let host = 0; host < hosts; host++) {
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
-      else this.#hostJoined(host);
-      this.#hostChanged(host);
+      else this.hostJoined(host);
+      this.hostChanged(host);
     }
   }
 
   setPhase(instance: number, phase: number): void {
     this.totals.phaseChanged(instance, this.phase[instance], phase);
     this.phase[instance] = phase;
-    this.#instanceChanged(instance);
+    this.instanceChanged(instance);
   }
 
   setHostPhase(host: number, phase: number): void {
-    if (!this.hasJoined(host)) this.#hostJoined(host);
+    if (!this.hasJoined(host)) this.hostJoined(host);
     this.hostPhase[host] = phase;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   /** A host is avoided from now on, or no more. */
   setQuarantined(host: number, isQuarantined: boolean): void {
     this.quarantined[host] = isQuarantined ? 1 : 0;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   /** Whether a host is part of its cluster, in whatever state. */
@@ -209,7 +209,7 @@ export class ClusterState {
   }
 
   groupOf(instance: number): InstanceGroup {
-    return this.#groupOf[instance];
+    return this.groups[instance];
   }
 
   /** The instances on a host as they are now, for whoever changes them on the way. */
@@ -274,48 +274,48 @@ export class ClusterState {
 
   /** A host begins to suffer from an effect on its networks or its storage, or does so no more. */
   beginEffect(host: number, effect: Effect): void {
-    this.#setEffect(host, effect, 1);
+    this.setEffect(host, effect, 1);
   }
 
   endEffect(host: number, effect: Effect): void {
-    this.#setEffect(host, effect, 0);
+    this.setEffect(host, effect, 0);
   }
 
-  #setEffect(host: number, effect: Effect, value: 0 | 1): void {
+  private setEffect(host: number, effect: Effect, value: 0 | 1): void {
     if (effect === "stall") this.stalled[host] = value;
     if (effect === "partition") this.partitioned[host] = value;
     if (effect === "cut-off") this.cutOff[host] = value;
     if (effect === "unmanage") this.isAgentDead[host] = value;
     if (this.isolates(host, effect)) this.isolated[host] += value === 1 ? 1 : -1;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   /** One more wants the host emptied. */
   beginDraining(host: number): void {
     this.draining[host]++;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   /** One less wants the host emptied. */
   endDraining(host: number): void {
     this.draining[host]--;
-    this.#hostChanged(host);
+    this.hostChanged(host);
   }
 
   /** Puts an instance on a host (it must not be on one), taking its reservation there. */
   attach(instance: number, host: number): void {
-    this.#link(instance, host);
-    this.#commit(instance, host, 1);
+    this.link(instance, host);
+    this.commit(instance, host, 1);
     this.numa?.attached(instance, host);
-    this.#instanceChanged(instance);
+    this.instanceChanged(instance);
   }
 
   /** Takes an instance off its host, if it is on one. */
   detach(instance: number): void {
     const host = this.hostOf[instance];
     if (host === NONE) return;
-    this.#leave(instance, host);
-    this.#instanceChanged(instance);
+    this.leave(instance, host);
+    this.instanceChanged(instance);
   }
 
   /** Reserves room at the host an instance is about to be migrated to. */
@@ -323,34 +323,34 @@ export class ClusterState {
     this.targetOf[instance] = host;
     this.arriving.add(host, instance);
     this.departing[this.hostOf[instance]]++;
-    this.#commit(instance, host, 1);
+    this.commit(instance, host, 1);
     this.numa?.targetReserved(instance, host);
-    this.#instanceChanged(instance);
+    this.instanceChanged(instance);
   }
 
   /** Gives the room at the target back. */
   releaseTarget(instance: number): void {
     const host = this.targetOf[instance];
     if (host === NONE) return;
-    this.#dropTarget(instance);
-    this.#commit(instance, host, -1);
+    this.dropTarget(instance);
+    this.commit(instance, host, -1);
     this.numa?.targetReleased(instance, host);
-    this.#instanceChanged(instance);
+    this.instanceChanged(instance);
   }
 
   /** The instance moves to its target for good: what was reserved for it there is now its own. */
   switchToTarget(instance: number): void {
     const host = this.targetOf[instance];
-    this.#dropTarget(instance);
-    this.#leave(instance, this.hostOf[instance]);
-    this.#link(instance, host);
+    this.dropTarget(instance);
+    this.leave(instance, this.hostOf[instance]);
+    this.link(instance, host);
     this.numa?.switchedToTarget(instance);
-    this.#instanceChanged(instance);
+    this.instanceChanged(instance);
   }
 
   /** Position of a host in its cluster's capacity index; the inverse of `model.clusters[c].hosts`. */
   positionOf(host: number): number {
-    return this.#positionOfHost[host];
+    return this.positionOfHost[host];
   }
 
   /** Free share of what is scarcer on a host, counted by configured sizes: 1 empty, 0 full, below 0 overcommitted. */
@@ -360,39 +360,39 @@ export class ClusterState {
   }
 
   /** An instance is in another phase, on another host, or has another target. */
-  #instanceChanged(instance: number): void {
+  private instanceChanged(instance: number): void {
     const host = this.hostOf[instance];
-    if (host !== NONE) this.#tell(this.clusterOf(instance), host);
+    if (host !== NONE) this.tell(this.clusterOf(instance), host);
     this.rules.instanceIsAt(instance, this.phase[instance] < STARTING ? NONE : host, this.targetOf[instance]);
   }
 
-  #hostJoined(host: number): void {
+  private hostJoined(host: number): void {
     this.rules.hostJoined(host);
     this.totals.hostJoined(host);
   }
 
   /** A host is in another phase, under another effect, or wanted for something else. */
-  #hostChanged(host: number): void {
+  private hostChanged(host: number): void {
     this.totals.setInTouch(host, this.isInTouch(host));
     if (this.isBare[host] === 1) return;
     this.totals.hostChanged(host, {
       isInService: this.hostPhase[host] === HOST_UP && this.draining[host] === 0,
       isClosed: this.hasJoined(host) && !this.isOpen(host),
     });
-    this.#updateCapacity(host);
+    this.updateCapacity(host);
   }
 
-  #tell(cluster: number, host: number): void {
+  private tell(cluster: number, host: number): void {
     this.changedHosts.put(cluster, host);
     this.clusterChanged(cluster);
   }
 
   /** Tells the capacity index what a host has free now. */
-  #updateCapacity(host: number): void {
+  private updateCapacity(host: number): void {
     const { cluster, cores, memory } = this.model.hosts[host];
-    this.#tell(cluster, host);
+    this.tell(cluster, host);
     const index = this.capacity[cluster];
-    const position = this.#positionOfHost[host];
+    const position = this.positionOfHost[host];
     if (this.isOpen(host)) {
       index.update(
         position,
@@ -406,41 +406,41 @@ export class ClusterState {
   }
 
   /** Puts an instance on the list of a host. */
-  #link(instance: number, host: number): void {
+  private link(instance: number, host: number): void {
     this.hostOf[instance] = host;
     const first = this.firstOn[host];
     this.nextOn[instance] = first;
-    this.#previousOn[instance] = NONE;
-    if (first !== NONE) this.#previousOn[first] = instance;
+    this.previousOn[instance] = NONE;
+    if (first !== NONE) this.previousOn[first] = instance;
     this.firstOn[host] = instance;
   }
 
   /** Takes an instance off the list and the books of its host. */
-  #leave(instance: number, host: number): void {
-    const previous = this.#previousOn[instance];
+  private leave(instance: number, host: number): void {
+    const previous = this.previousOn[instance];
     const next = this.nextOn[instance];
     if (previous === NONE) this.firstOn[host] = next;
     else this.nextOn[previous] = next;
-    if (next !== NONE) this.#previousOn[next] = previous;
+    if (next !== NONE) this.previousOn[next] = previous;
     this.hostOf[instance] = NONE;
     this.nextOn[instance] = NONE;
-    this.#previousOn[instance] = NONE;
-    this.#commit(instance, host, -1);
+    this.previousOn[instance] = NONE;
+    this.commit(instance, host, -1);
     this.numa?.detached(instance, host);
   }
 
-  #dropTarget(instance: number): void {
+  private dropTarget(instance: number): void {
     this.arriving.remove(this.targetOf[instance], instance);
     this.departing[this.hostOf[instance]]--;
     this.targetOf[instance] = NONE;
   }
 
-  #commit(instance: number, host: number, sign: 1 | -1): void {
+  private commit(instance: number, host: number, sign: 1 | -1): void {
     const group = this.groupOf(instance);
     this.reservedCpu[host] += sign * group.reservedCpu;
     this.reservedMemory[host] += sign * group.reservedMemory;
     this.allocatedCpu[host] += sign * group.cpu;
     this.allocatedMemory[host] += sign * group.memory;
-    this.#updateCapacity(host);
+    this.updateCapacity(host);
   }
 }

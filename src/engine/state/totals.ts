@@ -14,10 +14,10 @@ interface HostState {
 }
 
 export class Totals {
-  readonly #model: Model;
+  private readonly model: Model;
   /** By group or cluster, then phase: instances. */
-  readonly #ofGroup: Int32Array;
-  readonly #ofCluster: Int32Array;
+  private readonly byGroup: Int32Array;
+  private readonly byCluster: Int32Array;
   /** By cluster: cores and bytes of the hosts in service. */
   readonly cores: Float64Array;
   readonly memory: Float64Array;
@@ -30,14 +30,14 @@ export class Totals {
   readonly closed: Int32Array;
   /** By cluster: how often the state of a host has changed. */
   readonly hostChanges: Int32Array;
-  readonly #isInService: Uint8Array;
-  readonly #isClosed: Uint8Array;
-  readonly #isInTouch: Uint8Array;
+  private readonly isInService: Uint8Array;
+  private readonly isClosed: Uint8Array;
+  private readonly isInTouch: Uint8Array;
 
   constructor(model: Model, arrays: StateArrays) {
-    this.#model = model;
-    this.#ofGroup = arrays.int32(PHASES * model.groups.length);
-    this.#ofCluster = arrays.int32(PHASES * model.clusters.length);
+    this.model = model;
+    this.byGroup = arrays.int32(PHASES * model.groups.length);
+    this.byCluster = arrays.int32(PHASES * model.clusters.length);
     this.cores = arrays.float64(model.clusters.length);
     this.memory = arrays.float64(model.clusters.length);
     const sizes = model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`);
@@ -48,49 +48,49 @@ export class Totals {
     this.inTouch = arrays.int32(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
     this.hostChanges = arrays.int32(model.clusters.length);
-    this.#isInService = arrays.uint8(model.hosts.length);
-    this.#isClosed = arrays.uint8(model.hosts.length);
-    this.#isInTouch = arrays.uint8(model.hosts.length);
-    for (const { group } of model.instances) this.#count(group, 0, 1);
+    this.isInService = arrays.uint8(model.hosts.length);
+    this.isClosed = arrays.uint8(model.hosts.length);
+    this.isInTouch = arrays.uint8(model.hosts.length);
+    for (const { group } of model.instances) this.count(group, 0, 1);
   }
 
   /** How many instances of a group are in a phase. */
   ofGroup(group: number, phase: number): number {
-    return this.#ofGroup[PHASES * group + phase];
+    return this.byGroup[PHASES * group + phase];
   }
 
   /** How many instances of a cluster are in a phase. */
   ofCluster(cluster: number, phase: number): number {
-    return this.#ofCluster[PHASES * cluster + phase];
+    return this.byCluster[PHASES * cluster + phase];
   }
 
   phaseChanged(instance: number, from: number, to: number): void {
-    const { group } = this.#model.instances[instance];
-    this.#count(group, from, -1);
-    this.#count(group, to, 1);
+    const { group } = this.model.instances[instance];
+    this.count(group, from, -1);
+    this.count(group, to, 1);
   }
 
-  #count(group: number, phase: number, change: 1 | -1): void {
-    this.#ofGroup[PHASES * group + phase] += change;
-    this.#ofCluster[PHASES * this.#model.groups[group].cluster + phase] += change;
+  private count(group: number, phase: number, change: 1 | -1): void {
+    this.byGroup[PHASES * group + phase] += change;
+    this.byCluster[PHASES * this.model.groups[group].cluster + phase] += change;
   }
 
   hostJoined(host: number): void {
-    this.joined[this.#model.hosts[host].cluster]++;
+    this.joined[this.model.hosts[host].cluster]++;
   }
 
   setInTouch(host: number, isInTouch: boolean): void {
-    this.inTouch[this.#model.hosts[host].cluster] += set(this.#isInTouch, host, isInTouch);
+    this.inTouch[this.model.hosts[host].cluster] += set(this.isInTouch, host, isInTouch);
   }
 
   hostChanged(host: number, { isInService, isClosed }: HostState): void {
-    const { cluster, cores, memory } = this.#model.hosts[host];
+    const { cluster, cores, memory } = this.model.hosts[host];
     this.hostChanges[cluster]++;
-    const more = set(this.#isInService, host, isInService);
+    const more = set(this.isInService, host, isInService);
     this.cores[cluster] += more * cores;
     this.memory[cluster] += more * memory;
     this.ofSize[this.sizeOf[host]] += more;
-    this.closed[cluster] += set(this.#isClosed, host, isClosed);
+    this.closed[cluster] += set(this.isClosed, host, isClosed);
   }
 }
 

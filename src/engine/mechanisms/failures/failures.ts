@@ -23,130 +23,130 @@ import { Repairs } from "./repairs.ts";
 
 export class Failures {
   readonly repairs: Repairs;
-  readonly #context: Context;
-  readonly #failTimer: number;
-  readonly #warningTimer: number;
+  private readonly context: Context;
+  private readonly failTimer: number;
+  private readonly warningTimer: number;
   /** Of what may fail when power returns: it fails some time later. */
-  readonly #lateTimer: number;
-  readonly #lifetime: readonly Distribution[];
-  readonly #aged: readonly (Distribution | undefined)[];
+  private readonly lateTimer: number;
+  private readonly lifetime: readonly Distribution[];
+  private readonly aged: readonly (Distribution | undefined)[];
   /** Age at time 0 of what ages, which a host that joins later has when it joins; NaN for what a repair makes new. */
-  readonly #age: Float64Array;
-  readonly #subject: Int32Array;
+  private readonly age: Float64Array;
+  private readonly subject: Int32Array;
   /** As a part. */
-  readonly #owner: Int32Array;
-  readonly #isOfHost: Uint8Array;
-  readonly #lifetimeStream: Int32Array;
-  readonly #diskStream: Int32Array;
-  readonly #warningStream: Int32Array;
+  private readonly owner: Int32Array;
+  private readonly isOfHost: Uint8Array;
+  private readonly lifetimeStream: Int32Array;
+  private readonly diskStream: Int32Array;
+  private readonly warningStream: Int32Array;
   /** Processes of each part that may fail when its power returns. */
-  readonly #atStart: Lists;
-  readonly #startStream: Int32Array;
-  readonly #isFailed: Uint8Array;
+  private readonly atStart: Lists;
+  private readonly startStream: Int32Array;
+  private readonly failed: Uint8Array;
   /** 1 while a failure of the process is announced. */
-  readonly #isAnnounced: Uint8Array;
+  private readonly isAnnounced: Uint8Array;
   /** When a failure of a given time ends, s. */
-  readonly #givenEnd: Float64Array;
+  private readonly givenEnd: Float64Array;
   /** When the lifetime under way began, s; NaN while the clock stands still. */
-  readonly #livesSince: Float64Array;
+  private readonly livesSince: Float64Array;
 
   constructor(context: Context, responders: Responders) {
-    this.#context = context;
+    this.context = context;
     const { model, engine } = context;
     const { timers } = engine;
     const count = model.processes.length;
-    this.repairs = new Repairs(context, responders, (process) => this.#repaired(process));
-    this.#failTimer = engine.timers.troubles(count, (process) => this.#lifeEnded(process));
-    this.#warningTimer = engine.timers.troubles(count, (process) => this.#warn(process));
-    this.#lifetime = model.processes.map(({ lifetime }) => lifetime);
-    this.#aged = model.processes.map(({ aged }) => aged);
-    this.#age = Float64Array.from(model.processes, ({ owner, subject, age = Number.NaN }) =>
+    this.repairs = new Repairs(context, responders, (process) => this.repaired(process));
+    this.failTimer = engine.timers.troubles(count, (process) => this.lifeEnded(process));
+    this.warningTimer = engine.timers.troubles(count, (process) => this.warn(process));
+    this.lifetime = model.processes.map(({ lifetime }) => lifetime);
+    this.aged = model.processes.map(({ aged }) => aged);
+    this.age = Float64Array.from(model.processes, ({ owner, subject, age = Number.NaN }) =>
       owner === "host" ? age - (model.hosts[subject].joins ?? 0) : age,
     );
-    this.#subject = Int32Array.from(model.processes, ({ subject }) => subject);
-    this.#owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
-    this.#isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
+    this.subject = Int32Array.from(model.processes, ({ subject }) => subject);
+    this.owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
+    this.isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string, isUsed: (process: FailureProcess) => boolean) =>
       Int32Array.from(model.processes, (one) =>
         isUsed(one) ? engine.stream(`${one.name}|${purpose}`) : NONE,
       );
-    this.#lifetimeStream = streams("lifetime", () => true);
-    this.#diskStream = streams("disk", ({ diskLoss }) => diskLoss > 0);
-    this.#warningStream = streams("warning", ({ warning }) => warning !== undefined);
-    this.#atStart = listsBy(
+    this.lifetimeStream = streams("lifetime", () => true);
+    this.diskStream = streams("disk", ({ diskLoss }) => diskLoss > 0);
+    this.warningStream = streams("warning", ({ warning }) => warning !== undefined);
+    this.atStart = listsBy(
       context.parts.count,
-      model.processes.map(({ atStart }, process) => (atStart === undefined ? NONE : this.#owner[process])),
+      model.processes.map(({ atStart }, process) => (atStart === undefined ? NONE : this.owner[process])),
     );
-    this.#lateTimer = timers.block(this.#atStart.items.length, (i) => this.strike(this.#atStart.items[i]));
-    this.#startStream = streams("at start", ({ atStart }) => atStart !== undefined);
-    this.#isFailed = engine.arrays.uint8(count);
-    this.#isAnnounced = engine.arrays.uint8(count);
-    this.#givenEnd = engine.arrays.float64(count);
-    this.#livesSince = engine.arrays.float64(count);
+    this.lateTimer = timers.block(this.atStart.items.length, (i) => this.strike(this.atStart.items[i]));
+    this.startStream = streams("at start", ({ atStart }) => atStart !== undefined);
+    this.failed = engine.arrays.uint8(count);
+    this.isAnnounced = engine.arrays.uint8(count);
+    this.givenEnd = engine.arrays.float64(count);
+    this.livesSince = engine.arrays.float64(count);
   }
 
   start(): void {
-    for (let process = 0; process < this.#isFailed.length; process++) {
-      if (this.#isOfHost[process] === 0 || this.#isThere(process)) this.#scheduleFailure(process);
+    for (let process = 0; process < this.failed.length; process++) {
+      if (this.isOfHost[process] === 0 || this.isThere(process)) this.scheduleFailure(process);
     }
   }
 
   /** A host is there from now on; so its clocks begin. */
   hostJoined(host: number): void {
-    for (let process = 0; process < this.#isFailed.length; process++) {
-      if (this.#isOfHost[process] === 1 && this.#subject[process] === host) this.#scheduleFailure(process);
+    for (let process = 0; process < this.failed.length; process++) {
+      if (this.isOfHost[process] === 1 && this.subject[process] === host) this.scheduleFailure(process);
     }
   }
 
   /** A host or domain has its power back: everything that may fail then draws, whatever becomes of it. */
   powerReturned(part: number): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     const { queue, streams } = engine;
-    const { start, items } = this.#atStart;
+    const { start, items } = this.atStart;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const process = items[i];
       const { chance = 0, after } = model.processes[process].atStart ?? {};
-      const isHit = streams.uniform(this.#startStream[process]) < chance;
-      const delay = after === undefined ? 0 : sample(after, streams, this.#startStream[process]);
+      const isHit = streams.uniform(this.startStream[process]) < chance;
+      const delay = after === undefined ? 0 : sample(after, streams, this.startStream[process]);
       if (isHit && delay === 0) this.strike(process);
-      else if (isHit) queue.schedule(this.#lateTimer + i, queue.now + delay);
+      else if (isHit) queue.schedule(this.lateTimer + i, queue.now + delay);
     }
   }
 
   /** Whether something is still to fail because power came back. */
   get isAnyLate(): boolean {
-    const { queue } = this.#context.engine;
-    return this.#atStart.items.some((_, i) => queue.isPending(this.#lateTimer + i));
+    const { queue } = this.context.engine;
+    return this.atStart.items.some((_, i) => queue.isPending(this.lateTimer + i));
   }
 
   isFailed(process: number): boolean {
-    return this.#isFailed[process] === 1;
+    return this.failed[process] === 1;
   }
 
   /** Failures per second to be expected of a process now, by its own clock; its lifetime must have a hazard. */
   hazard(process: number): number {
-    if (this.#isFailed[process] === 1 || !this.#isThere(process) || this.#standsStill(process)) return 0;
-    const { now } = this.#context.engine.queue;
-    const age = this.#age[process];
-    return hazard(this.#lifetime[process], Number.isNaN(age) ? now - this.#livesSince[process] : age + now);
+    if (this.failed[process] === 1 || !this.isThere(process) || this.standsStill(process)) return 0;
+    const { now } = this.context.engine.queue;
+    const age = this.age[process];
+    return hazard(this.lifetime[process], Number.isNaN(age) ? now - this.livesSince[process] : age + now);
   }
 
   /** Fails a process, unless it is failed, as if its clock had run out; its repair takes so long, s, or is drawn if that is NaN. */
   failNow(process: number, repair: number): void {
-    if (this.#isFailed[process] === 1) return;
-    const { queue } = this.#context.engine;
-    queue.cancel(this.#failTimer + process);
+    if (this.failed[process] === 1) return;
+    const { queue } = this.context.engine;
+    queue.cancel(this.failTimer + process);
     this.repairs.given[process] = repair;
-    this.#fail(process);
+    this.fail(process);
   }
 
   /** Fails a process at once, as a part of the current incident; one that is failed already, or not yet there, stays so. */
   strike(process: number): void {
-    if (this.#isFailed[process] === 1 || !this.#isThere(process)) return;
-    const { queue } = this.#context.engine;
-    queue.cancel(this.#failTimer + process);
-    queue.cancel(this.#warningTimer + process);
-    this.#break(process);
+    if (this.failed[process] === 1 || !this.isThere(process)) return;
+    const { queue } = this.context.engine;
+    queue.cancel(this.failTimer + process);
+    queue.cancel(this.warningTimer + process);
+    this.break(process);
   }
 
   /**
@@ -154,19 +154,19 @@ export class Failures {
    * One that is failed already stays so until the later of both ends.
    */
   strikeFor(process: number, duration: number): void {
-    const { queue } = this.#context.engine;
+    const { queue } = this.context.engine;
     const end = queue.now + duration;
-    if (this.#isFailed[process] === 1 && end <= this.#givenEnd[process]) return;
-    this.#givenEnd[process] = end;
+    if (this.failed[process] === 1 && end <= this.givenEnd[process]) return;
+    this.givenEnd[process] = end;
     this.strike(process);
-    if (this.#isFailed[process] === 1) this.repairs.endAt(process, end);
+    if (this.failed[process] === 1) this.repairs.endAt(process, end);
   }
 
   /** Fails a process that has one repair with others, which takes so long, s, once it is noticed, after `delay` s, and people are there. */
   strikeWithOthers(process: number, repair: number, delay?: number): void {
-    const one = this.#context.model.processes[process];
+    const one = this.context.model.processes[process];
     if (!isNoticedLate(one) && one.crew === NONE) this.strikeFor(process, repair);
-    else if (this.#isFailed[process] === 0) {
+    else if (this.failed[process] === 0) {
       this.repairs.given[process] = repair;
       this.strike(process);
       if (delay !== undefined && this.isFailed(process)) this.repairs.noticeAfter(process, delay);
@@ -175,128 +175,128 @@ export class Failures {
 
   /** Ends at this instant a failure that nothing repairs of itself. */
   mend(process: number): void {
-    if (this.#isFailed[process] === 1) this.repairs.endAt(process, this.#context.engine.queue.now);
+    if (this.failed[process] === 1) this.repairs.endAt(process, this.context.engine.queue.now);
   }
 
   /** Until `renew`. */
   stopClock(process: number): void {
-    const { queue } = this.#context.engine;
-    this.#livesSince[process] = Number.NaN;
-    queue.cancel(this.#failTimer + process);
-    queue.cancel(this.#warningTimer + process);
-    this.#endWarning(process);
+    const { queue } = this.context.engine;
+    this.livesSince[process] = Number.NaN;
+    queue.cancel(this.failTimer + process);
+    queue.cancel(this.warningTimer + process);
+    this.endWarning(process);
   }
 
   /** A new lifetime begins: now, or with the repair of what is failed. */
   renew(process: number): void {
     this.stopClock(process);
-    this.#livesSince[process] = this.#context.engine.queue.now;
-    if (this.#isFailed[process] === 0) this.#scheduleFailure(process);
+    this.livesSince[process] = this.context.engine.queue.now;
+    if (this.failed[process] === 0) this.scheduleFailure(process);
   }
 
-  #standsStill(process: number): boolean {
-    return Number.isNaN(this.#livesSince[process]);
+  private standsStill(process: number): boolean {
+    return Number.isNaN(this.livesSince[process]);
   }
 
   /** False for a process of a host that has not joined its cluster yet, and for the crash of a guest that does not run. */
-  #isThere(process: number): boolean {
-    const { model, state } = this.#context;
-    if (this.#isOfHost[process] === 1) return state.hasJoined(this.#subject[process]);
-    return model.processes[process].resetBy === undefined || state.phase[this.#subject[process]] === RUNNING;
+  private isThere(process: number): boolean {
+    const { model, state } = this.context;
+    if (this.isOfHost[process] === 1) return state.hasJoined(this.subject[process]);
+    return model.processes[process].resetBy === undefined || state.phase[this.subject[process]] === RUNNING;
   }
 
-  #scheduleFailure(process: number): void {
-    if (this.#standsStill(process)) return;
-    const { queue } = this.#context.engine;
-    this.#livesSince[process] = queue.now;
-    const lifetime = this.#sampleLifetime(process);
+  private scheduleFailure(process: number): void {
+    if (this.standsStill(process)) return;
+    const { queue } = this.context.engine;
+    this.livesSince[process] = queue.now;
+    const lifetime = this.sampleLifetime(process);
     // First the warning, so that it comes first also when it comes in the same instant.
-    if (this.#warningStream[process] !== NONE) this.#scheduleWarning(process, lifetime);
-    queue.schedule(this.#failTimer + process, queue.now + lifetime);
+    if (this.warningStream[process] !== NONE) this.scheduleWarning(process, lifetime);
+    queue.schedule(this.failTimer + process, queue.now + lifetime);
   }
 
-  #sampleLifetime(process: number): number {
-    const { queue, streams } = this.#context.engine;
-    const lifetime = this.#lifetime[process];
-    const stream = this.#lifetimeStream[process];
-    const age = this.#age[process];
+  private sampleLifetime(process: number): number {
+    const { queue, streams } = this.context.engine;
+    const lifetime = this.lifetime[process];
+    const stream = this.lifetimeStream[process];
+    const age = this.age[process];
     if (!Number.isNaN(age)) return sampleFromAge(lifetime, age + queue.now, streams, stream);
-    const aged = this.#aged[process];
+    const aged = this.aged[process];
     return sample(lifetime, streams, stream) + (aged === undefined ? 0 : sample(aged, streams, stream));
   }
 
   /** Draws whether the failure at the end of a lifetime is announced, and how long before, whatever becomes of it. */
-  #scheduleWarning(process: number, lifetime: number): void {
-    const { model, engine } = this.#context;
+  private scheduleWarning(process: number, lifetime: number): void {
+    const { model, engine } = this.context;
     const { warning } = model.processes[process];
     if (warning === undefined) return;
     const { queue, streams } = engine;
-    const stream = this.#warningStream[process];
+    const stream = this.warningStream[process];
     const isAnnounced = streams.uniform(stream) < warning.share;
     const ahead = Math.min(lifetime, sample(warning.ahead, streams, stream));
-    if (isAnnounced) queue.schedule(this.#warningTimer + process, queue.now + (lifetime - ahead));
+    if (isAnnounced) queue.schedule(this.warningTimer + process, queue.now + (lifetime - ahead));
   }
 
-  #warn(process: number): void {
-    const { model, state, events } = this.#context;
+  private warn(process: number): void {
+    const { model, state, events } = this.context;
     const { warning } = model.processes[process];
-    const host = this.#subject[process];
+    const host = this.subject[process];
     if (warning === undefined) return;
-    this.#isAnnounced[process] = 1;
+    this.isAnnounced[process] = 1;
     state.announced[host]++;
     events.hostDegraded(host, warning.isSevere);
   }
 
   /** What was announced has happened. */
-  #endWarning(process: number): void {
-    if (this.#isAnnounced[process] === 0) return;
-    this.#isAnnounced[process] = 0;
-    this.#context.state.announced[this.#subject[process]]--;
+  private endWarning(process: number): void {
+    if (this.isAnnounced[process] === 0) return;
+    this.isAnnounced[process] = 0;
+    this.context.state.announced[this.subject[process]]--;
   }
 
-  #lifeEnded(process: number): void {
-    if (this.#isOfHost[process] === 0 && !this.#isThere(process)) {
-      this.#scheduleFailure(process);
+  private lifeEnded(process: number): void {
+    if (this.isOfHost[process] === 0 && !this.isThere(process)) {
+      this.scheduleFailure(process);
       return;
     }
-    this.#context.events.sourceFailing(process);
-    this.#fail(process);
+    this.context.events.sourceFailing(process);
+    this.fail(process);
   }
 
-  #fail(process: number): void {
-    const { model, events } = this.#context;
-    events.incidentOpened(model.processes[process].cause, this.#owner[process]);
-    this.#break(process);
+  private fail(process: number): void {
+    const { model, events } = this.context;
+    events.incidentOpened(model.processes[process].cause, this.owner[process]);
+    this.break(process);
   }
 
-  #break(process: number): void {
-    const { engine, events } = this.#context;
-    this.#isFailed[process] = 1;
-    this.#endWarning(process);
+  private break(process: number): void {
+    const { engine, events } = this.context;
+    this.failed[process] = 1;
+    this.endWarning(process);
     this.repairs.incident[process] = engine.queue.incident;
     events.processFailed(process);
-    if (this.#diskStream[process] !== NONE) this.#drawDiskLoss(process);
+    if (this.diskStream[process] !== NONE) this.drawDiskLoss(process);
     this.repairs.request(process);
   }
 
-  #drawDiskLoss(process: number): void {
-    const { model, engine, sources } = this.#context;
+  private drawDiskLoss(process: number): void {
+    const { model, engine, sources } = this.context;
     const { diskLoss } = model.processes[process];
-    const drawn = engine.streams.uniform(this.#diskStream[process]);
-    if (isHit(this.#context, sources.firstDiskLoss + process, diskLoss, drawn)) this.loseDisks(process);
+    const drawn = engine.streams.uniform(this.diskStream[process]);
+    if (isHit(this.context, sources.firstDiskLoss + process, diskLoss, drawn)) this.loseDisks(process);
   }
 
   /** The disks of a process' host are lost with the failure that is under way. */
   loseDisks(process: number): void {
-    const { engine, events } = this.#context;
+    const { engine, events } = this.context;
     engine.queue.incident = this.repairs.incident[process];
-    events.disksLost(this.#subject[process]);
+    events.disksLost(this.subject[process]);
   }
 
-  #repaired(process: number): void {
-    const { events } = this.#context;
-    this.#isFailed[process] = 0;
-    this.#scheduleFailure(process);
+  private repaired(process: number): void {
+    const { events } = this.context;
+    this.failed[process] = 0;
+    this.scheduleFailure(process);
     events.processRepaired(process);
   }
 }

@@ -13,151 +13,151 @@ export class Repairs {
   /** By process: the incident it failed in; how long its next repair is to take, s, NaN where that is drawn. */
   readonly incident: Int32Array;
   readonly given: Float64Array;
-  readonly #context: Context;
-  readonly #responders: Responders;
-  readonly #crews: RepairCrews;
-  readonly #repaired: (process: number) => void;
-  readonly #noticeTimer: number;
-  readonly #beginTimer: number;
-  readonly #endTimer: number;
-  readonly #repair: readonly Distribution[];
+  private readonly context: Context;
+  private readonly responders: Responders;
+  private readonly crews: RepairCrews;
+  private readonly repaired: (process: number) => void;
+  private readonly noticeTimer: number;
+  private readonly beginTimer: number;
+  private readonly endTimer: number;
+  private readonly repair: readonly Distribution[];
   /** Who repairs it, and in whose queue it waits; or NONE. */
-  readonly #crew: Int32Array;
-  readonly #queue: Int32Array;
+  private readonly crew: Int32Array;
+  private readonly queue: Int32Array;
   /** 1 where it is told that people are on their way: for hardware that is part of its repair. */
-  readonly #isWaitTold: Uint8Array;
-  readonly #repairStream: Int32Array;
+  private readonly isWaitTold: Uint8Array;
+  private readonly repairStream: Int32Array;
   /** NONE for what is noticed at once. */
-  readonly #noticeStream: Int32Array;
-  readonly #isUnnoticed: Uint8Array;
+  private readonly noticeStream: Int32Array;
+  private readonly unnoticed: Uint8Array;
 
   /** `repaired` is called at the end of each. */
   constructor(context: Context, responders: Responders, repaired: (process: number) => void) {
-    this.#context = context;
-    this.#responders = responders;
-    this.#repaired = repaired;
+    this.context = context;
+    this.responders = responders;
+    this.repaired = repaired;
     const { model, engine, events } = context;
     const { processes } = model;
     const { timers, arrays } = engine;
     const count = processes.length;
-    this.#crews = new RepairCrews(model, engine);
-    this.#repair = processes.map(({ repair }) => repair);
-    this.#crew = Int32Array.from(processes, ({ crew }) => crew);
-    this.#queue = Int32Array.from(processes, ({ owner, repair, crew }) =>
+    this.crews = new RepairCrews(model, engine);
+    this.repair = processes.map(({ repair }) => repair);
+    this.crew = Int32Array.from(processes, ({ crew }) => crew);
+    this.queue = Int32Array.from(processes, ({ owner, repair, crew }) =>
       owner === "service" || isNever(repair) ? NONE : crew,
     );
-    this.#isWaitTold = Uint8Array.from(processes, ({ owner }) =>
+    this.isWaitTold = Uint8Array.from(processes, ({ owner }) =>
       owner === "service" || owner === "instance" ? 1 : 0,
     );
-    this.#endTimer = timers.block(count, (process) => this.#end(process));
-    this.#noticeTimer = timers.block(processes.findLastIndex(isNoticedLate) + 1, (process) =>
+    this.endTimer = timers.block(count, (process) => this.end(process));
+    this.noticeTimer = timers.block(processes.findLastIndex(isNoticedLate) + 1, (process) =>
       this.notice(process),
     );
-    this.#beginTimer = timers.block(this.#isWaitTold.lastIndexOf(1) + 1, (process) =>
+    this.beginTimer = timers.block(this.isWaitTold.lastIndexOf(1) + 1, (process) =>
       events.repairBegan(process),
     );
-    this.#repairStream = Int32Array.from(processes, ({ name }) => engine.stream(`${name}|repair`));
-    this.#noticeStream = Int32Array.from(processes, (one) =>
+    this.repairStream = Int32Array.from(processes, ({ name }) => engine.stream(`${name}|repair`));
+    this.noticeStream = Int32Array.from(processes, (one) =>
       isNoticedLate(one) ? engine.stream(`${one.name}|noticed`) : NONE,
     );
     this.incident = arrays.int32(count);
     this.given = arrays.float64(count).fill(Number.NaN);
-    this.#isUnnoticed = arrays.uint8(count);
+    this.unnoticed = arrays.uint8(count);
   }
 
   /** A process has failed. */
   request(process: number): void {
-    if (this.#noticeStream[process] === NONE) this.#takeUp(process);
-    else this.#hide(process);
+    if (this.noticeStream[process] === NONE) this.takeUp(process);
+    else this.hide(process);
   }
 
   isUnnoticed(process: number): boolean {
-    return this.#isUnnoticed[process] === 1;
+    return this.unnoticed[process] === 1;
   }
 
   /** An unnoticed failure shows after so long, s, unless a test comes first. */
   noticeAfter(process: number, delay: number): void {
-    const { queue } = this.#context.engine;
-    const { tested } = this.#context.model.processes[process];
+    const { queue } = this.context.engine;
+    const { tested } = this.context.model.processes[process];
     const test = tested === undefined ? Infinity : (Math.floor(queue.now / tested) + 1) * tested;
-    queue.schedule(this.#noticeTimer + process, Math.min(queue.now + delay, test));
+    queue.schedule(this.noticeTimer + process, Math.min(queue.now + delay, test));
   }
 
   /** Somebody sees a failure that was unnoticed. */
   notice(process: number): void {
-    this.#reveal(process);
-    this.#takeUp(process);
+    this.reveal(process);
+    this.takeUp(process);
   }
 
   /** The same, of one without a repair of its own: it is repaired from a time on, in so long; both in s. */
   rollBack(process: number, from: number, duration: number): void {
-    this.#reveal(process);
-    this.#schedule(process, from, duration);
+    this.reveal(process);
+    this.schedule(process, from, duration);
   }
 
   /** A failure that nobody works on ends at a time, s. */
   endAt(process: number, time: number): void {
-    const { queue } = this.#context.engine;
+    const { queue } = this.context.engine;
     const { incident } = queue;
     queue.incident = this.incident[process];
-    queue.schedule(this.#endTimer + process, time);
+    queue.schedule(this.endTimer + process, time);
     queue.incident = incident;
   }
 
-  #hide(process: number): void {
-    const { model, engine, events } = this.#context;
+  private hide(process: number): void {
+    const { model, engine, events } = this.context;
     const { queue, streams } = engine;
     const { noticed } = model.processes[process];
-    const delay = noticed === undefined ? Infinity : sample(noticed, streams, this.#noticeStream[process]);
-    this.#isUnnoticed[process] = 1;
+    const delay = noticed === undefined ? Infinity : sample(noticed, streams, this.noticeStream[process]);
+    this.unnoticed[process] = 1;
     queue.incident = this.incident[process];
     this.noticeAfter(process, delay);
     events.faultHidden(process);
   }
 
-  #reveal(process: number): void {
-    const { engine, events } = this.#context;
-    this.#forget(process);
+  private reveal(process: number): void {
+    const { engine, events } = this.context;
+    this.forget(process);
     engine.queue.incident = this.incident[process];
     events.faultNoticed(process);
   }
 
-  #forget(process: number): void {
-    this.#isUnnoticed[process] = 0;
-    this.#context.engine.queue.cancel(this.#noticeTimer + process);
+  private forget(process: number): void {
+    this.unnoticed[process] = 0;
+    this.context.engine.queue.cancel(this.noticeTimer + process);
   }
 
-  #takeUp(process: number): void {
-    const crew = this.#queue[process];
-    if (crew === NONE || this.#crews.take(crew, process)) this.#begin(process);
+  private takeUp(process: number): void {
+    const crew = this.queue[process];
+    if (crew === NONE || this.crews.take(crew, process)) this.begin(process);
   }
 
-  #begin(process: number): void {
-    const { queue, streams } = this.#context.engine;
-    const drawn = sample(this.#repair[process], streams, this.#repairStream[process]);
+  private begin(process: number): void {
+    const { queue, streams } = this.context.engine;
+    const drawn = sample(this.repair[process], streams, this.repairStream[process]);
     const given = this.given[process];
     this.given[process] = Number.NaN;
     queue.incident = this.incident[process];
-    const from = this.#responders.repairFrom(this.#crew[process], queue.incident, queue.now);
-    this.#schedule(process, from, Number.isNaN(given) ? drawn : given);
+    const from = this.responders.repairFrom(this.crew[process], queue.incident, queue.now);
+    this.schedule(process, from, Number.isNaN(given) ? drawn : given);
   }
 
-  #schedule(process: number, from: number, duration: number): void {
-    const { engine, events } = this.#context;
-    if (from > engine.queue.now && this.#isWaitTold[process] === 1) {
+  private schedule(process: number, from: number, duration: number): void {
+    const { engine, events } = this.context;
+    if (from > engine.queue.now && this.isWaitTold[process] === 1) {
       events.repairAwaited(process);
-      engine.queue.schedule(this.#beginTimer + process, from);
+      engine.queue.schedule(this.beginTimer + process, from);
     }
     // What has no repair of its own keeps the end that it was given.
-    if (duration < Infinity) engine.queue.schedule(this.#endTimer + process, from + duration);
+    if (duration < Infinity) engine.queue.schedule(this.endTimer + process, from + duration);
   }
 
-  #end(process: number): void {
-    if (this.#isUnnoticed[process] === 1) this.#forget(process);
-    this.#repaired(process);
-    const crew = this.#queue[process];
+  private end(process: number): void {
+    if (this.unnoticed[process] === 1) this.forget(process);
+    this.repaired(process);
+    const crew = this.queue[process];
     if (crew === NONE) return;
-    const next = this.#crews.free(crew);
-    if (next !== NONE) this.#begin(next);
+    const next = this.crews.free(crew);
+    if (next !== NONE) this.begin(next);
   }
 }

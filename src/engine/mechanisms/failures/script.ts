@@ -9,35 +9,35 @@ import type { Context } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
 export class Script {
-  readonly #context: Context;
-  readonly #failures: Failures;
-  readonly #maintenance: Maintenance;
-  readonly #timer: number;
+  private readonly context: Context;
+  private readonly failures: Failures;
+  private readonly maintenance: Maintenance;
+  private readonly timer: number;
 
   constructor(context: Context, failures: Failures, maintenance: Maintenance) {
-    this.#context = context;
-    this.#failures = failures;
-    this.#maintenance = maintenance;
+    this.context = context;
+    this.failures = failures;
+    this.maintenance = maintenance;
     const { model, engine } = context;
-    this.#timer = engine.timers.troubles(model.script.length, (event) => this.happen(event));
+    this.timer = engine.timers.troubles(model.script.length, (event) => this.happen(event));
   }
 
   start(): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     model.script.forEach(({ at }, event) => {
-      engine.queue.schedule(this.#timer + event, at);
+      engine.queue.schedule(this.timer + event, at);
     });
   }
 
   /** Makes an event of the script happen now. */
   happen(event: number): void {
-    const { model, parts, state, events } = this.#context;
+    const { model, parts, state, events } = this.context;
     const { cause, part, processes, instances, maintenance } = model.script[event];
     // Each is an incident of its own, of maintenance.
-    for (const host of maintenance) this.#maintenance.maintain(host);
+    for (const host of maintenance) this.maintenance.maintain(host);
     if (maintenance.length > 0) return;
     events.incidentOpened(cause, part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part));
-    for (const process of processes) this.#failures.strike(process);
+    for (const process of processes) this.failures.strike(process);
     for (const instance of instances) {
       if (state.phase[instance] >= STARTING) events.guestLost(instance);
     }

@@ -14,58 +14,58 @@ import type { Context } from "../context.ts";
 const ROUNDING = 1e-6;
 
 export class AdmissionControl {
-  readonly #context: Context;
+  private readonly context: Context;
   /** By group, what an instance counts: its reservation, or the policy's least for one without. */
-  readonly #cpu: Float64Array;
-  readonly #memory: Float64Array;
-  readonly #groups: readonly (readonly number[])[];
+  private readonly cpu: Float64Array;
+  private readonly memory: Float64Array;
+  private readonly groups: readonly (readonly number[])[];
   /** Hosts of each cluster from the largest to the smallest. */
-  readonly #byCores: readonly (readonly number[])[];
-  readonly #byMemory: readonly (readonly number[])[];
+  private readonly byCores: readonly (readonly number[])[];
+  private readonly byMemory: readonly (readonly number[])[];
   /** By cluster: one host of each size. */
-  readonly #samples: readonly (readonly number[])[];
+  private readonly samples: readonly (readonly number[])[];
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model } = context;
     const countedOr = (reserved: number, least: number) => (reserved > 0 ? reserved : least);
-    this.#cpu = Float64Array.from(model.groups, ({ reservedCpu, cluster }) =>
+    this.cpu = Float64Array.from(model.groups, ({ reservedCpu, cluster }) =>
       countedOr(reservedCpu, model.clusters[cluster].admission.slotCpu),
     );
-    this.#memory = Float64Array.from(model.groups, ({ reservedMemory, cluster }) =>
+    this.memory = Float64Array.from(model.groups, ({ reservedMemory, cluster }) =>
       countedOr(reservedMemory, model.clusters[cluster].admission.slotMemory),
     );
-    this.#groups = model.clusters.map((_, cluster) =>
+    this.groups = model.clusters.map((_, cluster) =>
       model.groups.flatMap((group, index) => (group.cluster === cluster ? [index] : [])),
     );
-    this.#byCores = model.clusters.map(({ hosts }) =>
+    this.byCores = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].cores - model.hosts[a].cores),
     );
-    this.#byMemory = model.clusters.map(({ hosts }) =>
+    this.byMemory = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].memory - model.hosts[a].memory),
     );
     const { sizeOf } = context.state.totals;
-    this.#samples = model.clusters.map(({ hosts }) => [
+    this.samples = model.clusters.map(({ hosts }) => [
       ...new Map(hosts.map((host) => [sizeOf[host], host])).values(),
     ]);
   }
 
   /** Whether an instance that is off may be powered on now. */
   admits(instance: number): boolean {
-    return this.#holds(this.#context.state.clusterOf(instance), instance, NONE);
+    return this.holds(this.context.state.clusterOf(instance), instance, NONE);
   }
 
   /** Whether a host may leave for maintenance. */
   admitsWithout(host: number): boolean {
-    return this.#holds(this.#context.model.hosts[host].cluster, NONE, host);
+    return this.holds(this.context.model.hosts[host].cluster, NONE, host);
   }
 
-  #holds(cluster: number, extra: number, without: number): boolean {
-    switch (this.#context.model.clusters[cluster].admission.policy) {
+  private holds(cluster: number, extra: number, without: number): boolean {
+    switch (this.context.model.clusters[cluster].admission.policy) {
       case "percentage":
-        return this.#holdsByPercentage(cluster, extra, without);
+        return this.holdsByPercentage(cluster, extra, without);
       case "slots":
-        return this.#holdsBySlots(cluster, extra, without);
+        return this.holdsBySlots(cluster, extra, without);
       // Dedicated hosts are kept free by placement, which never puts anything there.
       default:
         return true;
@@ -73,33 +73,33 @@ export class AdmissionControl {
   }
 
   /** (total - reserved) / total >= the share of the tolerated hosts, for CPU and memory each. */
-  #holdsByPercentage(cluster: number, extra: number, without: number): boolean {
-    const { totals } = this.#context.state;
+  private holdsByPercentage(cluster: number, extra: number, without: number): boolean {
+    const { totals } = this.context.state;
     let cpu = 0;
     let memory = 0;
-    for (const group of this.#groups[cluster]) {
-      const count = this.#countOn(group, extra);
-      cpu += count * this.#cpu[group];
-      memory += count * this.#memory[group];
+    for (const group of this.groups[cluster]) {
+      const count = this.countOn(group, extra);
+      cpu += count * this.cpu[group];
+      memory += count * this.memory[group];
     }
-    const cores = totals.cores[cluster] - this.#missing(cluster, this.#byCores[cluster], "cores", without);
-    const bytes = totals.memory[cluster] - this.#missing(cluster, this.#byMemory[cluster], "memory", without);
+    const cores = totals.cores[cluster] - this.missing(cluster, this.byCores[cluster], "cores", without);
+    const bytes = totals.memory[cluster] - this.missing(cluster, this.byMemory[cluster], "memory", without);
     return cpu <= cores + ROUNDING && memory <= bytes + ROUNDING;
   }
 
   /** What a host that is to leave has, and the largest others, as many as the cluster is to tolerate the loss of. */
-  #missing(
+  private missing(
     cluster: number,
     largestFirst: readonly number[],
     size: keyof Pick<Host, "cores" | "memory">,
     without: number,
   ): number {
-    const { model } = this.#context;
+    const { model } = this.context;
     let left = model.clusters[cluster].admission.hosts;
-    let missing = without !== NONE && this.#counts(without, NONE) ? model.hosts[without][size] : 0;
+    let missing = without !== NONE && this.counts(without, NONE) ? model.hosts[without][size] : 0;
     for (let rank = 0; rank < largestFirst.length && left > 0; rank++) {
       const host = largestFirst[rank];
-      if (!this.#counts(host, without)) continue;
+      if (!this.counts(host, without)) continue;
       missing += model.hosts[host][size];
       left--;
     }
@@ -107,27 +107,27 @@ export class AdmissionControl {
   }
 
   /** All that is powered on has one slot each, as large as the largest needs, outside the hosts with most slots. */
-  #holdsBySlots(cluster: number, extra: number, without: number): boolean {
-    const { model } = this.#context;
+  private holdsBySlots(cluster: number, extra: number, without: number): boolean {
+    const { model } = this.context;
     const { admission } = model.clusters[cluster];
     let count = 0;
     let cpu = admission.slotCpu;
     let memory = admission.slotMemory;
-    for (const group of this.#groups[cluster]) {
-      const own = this.#countOn(group, extra);
+    for (const group of this.groups[cluster]) {
+      const own = this.countOn(group, extra);
       if (own === 0) continue;
       count += own;
-      cpu = Math.max(cpu, this.#cpu[group]);
-      memory = Math.max(memory, this.#memory[group]);
+      cpu = Math.max(cpu, this.cpu[group]);
+      memory = Math.max(memory, this.memory[group]);
     }
-    return count === 0 || this.#slotsWithoutLargest(cluster, cpu, memory, without) >= count;
+    return count === 0 || this.slotsWithoutLargest(cluster, cpu, memory, without) >= count;
   }
 
-  #slotsWithoutLargest(cluster: number, cpu: number, memory: number, without: number): number {
-    const { model, state } = this.#context;
+  private slotsWithoutLargest(cluster: number, cpu: number, memory: number, without: number): number {
+    const { model, state } = this.context;
     const { sizeOf, ofSize } = state.totals;
-    const leaving = without !== NONE && this.#counts(without, NONE) ? sizeOf[without] : NONE;
-    const sizes = this.#samples[cluster].map((host) => ({
+    const leaving = without !== NONE && this.counts(without, NONE) ? sizeOf[without] : NONE;
+    const sizes = this.samples[cluster].map((host) => ({
       hosts: ofSize[sizeOf[host]] - (sizeOf[host] === leaving ? 1 : 0),
       slots: Math.floor(
         Math.min(model.hosts[host].cores / cpu, model.hosts[host].memory / memory) + ROUNDING,
@@ -143,15 +143,15 @@ export class AdmissionControl {
   }
 
   /** Instances of a group that are powered on, with an extra one of it that is not yet. */
-  #countOn(group: number, extra: number): number {
-    const { model, state } = this.#context;
+  private countOn(group: number, extra: number): number {
+    const { model, state } = this.context;
     const on = state.totals.ofGroup(group, STARTING) + state.totals.ofGroup(group, RUNNING);
     const isExtra = extra !== NONE && model.instances[extra].group === group && state.phase[extra] < STARTING;
     return isExtra ? on + 1 : on;
   }
 
-  #counts(host: number, without: number): boolean {
-    const { state } = this.#context;
+  private counts(host: number, without: number): boolean {
+    const { state } = this.context;
     return host !== without && state.hostPhase[host] === HOST_UP && state.draining[host] === 0;
   }
 }

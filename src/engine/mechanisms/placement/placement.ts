@@ -24,49 +24,49 @@ export interface PlacementWish {
 export const ORDINARY: PlacementWish = { bendRules: false, useFailoverHosts: false };
 
 export class Placement {
-  readonly #context: Context;
+  private readonly context: Context;
   /** By instance: 1 if it is under a should rule. */
-  readonly #hasShould: Uint8Array;
-  readonly #isFailoverHost: Uint8Array;
-  readonly #weighers: Weighers;
-  readonly #accepts = (position: number) => this.#qualifies(this.#hosts[position]);
+  private readonly hasShould: Uint8Array;
+  private readonly isFailoverHost: Uint8Array;
+  private readonly weighers: Weighers;
+  private readonly accepts = (position: number) => this.qualifies(this.hosts[position]);
 
   // The search under way; set by `choose`.
-  #instance = NONE;
-  #hosts: readonly number[] = [];
-  #keepShould = true;
-  #wish = ORDINARY;
-  #admits: (host: number) => boolean = () => true;
+  private instance = NONE;
+  private hosts: readonly number[] = [];
+  private keepShould = true;
+  private wish = ORDINARY;
+  private admits: (host: number) => boolean = () => true;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model } = context;
-    this.#hasShould = new Uint8Array(model.instances.length);
+    this.hasShould = new Uint8Array(model.instances.length);
     for (const { must, instances } of model.rules) {
-      if (!must) for (const instance of instances) this.#hasShould[instance] = 1;
+      if (!must) for (const instance of instances) this.hasShould[instance] = 1;
     }
-    this.#isFailoverHost = failoverHosts(model);
-    this.#weighers = new Weighers(context);
+    this.isFailoverHost = failoverHosts(model);
+    this.weighers = new Weighers(context);
   }
 
   /** The best host for an instance among those `admits` lets through, or -1. */
   choose(instance: number, wish: PlacementWish, admits: (host: number) => boolean): number {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const group = state.groupOf(instance);
     const { hosts, placement, proactive } = model.clusters[group.cluster];
-    this.#instance = instance;
-    this.#hosts = hosts;
-    this.#wish = wish;
-    this.#admits = admits;
+    this.instance = instance;
+    this.hosts = hosts;
+    this.wish = wish;
+    this.admits = admits;
     const isByWeight = placement.strategy === "weighers";
-    const host = isByWeight ? this.#heaviest(group) : this.#mostFree(group);
+    const host = isByWeight ? this.heaviest(group) : this.mostFree(group);
     const isLastResort = host < 0 && wish.useFailoverHosts && proactive.mode !== "off";
-    return isLastResort ? this.#quarantined(group) : host;
+    return isLastResort ? this.quarantined(group) : host;
   }
 
   /** Whether an instance may be on a host as far as rules of the given strength go, wherever it is now. */
   obeysRules(instance: number, host: number, strength: "must" | "should"): boolean {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const { start, items } = state.rules.of;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
       if (model.rules[items[i]].must === (strength === "must") && !state.rules.allows(i, host)) return false;
@@ -76,65 +76,65 @@ export class Placement {
 
   /** Whether a host is for failover only. */
   isKeptFree(host: number): boolean {
-    return this.#isFailoverHost[host] === 1;
+    return this.isFailoverHost[host] === 1;
   }
 
   /** Whether a host has the reservation free and is open to an instance, rules aside. */
   fits(instance: number, host: number): boolean {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const group = state.groupOf(instance);
     return (
       state.isOpen(host) &&
       model.hosts[host].cpuClass >= group.cpuClass &&
-      this.#hasRoom(group, host) &&
+      this.hasRoom(group, host) &&
       (state.numa === undefined || state.numa.fits(group, host)) &&
-      this.#isFailoverHost[host] === 0
+      this.isFailoverHost[host] === 0
     );
   }
 
   /** The open host with the largest free share that qualifies, under the should rules if there is one. */
-  #mostFree(group: InstanceGroup): number {
-    const index = this.#context.state.capacity[group.cluster];
-    this.#keepShould = true;
-    let position = index.best(group.reservedCpu, group.reservedMemory, this.#accepts);
-    if (position === NONE && this.#hasShould[this.#instance] === 1) {
-      this.#keepShould = false;
-      position = index.best(group.reservedCpu, group.reservedMemory, this.#accepts);
+  private mostFree(group: InstanceGroup): number {
+    const index = this.context.state.capacity[group.cluster];
+    this.keepShould = true;
+    let position = index.best(group.reservedCpu, group.reservedMemory, this.accepts);
+    if (position === NONE && this.hasShould[this.instance] === 1) {
+      this.keepShould = false;
+      position = index.best(group.reservedCpu, group.reservedMemory, this.accepts);
     }
-    return position === NONE ? NONE : this.#hosts[position];
+    return position === NONE ? NONE : this.hosts[position];
   }
 
   /** The open host with the largest sum of weights among all that qualify; should rules keep none out. */
-  #heaviest(group: InstanceGroup): number {
-    const { state } = this.#context;
-    this.#keepShould = false;
-    if (this.#hasShould[this.#instance] === 0) {
-      const position = this.#weighers.bestIn(state.capacity[group.cluster], group, this.#accepts);
-      return position === NONE ? NONE : this.#hosts[position];
+  private heaviest(group: InstanceGroup): number {
+    const { state } = this.context;
+    this.keepShould = false;
+    if (this.hasShould[this.instance] === 0) {
+      const position = this.weighers.bestIn(state.capacity[group.cluster], group, this.accepts);
+      return position === NONE ? NONE : this.hosts[position];
     }
-    this.#weighers.begin();
-    for (const host of this.#hosts) {
-      if (state.isOpen(host) && this.#hasRoom(group, host) && this.#qualifies(host)) this.#weighers.add(host);
+    this.weighers.begin();
+    for (const host of this.hosts) {
+      if (state.isOpen(host) && this.hasRoom(group, host) && this.qualifies(host)) this.weighers.add(host);
     }
-    return this.#weighers.best(this.#instance);
+    return this.weighers.best(this.instance);
   }
 
   /** The host in quarantine with the largest free share that qualifies. */
-  #quarantined(group: InstanceGroup): number {
-    const { state } = this.#context;
-    this.#keepShould = false;
+  private quarantined(group: InstanceGroup): number {
+    const { state } = this.context;
+    this.keepShould = false;
     let best = NONE;
-    for (const host of this.#hosts) {
+    for (const host of this.hosts) {
       if (state.quarantined[host] === 0 || state.draining[host] > 0 || !state.isServing(host)) continue;
       if (best >= 0 && state.freeShare(host) <= state.freeShare(best)) continue;
-      if (this.#hasRoom(group, host) && this.#qualifies(host)) best = host;
+      if (this.hasRoom(group, host) && this.qualifies(host)) best = host;
     }
     return best;
   }
 
   /** Whether the host as a whole has enough free. */
-  #hasRoom(group: InstanceGroup, host: number): boolean {
-    const { model, state } = this.#context;
+  private hasRoom(group: InstanceGroup, host: number): boolean {
+    const { model, state } = this.context;
     const { cores, memory } = model.hosts[host];
     return (
       fitsInto(cores - state.reservedCpu[host], group.reservedCpu) &&
@@ -143,19 +143,19 @@ export class Placement {
   }
 
   /** Whether a host with enough free as a whole may take the instance of the search under way. */
-  #qualifies(host: number): boolean {
-    const instance = this.#instance;
-    const { model, state } = this.#context;
+  private qualifies(host: number): boolean {
+    const instance = this.instance;
+    const { model, state } = this.context;
     const group = state.groupOf(instance);
     if (model.hosts[host].cpuClass < group.cpuClass) return false;
-    if (this.#isFailoverHost[host] === 1 && !this.#wish.useFailoverHosts) return false;
+    if (this.isFailoverHost[host] === 1 && !this.wish.useFailoverHosts) return false;
     if (state.numa !== undefined && !state.numa.fits(group, host)) return false;
-    if (!this.#admits(host)) return false;
+    if (!this.admits(host)) return false;
     const { start, items } = state.rules.of;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
       const { kind, must } = model.rules[items[i]];
-      if (this.#wish.bendRules && kind !== "pin") continue;
-      if ((must || this.#keepShould) && !state.rules.allows(i, host)) return false;
+      if (this.wish.bendRules && kind !== "pin") continue;
+      if ((must || this.keepShould) && !state.rules.allows(i, host)) return false;
     }
     return true;
   }

@@ -20,38 +20,38 @@ import type { Context } from "../context.ts";
 const PER_CORE = 1e6;
 
 export class Weighers {
-  readonly #context: Context;
+  private readonly context: Context;
   // The choice under way: candidates in order, and what each weigher gives them.
-  #count = 0;
-  readonly #hosts: Int32Array;
-  readonly #memory: Float64Array;
-  readonly #cpu: Float64Array;
-  readonly #rules: Float64Array;
+  private count = 0;
+  private readonly hosts: Int32Array;
+  private readonly memory: Float64Array;
+  private readonly cpu: Float64Array;
+  private readonly rules: Float64Array;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { clusters } = context.model;
     const most = clusters.reduce((largest, { hosts }) => Math.max(largest, hosts.length), 0);
-    this.#hosts = new Int32Array(most);
-    this.#memory = new Float64Array(most);
-    this.#cpu = new Float64Array(most);
-    this.#rules = new Float64Array(most);
+    this.hosts = new Int32Array(most);
+    this.memory = new Float64Array(most);
+    this.cpu = new Float64Array(most);
+    this.rules = new Float64Array(most);
   }
 
   /** Begins a choice among no hosts. */
   begin(): void {
-    this.#count = 0;
+    this.count = 0;
   }
 
   /** One more candidate. */
   add(host: number): void {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const { cores, memory } = model.hosts[host];
-    const i = this.#count++;
-    this.#hosts[i] = host;
-    this.#memory[i] = countedMemory(memory - state.reservedMemory[host]);
-    this.#cpu[i] = countedCpu(cores - state.reservedCpu[host]);
-    this.#rules[i] = 0;
+    const i = this.count++;
+    this.hosts[i] = host;
+    this.memory[i] = countedMemory(memory - state.reservedMemory[host]);
+    this.cpu[i] = countedCpu(cores - state.reservedCpu[host]);
+    this.rules[i] = 0;
   }
 
   /** Position of the host that an instance without should rules goes to, or -1. */
@@ -72,48 +72,48 @@ export class Weighers {
 
   /** The candidate an instance goes to under its rules, or -1 if there is none. */
   best(instance: number): number {
-    if (this.#count <= 1) return this.#count === 0 ? NONE : this.#hosts[0];
-    this.#weighRules(instance);
-    const mostMemory = this.#largest(this.#memory);
-    const mostCpu = this.#largest(this.#cpu);
-    const mostKept = this.#largest(this.#rules);
-    const leastKept = this.#smallest(this.#rules);
+    if (this.count <= 1) return this.count === 0 ? NONE : this.hosts[0];
+    this.weighRules(instance);
+    const mostMemory = this.largest(this.memory);
+    const mostCpu = this.largest(this.cpu);
+    const mostKept = this.largest(this.rules);
+    const leastKept = this.smallest(this.rules);
     let best = NONE;
     let highest = Number.NEGATIVE_INFINITY;
-    for (let i = 0; i < this.#count; i++) {
+    for (let i = 0; i < this.count; i++) {
       const sum =
-        scaled(this.#memory[i], 0, mostMemory) +
-        scaled(this.#cpu[i], 0, mostCpu) +
-        scaled(this.#rules[i], leastKept, mostKept);
+        scaled(this.memory[i], 0, mostMemory) +
+        scaled(this.cpu[i], 0, mostCpu) +
+        scaled(this.rules[i], leastKept, mostKept);
       if (sum <= highest) continue;
-      best = this.#hosts[i];
+      best = this.hosts[i];
       highest = sum;
     }
     return best;
   }
 
-  #weighRules(instance: number): void {
-    const { model, state } = this.#context;
+  private weighRules(instance: number): void {
+    const { model, state } = this.context;
     const { start, items } = state.rules.of;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const { kind, must, allowed } = model.rules[items[position]];
       if (must) continue;
-      for (let i = 0; i < this.#count; i++) {
-        const host = this.#hosts[i];
-        this.#rules[i] += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
+      for (let i = 0; i < this.count; i++) {
+        const host = this.hosts[i];
+        this.rules[i] += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
       }
     }
   }
 
-  #largest(values: Float64Array): number {
+  private largest(values: Float64Array): number {
     let largest = values[0];
-    for (let i = 1; i < this.#count; i++) largest = Math.max(largest, values[i]);
+    for (let i = 1; i < this.count; i++) largest = Math.max(largest, values[i]);
     return largest;
   }
 
-  #smallest(values: Float64Array): number {
+  private smallest(values: Float64Array): number {
     let smallest = values[0];
-    for (let i = 1; i < this.#count; i++) smallest = Math.min(smallest, values[i]);
+    for (let i = 1; i < this.count; i++) smallest = Math.min(smallest, values[i]);
     return smallest;
   }
 }

@@ -45,9 +45,9 @@ export class Balance {
   readonly loads: Loads;
   /** By position, for a strategy to note: no move from there pays to a host whose load is lower by less. 0 after any change. */
   readonly leastGap: Float64Array;
-  readonly #isByClaims: boolean;
+  private readonly isByClaims: boolean;
   /** The step of demand that was measured last. */
-  readonly #step: Int32Array;
+  private readonly step: Int32Array;
 
   constructor({ model, engine, state }: Context, uses: Uses, cluster: number) {
     const { hosts, rebalancing } = model.clusters[cluster];
@@ -61,8 +61,8 @@ export class Balance {
       hosts.map((host) => model.hosts[host].cores),
     );
     this.leastGap = engine.arrays.float64(hosts.length);
-    this.#isByClaims = rebalancing.strategy === "low-utilization";
-    this.#step = engine.arrays.int32(1);
+    this.isByClaims = rebalancing.strategy === "low-utilization";
+    this.step = engine.arrays.int32(1);
   }
 
   /** Brings the loads up to date. */
@@ -70,8 +70,8 @@ export class Balance {
     const { state, cluster } = this;
     this.uses.demand.wake(cluster);
     const step = this.uses.demand.forecast.steps[cluster];
-    if (step !== this.#step[0] && !this.#isByClaims) this.#measureAll();
-    this.#step[0] = step;
+    if (step !== this.step[0] && !this.isByClaims) this.measureAll();
+    this.step[0] = step;
     for (
       let host = state.changedHosts.take(cluster);
       host !== NONE;
@@ -79,9 +79,9 @@ export class Balance {
     ) {
       const position = state.positionOf(host);
       this.leastGap[position] = 0;
-      if (!this.#takesPart(host)) this.loads.set(position, ABSENT);
-      else if (this.#isByClaims) this.loads.set(position, this.claimsWith(host, 0, 0));
-      else this.loads.set(position, this.#demandOn(host) / this.loads.cores[position]);
+      if (!this.takesPart(host)) this.loads.set(position, ABSENT);
+      else if (this.isByClaims) this.loads.set(position, this.claimsWith(host, 0, 0));
+      else this.loads.set(position, this.demandOn(host) / this.loads.cores[position]);
     }
   }
 
@@ -93,7 +93,7 @@ export class Balance {
   }
 
   /** Demand is another everywhere. */
-  #measureAll(): void {
+  private measureAll(): void {
     const { state, hosts, cluster, uses } = this;
     this.loads.setAll(hosts, uses.demand.demandOn);
     this.leastGap.fill(0);
@@ -109,7 +109,7 @@ export class Balance {
   }
 
   /** Cores asked of a host. */
-  #demandOn(host: number): number {
+  private demandOn(host: number): number {
     const { arriving, departing, firstOn, nextOn, targetOf } = this.state;
     let demand = this.uses.demand.demandOn[host];
     for (let one = arriving.first(host); one !== NONE; one = arriving.next(one)) demand += this.demandOf(one);
@@ -136,7 +136,7 @@ export class Balance {
   }
 
   /** Whether a host is open and not kept free for failover. */
-  #takesPart(host: number): boolean {
+  private takesPart(host: number): boolean {
     return this.state.isOpen(host) && !this.uses.placement.isKeptFree(host);
   }
 

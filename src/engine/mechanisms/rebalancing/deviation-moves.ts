@@ -14,47 +14,47 @@ import { ROUNDING } from "./loads.ts";
 const EDGE = 1e-9;
 
 export class DeviationMoves implements Moves {
-  readonly #balance: Balance;
-  #best = 0;
+  private readonly balance: Balance;
+  private best = 0;
   instance = NONE;
   host = NONE;
 
   constructor(balance: Balance) {
-    this.#balance = balance;
+    this.balance = balance;
   }
 
   find(): boolean {
-    const { loads, policy, state, hosts } = this.#balance;
+    const { loads, policy, state, hosts } = this.balance;
     if (!(loads.standardDeviation > policy.deviation + EDGE)) return false;
     const order = loads.order();
-    this.#best = 0;
-    for (let rank = loads.count - 1; rank >= 0 && this.#mayBeBetter(order[rank], order[0]); rank--) {
+    this.best = 0;
+    for (let rank = loads.count - 1; rank >= 0 && this.mayBeBetter(order[rank], order[0]); rank--) {
       const from = order[rank];
       for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
-        if (this.#balance.isMovable(instance)) this.#tryMove(instance, from, order);
+        if (this.balance.isMovable(instance)) this.tryMove(instance, from, order);
       }
     }
-    return this.#best < 0;
+    return this.best < 0;
   }
 
   /** No move does more than bring both hosts to the mean. */
-  #mayBeBetter(from: number, lowest: number): boolean {
-    const { load, mean, count } = this.#balance.loads;
+  private mayBeBetter(from: number, lowest: number): boolean {
+    const { load, mean, count } = this.balance.loads;
     const above = Math.max(0, load[from] - mean);
     const below = mean - load[lowest];
-    return ((above * above + below * below) * count) / (count - 1) > -this.#best;
+    return ((above * above + below * below) * count) / (count - 1) > -this.best;
   }
 
   /** Takes note of a move that lowers the deviation more than what was found so far. */
-  #tryMove(instance: number, from: number, order: Int32Array): void {
-    const { loads, hosts } = this.#balance;
-    const demand = this.#balance.demandOf(instance);
+  private tryMove(instance: number, from: number, order: Int32Array): void {
+    const { loads, hosts } = this.balance;
+    const demand = this.balance.demandOf(instance);
     for (let rank = 0; rank < loads.count; rank++) {
       const to = order[rank];
-      if (loads.leastChangeOfSpread(from, to, demand) >= this.#best - ROUNDING) return;
+      if (loads.leastChangeOfSpread(from, to, demand) >= this.best - ROUNDING) return;
       const change = loads.changeOfSpread(from, to, demand);
-      if (to === from || change >= this.#best - ROUNDING || !this.#balance.mayTake(instance, to)) continue;
-      this.#best = change;
+      if (to === from || change >= this.best - ROUNDING || !this.balance.mayTake(instance, to)) continue;
+      this.best = change;
       this.instance = instance;
       this.host = hosts[to];
     }

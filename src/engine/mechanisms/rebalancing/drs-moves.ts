@@ -11,51 +11,51 @@ import { gainOf, toleratedDeviation } from "./imbalance.ts";
 import { ROUNDING } from "./loads.ts";
 
 export class DrsMoves implements Moves {
-  readonly #balance: Balance;
+  private readonly balance: Balance;
   /** Of any move in the cluster: cost, in cores for the policy's time, and gap. */
-  readonly #leastCost: number;
-  readonly #leastGap: number;
+  private readonly leastCost: number;
+  private readonly leastGap: number;
   /** So many of the most loaded hosts have nothing worth moving in this look. */
-  #exhausted = 0;
+  private exhausted = 0;
   instance = NONE;
   host = NONE;
 
   constructor(balance: Balance) {
-    this.#balance = balance;
+    this.balance = balance;
     const { uses, policy, cluster, loads } = balance;
     const cost = uses.migrations.leastSeconds(cluster) * policy.migrationCpu;
-    this.#leastCost = cost > 0 ? cost / policy.stability : 0;
-    this.#leastGap = 2 * Math.sqrt(this.#leastCost / loads.mostCores);
+    this.leastCost = cost > 0 ? cost / policy.stability : 0;
+    this.leastGap = 2 * Math.sqrt(this.leastCost / loads.mostCores);
   }
 
   begin(): void {
-    this.#exhausted = 0;
+    this.exhausted = 0;
   }
 
   tolerated(): number {
-    return toleratedDeviation(this.#balance.policy.threshold, this.#balance.loads.count);
+    return toleratedDeviation(this.balance.policy.threshold, this.balance.loads.count);
   }
 
   /** Hosts without a move stay so for the rest of the look, and ahead of all others: moves only bring the loads closer together. */
   find(): boolean {
-    const { loads, leastGap } = this.#balance;
+    const { loads, leastGap } = this.balance;
     const { load, count } = loads;
     if (count < 2 || loads.standardDeviation <= this.tolerated()) return false;
     const order = loads.order();
     const lowest = load[order[0]];
-    const enough = Math.max(loads.mean + ROUNDING, lowest + this.#leastGap);
-    for (let rank = count - 1 - this.#exhausted; rank > 0 && load[order[rank]] > enough; rank--) {
+    const enough = Math.max(loads.mean + ROUNDING, lowest + this.leastGap);
+    for (let rank = count - 1 - this.exhausted; rank > 0 && load[order[rank]] > enough; rank--) {
       const from = order[rank];
-      if (load[from] - lowest <= leastGap[from] || !this.#findFrom(from, order)) continue;
-      this.#exhausted = count - 1 - rank;
+      if (load[from] - lowest <= leastGap[from] || !this.findFrom(from, order)) continue;
+      this.exhausted = count - 1 - rank;
       return true;
     }
     return false;
   }
 
   /** Of the instances on a host, the one whose move to the least loaded host for it evens out the loads most. */
-  #findFrom(from: number, order: Int32Array): boolean {
-    const balance = this.#balance;
+  private findFrom(from: number, order: Int32Array): boolean {
+    const balance = this.balance;
     const { state, loads, hosts, leastGap } = balance;
     const perCore = (1 / loads.cores[from] + 1 / loads.mostCores) / 2;
     const widest = loads.load[from] - loads.load[order[0]];
@@ -64,15 +64,13 @@ export class DrsMoves implements Moves {
     for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
       const demand = balance.demandOf(instance);
       if (demand === 0) continue;
-      const gap = demand * perCore + this.#leastCost / demand;
+      const gap = demand * perCore + this.leastCost / demand;
       if (gap < least) least = gap;
       if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - ROUNDING) continue;
-      const to = balance.isMovable(instance)
-        ? this.#targetFor(instance, order, loads.load[from] - gap)
-        : NONE;
+      const to = balance.isMovable(instance) ? this.targetFor(instance, order, loads.load[from] - gap) : NONE;
       if (to === NONE) continue;
       const change = loads.changeOfSpread(from, to, demand);
-      if (change >= best - ROUNDING || !this.#isWorthIt(instance, from, to)) continue;
+      if (change >= best - ROUNDING || !this.isWorthIt(instance, from, to)) continue;
       best = change;
       this.instance = instance;
       this.host = hosts[to];
@@ -82,19 +80,19 @@ export class DrsMoves implements Moves {
   }
 
   /** Position of the least loaded host below `limit` that may take an instance, or -1. */
-  #targetFor(instance: number, order: Int32Array, limit: number): number {
-    const { load } = this.#balance.loads;
+  private targetFor(instance: number, order: Int32Array, limit: number): number {
+    const { load } = this.balance.loads;
     for (let rank = 0; load[order[rank]] < limit; rank++) {
-      if (this.#balance.mayTake(instance, order[rank])) return order[rank];
+      if (this.balance.mayTake(instance, order[rank])) return order[rank];
     }
     return NONE;
   }
 
   /** Whether the gain, if loads stay as they are for the policy's time, exceeds the CPU spent on migrating. */
-  #isWorthIt(instance: number, from: number, to: number): boolean {
-    const { loads, hosts, policy, uses } = this.#balance;
+  private isWorthIt(instance: number, from: number, to: number): boolean {
+    const { loads, hosts, policy, uses } = this.balance;
     const { load, cores } = loads;
-    const gain = gainOf(this.#balance.demandOf(instance), load[from], cores[from], load[to], cores[to]);
+    const gain = gainOf(this.balance.demandOf(instance), load[from], cores[from], load[to], cores[to]);
     return (
       gain * policy.stability > uses.migrations.expectedSeconds(instance, hosts[to]) * policy.migrationCpu
     );

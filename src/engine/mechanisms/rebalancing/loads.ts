@@ -22,11 +22,11 @@ export class Loads {
   /** Load of one core; 0 where a host takes no part. */
   readonly perCore: Float64Array;
   /** Of the hosts that take part: how many there are; their loads, the squares of these, and loads times cores, summed. */
-  readonly #count: Int32Array;
-  readonly #sums: Float64Array;
-  readonly #order: Int32Array;
-  readonly #isSorted: Uint8Array;
-  readonly #spare: Int32Array;
+  private readonly members: Int32Array;
+  private readonly sums: Float64Array;
+  private readonly ranking: Int32Array;
+  private readonly isSorted: Uint8Array;
+  private readonly spare: Int32Array;
 
   /** Of hosts with so many cores each. */
   constructor(arrays: StateArrays, cores: readonly number[]) {
@@ -35,42 +35,42 @@ export class Loads {
     this.mostCores = cores.reduce((a, b) => Math.max(a, b), 0);
     this.load = arrays.float64(cores.length).fill(ABSENT);
     this.perCore = arrays.float64(cores.length);
-    this.#count = arrays.int32(1);
-    this.#sums = arrays.float64(3);
-    this.#order = arrays.int32(cores.length);
-    this.#isSorted = arrays.uint8(1);
-    this.#spare = new Int32Array(cores.length + 2);
+    this.members = arrays.int32(1);
+    this.sums = arrays.float64(3);
+    this.ranking = arrays.int32(cores.length);
+    this.isSorted = arrays.uint8(1);
+    this.spare = new Int32Array(cores.length + 2);
   }
 
   /** Hosts that take part. */
   get count(): number {
-    return this.#count[0];
+    return this.members[0];
   }
 
   get mean(): number {
-    return this.#sums[0] / this.count;
+    return this.sums[0] / this.count;
   }
 
   /** Of load times cores. */
   get meanDemand(): number {
-    return this.#sums[2] / this.count;
+    return this.sums[2] / this.count;
   }
 
   get standardDeviation(): number {
-    const variance = this.#sums[1] / this.count - this.mean * this.mean;
+    const variance = this.sums[1] / this.count - this.mean * this.mean;
     return variance > ROUNDING ? Math.sqrt(variance) : 0;
   }
 
   /** Positions by rising load, the first of equals first: the first `count` of them take part. */
   order(): Int32Array {
-    if (this.#isSorted[0] === 0) sortPositions(this.#order, this.load, this.#spare);
-    this.#isSorted[0] = 1;
-    return this.#order;
+    if (this.isSorted[0] === 0) sortPositions(this.ranking, this.load, this.spare);
+    this.isSorted[0] = 1;
+    return this.ranking;
   }
 
   /** How many hosts are loaded less; the order must have been asked for. */
   countBelow(load: number): number {
-    return this.#rankOf(0, load);
+    return this.rankOf(0, load);
   }
 
   /** Sets the loads of all that take part: of the `hosts` at the positions, by the cores asked of each host. */
@@ -88,25 +88,25 @@ export class Loads {
       squares += own * own;
       demand += asked;
     }
-    this.#sums[0] = sum;
-    this.#sums[1] = squares;
-    this.#sums[2] = demand;
-    this.#isSorted[0] = 0;
+    this.sums[0] = sum;
+    this.sums[1] = squares;
+    this.sums[2] = demand;
+    this.isSorted[0] = 0;
   }
 
   set(position: number, load: number): void {
     const before = this.load[position];
     if (load === before) return;
-    if (before !== ABSENT) this.#add(position, before, -1);
-    if (load !== ABSENT) this.#add(position, load, 1);
-    if (this.#isSorted[0] === 1) this.#reorder(position, before, load);
+    if (before !== ABSENT) this.add(position, before, -1);
+    if (load !== ABSENT) this.add(position, load, 1);
+    if (this.isSorted[0] === 1) this.reorder(position, before, load);
     this.load[position] = load;
     this.perCore[position] = load === ABSENT ? 0 : 1 / this.cores[position];
   }
 
   /** By how much count * variance changes when `demand` cores move from one position to another. */
   changeOfSpread(from: number, to: number, demand: number): number {
-    return this.#changeOfSpread(from, to, demand / this.cores[from], demand / this.cores[to]);
+    return this.changeBy(from, to, demand / this.cores[from], demand / this.cores[to]);
   }
 
   /** No move of so many cores to a host that is loaded as `to` is, or more, changes it by less, whatever the size of that host. */
@@ -115,28 +115,28 @@ export class Loads {
     const down = demand / this.cores[from];
     const vertex = ((this.mean - this.load[to]) * this.count - down) / (this.count - 1);
     const up = Math.min(Math.max(vertex, demand / this.mostCores), demand / this.fewestCores);
-    return this.#changeOfSpread(from, to, down, up);
+    return this.changeBy(from, to, down, up);
   }
 
   /** The difference of the sums of squares about the mean, less what the mean's own shift takes away. */
-  #changeOfSpread(from: number, to: number, down: number, up: number): number {
+  private changeBy(from: number, to: number, down: number, up: number): number {
     const { load, mean } = this;
     const shift = up - down;
     const squares = down * (down - 2 * (load[from] - mean)) + up * (up + 2 * (load[to] - mean));
     return squares - (shift * shift) / this.count;
   }
 
-  #add(position: number, load: number, sign: 1 | -1): void {
-    this.#count[0] += sign;
-    this.#sums[0] += sign * load;
-    this.#sums[1] += sign * load * load;
-    this.#sums[2] += sign * load * this.cores[position];
+  private add(position: number, load: number, sign: 1 | -1): void {
+    this.members[0] += sign;
+    this.sums[0] += sign * load;
+    this.sums[1] += sign * load * load;
+    this.sums[2] += sign * load * this.cores[position];
   }
 
-  #reorder(position: number, before: number, load: number): void {
-    const order = this.#order;
-    const from = this.#rankOf(position, before);
-    const to = this.#rankOf(position, load) - (load > before ? 1 : 0);
+  private reorder(position: number, before: number, load: number): void {
+    const order = this.ranking;
+    const from = this.rankOf(position, before);
+    const to = this.rankOf(position, load) - (load > before ? 1 : 0);
     const step = to > from ? 1 : -1;
     if (to > from + NEAR) order.copyWithin(from, from + 1, to + 1);
     else if (to < from - NEAR) order.copyWithin(to + 1, to, from);
@@ -145,9 +145,9 @@ export class Loads {
   }
 
   /** How many stand before a position with this load. */
-  #rankOf(position: number, own: number): number {
+  private rankOf(position: number, own: number): number {
     const { load } = this;
-    const order = this.#order;
+    const order = this.ranking;
     let low = 0;
     let high = order.length;
     while (low < high) {

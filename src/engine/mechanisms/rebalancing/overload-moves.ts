@@ -12,16 +12,16 @@ import type { Balance, Moves } from "./balance.ts";
 const EDGE = 1e-9;
 
 export class OverloadMoves implements Moves {
-  readonly #balance: Balance;
+  private readonly balance: Balance;
   instance = NONE;
   host = NONE;
 
   constructor(balance: Balance) {
-    this.#balance = balance;
+    this.balance = balance;
   }
 
   find(): boolean {
-    const { loads, policy } = this.#balance;
+    const { loads, policy } = this.balance;
     const { load, cores, count } = loads;
     const above = policy.above - EDGE;
     // No value is further from the mean than so many deviations (Samuelson 1968).
@@ -29,20 +29,20 @@ export class OverloadMoves implements Moves {
     const order = loads.order();
     for (let rank = count - 1; rank >= 0 && load[order[rank]] >= above; rank--) {
       const from = order[rank];
-      if (this.#findFrom(from, load[from] * cores[from] - loads.meanDemand, above)) return true;
+      if (this.findFrom(from, load[from] * cores[from] - loads.meanDemand, above)) return true;
     }
     return false;
   }
 
   /** Sets the move of what fits best into the `excess` of a host over the mean, cores. */
-  #findFrom(from: number, excess: number, above: number): boolean {
-    const { state, hosts } = this.#balance;
+  private findFrom(from: number, excess: number, above: number): boolean {
+    const { state, hosts } = this.balance;
     // What asks for nothing would relieve nobody.
     let largest = 0;
     for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
-      const demand = this.#balance.demandOf(instance);
-      if (demand <= largest || demand > excess + EDGE || !this.#balance.isMovable(instance)) continue;
-      const to = this.#targetFor(instance, demand, above);
+      const demand = this.balance.demandOf(instance);
+      if (demand <= largest || demand > excess + EDGE || !this.balance.isMovable(instance)) continue;
+      const to = this.targetFor(instance, demand, above);
       if (to === NONE) continue;
       largest = demand;
       this.instance = instance;
@@ -52,11 +52,11 @@ export class OverloadMoves implements Moves {
   }
 
   /** Position of the least loaded host that may take the instance and stays below `above` with it, or -1. */
-  #targetFor(instance: number, demand: number, above: number): number {
-    const { loads } = this.#balance;
+  private targetFor(instance: number, demand: number, above: number): number {
+    const { loads } = this.balance;
     for (const to of loads.order()) {
       if (loads.load[to] + demand / loads.mostCores >= above) break;
-      if (loads.load[to] + demand / loads.cores[to] < above && this.#balance.mayTake(instance, to)) return to;
+      if (loads.load[to] + demand / loads.cores[to] < above && this.balance.mayTake(instance, to)) return to;
     }
     return NONE;
   }

@@ -31,99 +31,99 @@ interface Controller {
 }
 
 export class Rebalancing {
-  readonly #context: Context;
-  readonly #migrations: Migrations;
-  readonly #rules: RuleRepair;
+  private readonly context: Context;
+  private readonly migrations: Migrations;
+  private readonly rules: RuleRepair;
   /** By cluster, where there is one. */
-  readonly #controllers: readonly (Controller | undefined)[];
-  readonly #cause: number;
-  readonly #timer: number;
+  private readonly controllers: readonly (Controller | undefined)[];
+  private readonly cause: number;
+  private readonly timer: number;
   /** By cluster: 1 when a look was missed because management was down. */
-  readonly #missed: Uint8Array;
+  private readonly missed: Uint8Array;
 
   // The look under way; set anew by each.
-  #movesLeft = 0;
-  #isIncidentOpen = false;
+  private movesLeft = 0;
+  private isIncidentOpen = false;
 
   constructor(context: Context, migrations: Migrations, demand: Demand, placement: Placement) {
-    this.#context = context;
-    this.#migrations = migrations;
+    this.context = context;
+    this.migrations = migrations;
     const { model, engine } = context;
-    this.#rules = new RuleRepair(context, placement);
-    this.#controllers = model.clusters.map((cluster, index) => {
+    this.rules = new RuleRepair(context, placement);
+    this.controllers = model.clusters.map((cluster, index) => {
       if (!isRebalanced(cluster)) return undefined;
       const balance = new Balance(context, { migrations, demand, placement }, index);
       return { balance, moves: new STRATEGIES[cluster.rebalancing.strategy](balance) };
     });
-    this.#cause = engineCause(model, "rebalancing");
-    this.#timer = engine.timers.block(model.clusters.length, (cluster) => this.#run(cluster));
-    this.#missed = engine.arrays.uint8(model.clusters.length);
+    this.cause = engineCause(model, "rebalancing");
+    this.timer = engine.timers.block(model.clusters.length, (cluster) => this.run(cluster));
+    this.missed = engine.arrays.uint8(model.clusters.length);
   }
 
   /**
    * Loads, hosts or places in a cluster have changed, at a time, s: it is looked at when the controller's clock next ticks.
    */
-  changed(cluster: number, since = this.#context.engine.queue.now): void {
-    const { model, engine } = this.#context;
-    if (this.#controllers[cluster] === undefined || engine.queue.isPending(this.#timer + cluster)) return;
+  changed(cluster: number, since = this.context.engine.queue.now): void {
+    const { model, engine } = this.context;
+    if (this.controllers[cluster] === undefined || engine.queue.isPending(this.timer + cluster)) return;
     const { interval } = model.clusters[cluster].rebalancing;
     const next = interval > 0 ? (Math.floor(since / interval) + 1) * interval : since;
-    if (next >= engine.queue.now) engine.queue.schedule(this.#timer + cluster, next);
+    if (next >= engine.queue.now) engine.queue.schedule(this.timer + cluster, next);
   }
 
   /** A look missed meanwhile is made up for. */
   managementReturned(cluster: number): void {
-    if (this.#missed[cluster] === 1) this.changed(cluster);
+    if (this.missed[cluster] === 1) this.changed(cluster);
   }
 
-  #run(cluster: number): void {
-    const isManaged = this.#context.state.isManaged(cluster);
-    this.#missed[cluster] = isManaged ? 0 : 1;
+  private run(cluster: number): void {
+    const isManaged = this.context.state.isManaged(cluster);
+    this.missed[cluster] = isManaged ? 0 : 1;
     if (!isManaged) return;
-    const { movesPerRun, repairsRules } = this.#context.model.clusters[cluster].rebalancing;
-    this.#movesLeft = movesPerRun;
-    this.#isIncidentOpen = false;
-    const { balance, moves } = this.#controllers[cluster] as Controller;
-    const wereKept = !repairsRules || this.#repairRules(cluster);
-    this.#balance(balance, moves);
+    const { movesPerRun, repairsRules } = this.context.model.clusters[cluster].rebalancing;
+    this.movesLeft = movesPerRun;
+    this.isIncidentOpen = false;
+    const { balance, moves } = this.controllers[cluster] as Controller;
+    const wereKept = !repairsRules || this.repairRules(cluster);
+    this.balance(balance, moves);
     if (wereKept && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
   }
 
   /** True when there was nothing to repair. */
-  #repairRules(cluster: number): boolean {
+  private repairRules(cluster: number): boolean {
     let wereKept = true;
-    const { model, state } = this.#context;
-    for (const rule of this.#rules.rulesOf(cluster)) {
+    const { model, state } = this.context;
+    for (const rule of this.rules.rulesOf(cluster)) {
       if (state.rules.willBeKept(rule)) continue;
       wereKept = false;
       for (const instance of model.rules[rule].instances) {
-        if (this.#movesLeft <= 0) break;
-        if (this.#migrations.isMigrating(instance) || !this.#rules.isBroken(rule, instance)) continue;
-        const host = this.#rules.hostObeying(rule, instance);
-        if (host >= 0) this.#request(cluster, instance, host, RULE);
+        if (this.movesLeft <= 0) break;
+        if (this.migrations.isMigrating(instance) || !this.rules.isBroken(rule, instance)) continue;
+        const host = this.rules.hostObeying(rule, instance);
+        if (host >= 0) this.request(cluster, instance, host, RULE);
       }
     }
     return wereKept;
   }
 
-  #balance(balance: Balance, moves: Moves): void {
+  private balance(balance: Balance, moves: Moves): void {
     moves.begin?.();
-    for (let left = this.#movesLeft; left > 0; left--) {
+    for (let left = this.movesLeft; left > 0; left--) {
       balance.measure();
       if (!moves.find()) return;
-      this.#request(balance.cluster, moves.instance, moves.host, REBALANCING);
+      this.request(balance.cluster, moves.instance, moves.host, REBALANCING);
     }
   }
 
   /** Asks for a migration; the first of a run opens the incident that all of its moves belong to. */
-  #request(cluster: number, instance: number, host: number, reason: MigrationReason): void {
-    if (!this.#migrations.isPossible(instance, host)) return;
-    if (!this.#isIncidentOpen) {
-      const { events, parts } = this.#context;
-      events.incidentOpened(this.#cause, parts.firstCluster + cluster);
-      this.#isIncidentOpen = true;
+  private request(cluster: number, instance: number, host: number, reason: MigrationReason): void {
+    if (!this.migrations.isPossible(instance, host)) return;
+    if (!this.isIncidentOpen) {
+      const { events, parts } = this.context;
+      events.incidentOpened(this.cause, parts.firstCluster + cluster);
+      this.isIncidentOpen = true;
     }
-    this.#migrations.request(instance, host, reason);
-    this.#movesLeft--;
+    this.migrations.request(instance, host, reason);
+    this.movesLeft--;
   }
 }

@@ -21,208 +21,206 @@ import type { Context } from "../context.ts";
 const ROUNDING = 1e-9;
 
 export class Detection {
-  readonly #context: Context;
-  readonly #fenceTimer: number;
-  readonly #verdictTimer: number;
-  readonly #watchTimer: number;
-  readonly #graceTimer: number;
-  readonly #streams: Int32Array;
-  readonly #managementStreams: Int32Array;
+  private readonly context: Context;
+  private readonly fenceTimer: number;
+  private readonly verdictTimer: number;
+  private readonly watchTimer: number;
+  private readonly graceTimer: number;
+  private readonly streams: Int32Array;
+  private readonly managementStreams: Int32Array;
   /** By cluster: its primary, and the time until which nobody watches. */
-  readonly #primary: Int32Array;
-  readonly #blindUntil: Float64Array;
+  private readonly primary: Int32Array;
+  private readonly blindnessEnds: Float64Array;
   /** By host: 1 from its silence to the verdict; what its clocks take in all and after fencing; when they run out. */
-  readonly #isUnnoticed: Uint8Array;
+  private readonly isUnnoticed: Uint8Array;
   /** By cluster: how many are. */
-  readonly #unnoticed: Int32Array;
+  private readonly unnoticed: Int32Array;
   /** By host: 1 from the loss of what it ran to the verdict, though it may be up and seen again. */
-  readonly #hasLost: Uint8Array;
-  readonly #clocks: Float64Array;
-  readonly #afterFencing: Float64Array;
-  readonly #due: Float64Array;
-  readonly #incident: Int32Array;
+  private readonly hasLost: Uint8Array;
+  private readonly clocks: Float64Array;
+  private readonly afterFencing: Float64Array;
+  private readonly due: Float64Array;
+  private readonly incident: Int32Array;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { model, engine } = context;
     const hosts = model.hosts.length;
     const clusters = model.clusters.length;
-    this.#fenceTimer = engine.timers.block(hosts, (host) => this.#fence(host));
-    this.#verdictTimer = engine.timers.block(hosts, (host) => this.#declareDead(host));
-    this.#watchTimer = engine.timers.block(clusters, (cluster) => context.events.capacityFreed(cluster));
-    this.#graceTimer = engine.timers.block(clusters, (cluster) => this.#stopWatching(cluster));
-    this.#streams = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|detection`));
-    this.#managementStreams = Int32Array.from(model.clusters, ({ name }) =>
+    this.fenceTimer = engine.timers.block(hosts, (host) => this.fence(host));
+    this.verdictTimer = engine.timers.block(hosts, (host) => this.declareDead(host));
+    this.watchTimer = engine.timers.block(clusters, (cluster) => context.events.capacityFreed(cluster));
+    this.graceTimer = engine.timers.block(clusters, (cluster) => this.stopWatching(cluster));
+    this.streams = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|detection`));
+    this.managementStreams = Int32Array.from(model.clusters, ({ name }) =>
       engine.stream(`${name}|management back`),
     );
-    this.#primary = engine.arrays.int32(clusters);
-    this.#blindUntil = engine.arrays.float64(clusters);
-    this.#unnoticed = engine.arrays.int32(model.clusters.length);
-    this.#isUnnoticed = engine.arrays.uint8(hosts);
-    this.#hasLost = engine.arrays.uint8(hosts);
-    this.#clocks = engine.arrays.float64(hosts);
-    this.#afterFencing = engine.arrays.float64(hosts);
-    this.#due = engine.arrays.float64(hosts);
-    this.#incident = engine.arrays.int32(hosts);
+    this.primary = engine.arrays.int32(clusters);
+    this.blindnessEnds = engine.arrays.float64(clusters);
+    this.unnoticed = engine.arrays.int32(model.clusters.length);
+    this.isUnnoticed = engine.arrays.uint8(hosts);
+    this.hasLost = engine.arrays.uint8(hosts);
+    this.clocks = engine.arrays.float64(hosts);
+    this.afterFencing = engine.arrays.float64(hosts);
+    this.due = engine.arrays.float64(hosts);
+    this.incident = engine.arrays.int32(hosts);
     model.clusters.forEach(({ hosts: members, recovery }, cluster) => {
-      this.#primary[cluster] = recovery.detection === "primary" ? members[members.length - 1] : NONE;
+      this.primary[cluster] = recovery.detection === "primary" ? members[members.length - 1] : NONE;
     });
   }
 
   /** Time 0: who is up watches already. */
   begin(): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     model.clusters.forEach(({ recovery }, cluster) => {
       if (recovery.detection === "none") return;
       const isByPrimary = recovery.detection === "primary";
       // Hosts that are instances may not be up yet.
-      if (isByPrimary) this.#primary[cluster] = this.#successor(cluster);
-      const isWatched = isByPrimary
-        ? this.#primary[cluster] !== NONE
-        : this.#context.state.isManaged(cluster);
-      this.#blindUntil[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
-      engine.queue.cancel(this.#watchTimer + cluster);
-      engine.queue.cancel(this.#graceTimer + cluster);
+      if (isByPrimary) this.primary[cluster] = this.successor(cluster);
+      const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
+      this.blindnessEnds[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
+      engine.queue.cancel(this.watchTimer + cluster);
+      engine.queue.cancel(this.graceTimer + cluster);
     });
   }
 
   /** Whether somebody can restart instances now: whoever watches is there and has taken over, or nobody is needed. */
   isWatching(cluster: number): boolean {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     return (
-      model.clusters[cluster].recovery.detection === "none" || engine.queue.now >= this.#blindUntil[cluster]
+      model.clusters[cluster].recovery.detection === "none" || engine.queue.now >= this.blindnessEnds[cluster]
     );
   }
 
   /** Whether whoever watches is about to give a verdict on a host. */
   isDeciding(host: number): boolean {
-    return this.#context.engine.queue.isPending(this.#verdictTimer + host);
+    return this.context.engine.queue.isPending(this.verdictTimer + host);
   }
 
   /** The cluster's primary, or -1. */
   primaryOf(cluster: number): number {
-    return this.#primary[cluster];
+    return this.primary[cluster];
   }
 
   /** Time from which somebody watches a cluster again, s. */
   blindUntil(cluster: number): number {
-    return this.#blindUntil[cluster];
+    return this.blindnessEnds[cluster];
   }
 
   hostLost(host: number): void {
-    const { cluster } = this.#context.model.hosts[host];
-    this.#hasLost[host] = 1;
-    this.#hostSilent(host);
-    if (host === this.#primary[cluster]) this.#electPrimary(cluster, host);
+    const { cluster } = this.context.model.hosts[host];
+    this.hasLost[host] = 1;
+    this.hostSilent(host);
+    if (host === this.primary[cluster]) this.electPrimary(cluster, host);
   }
 
   hostReturned(host: number): void {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const { cluster } = model.hosts[host];
     const { detection } = model.clusters[cluster].recovery;
-    if (detection === "primary" && this.#primary[cluster] === NONE) this.#electPrimary(cluster, host);
+    if (detection === "primary" && this.primary[cluster] === NONE) this.electPrimary(cluster, host);
     if (!state.isInTouch(host)) return;
-    if (detection === "management") this.#forget(host);
-    this.#reconsider(cluster);
+    if (detection === "management") this.forget(host);
+    this.reconsider(cluster);
   }
 
   /** The host leaves for maintenance: if it is the primary it hands over, which costs no time. */
   hostTakenOut(host: number): void {
-    const { cluster } = this.#context.model.hosts[host];
-    if (host !== this.#primary[cluster]) return;
-    const successor = this.#successor(cluster);
-    if (successor === NONE) this.#electPrimary(cluster, host);
-    else this.#primary[cluster] = successor;
+    const { cluster } = this.context.model.hosts[host];
+    if (host !== this.primary[cluster]) return;
+    const successor = this.successor(cluster);
+    if (successor === NONE) this.electPrimary(cluster, host);
+    else this.primary[cluster] = successor;
   }
 
   /** The host, which is up, lost its management network, alone or with a part of the cluster. */
   hostCutOff(host: number): void {
-    const { model } = this.#context;
+    const { model } = this.context;
     const { cluster } = model.hosts[host];
-    if (host === this.#primary[cluster]) this.#electPrimary(cluster, host);
-    if (model.clusters[cluster].recovery.whenSilent !== "leave") this.#hostSilent(host);
+    if (host === this.primary[cluster]) this.electPrimary(cluster, host);
+    if (model.clusters[cluster].recovery.whenSilent !== "leave") this.hostSilent(host);
   }
 
   /** A reason for the host to be out of touch is gone; if it was the last and the host ran on, nothing was noticed. */
   hostReconnected(host: number): void {
-    const { whenSilent } = this.#clusterOf(host).recovery;
-    const ranOn = this.#hasLost[host] === 0;
-    if (whenSilent !== "leave" && ranOn && this.#context.state.isInTouch(host)) this.#forget(host);
+    const { whenSilent } = this.clusterOf(host).recovery;
+    const ranOn = this.hasLost[host] === 0;
+    if (whenSilent !== "leave" && ranOn && this.context.state.isInTouch(host)) this.forget(host);
     this.hostReturned(host);
   }
 
   managementLost(cluster: number): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     const { detection, managementGrace } = model.clusters[cluster].recovery;
     if (detection !== "management") return;
-    if (managementGrace === 0) this.#stopWatching(cluster);
-    else engine.queue.schedule(this.#graceTimer + cluster, engine.queue.now + managementGrace);
+    if (managementGrace === 0) this.stopWatching(cluster);
+    else engine.queue.schedule(this.graceTimer + cluster, engine.queue.now + managementGrace);
   }
 
   managementReturned(cluster: number): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     const { detection, managementBackAfter } = model.clusters[cluster].recovery;
     if (detection !== "management") return;
     const { queue, streams } = engine;
-    if (queue.isPending(this.#graceTimer + cluster)) {
-      queue.cancel(this.#graceTimer + cluster);
+    if (queue.isPending(this.graceTimer + cluster)) {
+      queue.cancel(this.graceTimer + cluster);
       return;
     }
-    this.#blindUntil[cluster] =
-      queue.now + sample(managementBackAfter, streams, this.#managementStreams[cluster]);
-    queue.schedule(this.#watchTimer + cluster, this.#blindUntil[cluster]);
-    this.#beginAnew(cluster);
+    this.blindnessEnds[cluster] =
+      queue.now + sample(managementBackAfter, streams, this.managementStreams[cluster]);
+    queue.schedule(this.watchTimer + cluster, this.blindnessEnds[cluster]);
+    this.beginAnew(cluster);
   }
 
   /** What a host that powered its instances off leaves to be restarted, after the platform's preparation. */
   awaitPreparation(host: number): void {
-    const { recovery } = this.#clusterOf(host);
-    this.#hasLost[host] = 1;
-    this.#await(host, 0, this.#after(host, recovery.preparation));
+    const { recovery } = this.clusterOf(host);
+    this.hasLost[host] = 1;
+    this.await(host, 0, this.after(host, recovery.preparation));
   }
 
   /** Starts the clocks of a host that was lost or cut off, if anybody looks. */
-  #hostSilent(host: number): void {
-    const { recovery } = this.#clusterOf(host);
-    const isTolerated = recovery.whenSilent === "evict" && this.#context.state.hostPhase[host] === HOST_UP;
+  private hostSilent(host: number): void {
+    const { recovery } = this.clusterOf(host);
+    const isTolerated = recovery.whenSilent === "evict" && this.context.state.hostPhase[host] === HOST_UP;
     const isForNobody = recovery.by === "nobody" && !isTolerated;
     // Without anybody who watches, people see it by themselves.
     if (isForNobody || (recovery.detection === "none" && recovery.by !== "operator")) return;
-    if (this.#isUnnoticed[host] === 1 && recovery.whenSilent === "fence") return;
-    const verdict = this.#after(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
-    const fencing = this.#after(host, recovery.fencing);
-    this.#await(host, verdict + fencing, this.#after(host, recovery.preparation));
+    if (this.isUnnoticed[host] === 1 && recovery.whenSilent === "fence") return;
+    const verdict = this.after(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
+    const fencing = this.after(host, recovery.fencing);
+    this.await(host, verdict + fencing, this.after(host, recovery.preparation));
   }
 
   /** The host is seen again before anything was decided. */
-  #forget(host: number): void {
-    const { queue } = this.#context.engine;
-    this.#setUnnoticed(host, 0);
-    this.#hasLost[host] = 0;
-    queue.cancel(this.#fenceTimer + host);
-    queue.cancel(this.#verdictTimer + host);
+  private forget(host: number): void {
+    const { queue } = this.context.engine;
+    this.setUnnoticed(host, 0);
+    this.hasLost[host] = 0;
+    queue.cancel(this.fenceTimer + host);
+    queue.cancel(this.verdictTimer + host);
   }
 
   /** Whoever can watch takes over; what was being noticed has to wait for it. */
-  #electPrimary(cluster: number, lost: number): void {
-    const { model, engine, events } = this.#context;
+  private electPrimary(cluster: number, lost: number): void {
+    const { model, engine, events } = this.context;
     const { hosts, recovery } = model.clusters[cluster];
-    const successor = this.#successor(cluster);
-    this.#primary[cluster] = successor;
-    this.#blindUntil[cluster] =
+    const successor = this.successor(cluster);
+    this.primary[cluster] = successor;
+    this.blindnessEnds[cluster] =
       successor === NONE
         ? Number.POSITIVE_INFINITY
-        : engine.queue.now + this.#after(lost, recovery.primaryLostAfter);
-    engine.queue.schedule(this.#watchTimer + cluster, this.#blindUntil[cluster]);
+        : engine.queue.now + this.after(lost, recovery.primaryLostAfter);
+    engine.queue.schedule(this.watchTimer + cluster, this.blindnessEnds[cluster]);
     for (const host of hosts) {
-      if (this.#isUnnoticed[host] === 1) this.#scheduleVerdict(host);
+      if (this.isUnnoticed[host] === 1) this.scheduleVerdict(host);
     }
     events.primaryElected(cluster);
   }
 
   /** The highest-numbered host that is up and in touch, or -1. */
-  #successor(cluster: number): number {
-    const { model, state } = this.#context;
+  private successor(cluster: number): number {
+    const { model, state } = this.context;
     const { hosts } = model.clusters[cluster];
     for (let i = hosts.length - 1; i >= 0; i--) {
       const host = hosts[i];
@@ -233,101 +231,101 @@ export class Detection {
   }
 
   /** What the host ran is to be restarted once these times have passed, the first of them until it is surely off. */
-  #await(host: number, untilOff: number, preparation: number): void {
-    const { queue } = this.#context.engine;
-    const { cluster } = this.#context.model.hosts[host];
-    const { recovery } = this.#clusterOf(host);
-    this.#setUnnoticed(host, 1);
-    this.#clocks[host] = untilOff + preparation;
-    this.#afterFencing[host] = preparation;
-    const start = recovery.detection === "management" ? this.#clockStart(cluster) : queue.now;
-    this.#due[host] = start + this.#clocks[host];
-    this.#incident[host] = queue.incident;
-    this.#scheduleVerdict(host);
+  private await(host: number, untilOff: number, preparation: number): void {
+    const { queue } = this.context.engine;
+    const { cluster } = this.context.model.hosts[host];
+    const { recovery } = this.clusterOf(host);
+    this.setUnnoticed(host, 1);
+    this.clocks[host] = untilOff + preparation;
+    this.afterFencing[host] = preparation;
+    const start = recovery.detection === "management" ? this.clockStart(cluster) : queue.now;
+    this.due[host] = start + this.clocks[host];
+    this.incident[host] = queue.incident;
+    this.scheduleVerdict(host);
   }
 
   /** Management has been away for too long: what was being noticed will be noticed anew. */
-  #stopWatching(cluster: number): void {
-    this.#blindUntil[cluster] = Number.POSITIVE_INFINITY;
-    this.#beginAnew(cluster);
+  private stopWatching(cluster: number): void {
+    this.blindnessEnds[cluster] = Number.POSITIVE_INFINITY;
+    this.beginAnew(cluster);
   }
 
   /** The clocks of all silent hosts of a cluster begin when management watches. */
-  #beginAnew(cluster: number): void {
-    for (const host of this.#context.model.clusters[cluster].hosts) {
-      if (this.#isUnnoticed[host] === 0) continue;
-      this.#due[host] = this.#clockStart(cluster) + this.#clocks[host];
-      this.#scheduleVerdict(host);
+  private beginAnew(cluster: number): void {
+    for (const host of this.context.model.clusters[cluster].hosts) {
+      if (this.isUnnoticed[host] === 0) continue;
+      this.due[host] = this.clockStart(cluster) + this.clocks[host];
+      this.scheduleVerdict(host);
     }
   }
 
-  #clockStart(cluster: number): number {
-    return Math.max(this.#context.engine.queue.now, this.#blindUntil[cluster]);
+  private clockStart(cluster: number): number {
+    return Math.max(this.context.engine.queue.now, this.blindnessEnds[cluster]);
   }
 
-  #scheduleVerdict(host: number): void {
-    const { model, engine, state } = this.#context;
+  private scheduleVerdict(host: number): void {
+    const { model, engine, state } = this.context;
     const current = engine.queue.incident;
-    const blindUntil = this.#blindUntil[model.hosts[host].cluster];
-    engine.queue.incident = this.#incident[host];
-    engine.queue.schedule(this.#verdictTimer + host, Math.max(this.#due[host], blindUntil));
-    if (state.hostPhase[host] === HOST_UP && this.#clusterOf(host).recovery.whenSilent === "fence") {
-      const fencing = Math.max(this.#due[host] - this.#afterFencing[host], blindUntil, engine.queue.now);
-      engine.queue.schedule(this.#fenceTimer + host, fencing);
+    const blindUntil = this.blindnessEnds[model.hosts[host].cluster];
+    engine.queue.incident = this.incident[host];
+    engine.queue.schedule(this.verdictTimer + host, Math.max(this.due[host], blindUntil));
+    if (state.hostPhase[host] === HOST_UP && this.clusterOf(host).recovery.whenSilent === "fence") {
+      const fencing = Math.max(this.due[host] - this.afterFencing[host], blindUntil, engine.queue.now);
+      engine.queue.schedule(this.fenceTimer + host, fencing);
     }
     engine.queue.incident = current;
   }
 
   /** Makes sure that a silent host is off before anything it ran is started elsewhere. */
-  #fence(host: number): void {
-    const { state, events } = this.#context;
+  private fence(host: number): void {
+    const { state, events } = this.context;
     const isSilent = state.hostPhase[host] === HOST_UP && !state.isInTouch(host);
-    if (isSilent && this.#areEnoughHealthy(host)) events.hostFenced(host);
+    if (isSilent && this.areEnoughHealthy(host)) events.hostFenced(host);
   }
 
-  #declareDead(host: number): void {
-    if (!this.#areEnoughHealthy(host)) {
-      this.#context.events.verdictWithheld(host);
+  private declareDead(host: number): void {
+    if (!this.areEnoughHealthy(host)) {
+      this.context.events.verdictWithheld(host);
       return;
     }
-    const { state, events } = this.#context;
-    const { whenSilent } = this.#clusterOf(host).recovery;
-    if (whenSilent === "fence") this.#fence(host);
-    this.#setUnnoticed(host, 0);
-    this.#hasLost[host] = 0;
+    const { state, events } = this.context;
+    const { whenSilent } = this.clusterOf(host).recovery;
+    if (whenSilent === "fence") this.fence(host);
+    this.setUnnoticed(host, 0);
+    this.hasLost[host] = 0;
     if (whenSilent === "evict" && state.hostPhase[host] === HOST_UP) events.hostGivenUp(host);
     else events.hostDeclaredDead(host);
   }
 
   /** Verdicts that were not given because too few hosts were healthy. */
-  #reconsider(cluster: number): void {
-    const { model, engine } = this.#context;
-    if (model.clusters[cluster].recovery.minHealthy === 0 || this.#unnoticed[cluster] === 0) return;
+  private reconsider(cluster: number): void {
+    const { model, engine } = this.context;
+    if (model.clusters[cluster].recovery.minHealthy === 0 || this.unnoticed[cluster] === 0) return;
     for (const host of model.clusters[cluster].hosts) {
-      if (this.#isUnnoticed[host] === 0 || this.#due[host] > engine.queue.now) continue;
-      this.#due[host] = engine.queue.now;
-      this.#scheduleVerdict(host);
+      if (this.isUnnoticed[host] === 0 || this.due[host] > engine.queue.now) continue;
+      this.due[host] = engine.queue.now;
+      this.scheduleVerdict(host);
     }
   }
 
-  #areEnoughHealthy(host: number): boolean {
-    const { model, state } = this.#context;
+  private areEnoughHealthy(host: number): boolean {
+    const { model, state } = this.context;
     const { cluster } = model.hosts[host];
     const { inTouch, joined } = state.totals;
     return inTouch[cluster] >= model.clusters[cluster].recovery.minHealthy * joined[cluster] - ROUNDING;
   }
 
-  #setUnnoticed(host: number, is: 0 | 1): void {
-    this.#unnoticed[this.#context.model.hosts[host].cluster] += is - this.#isUnnoticed[host];
-    this.#isUnnoticed[host] = is;
+  private setUnnoticed(host: number, is: 0 | 1): void {
+    this.unnoticed[this.context.model.hosts[host].cluster] += is - this.isUnnoticed[host];
+    this.isUnnoticed[host] = is;
   }
 
-  #clusterOf(host: number): Cluster {
-    const { model } = this.#context;
+  private clusterOf(host: number): Cluster {
+    const { model } = this.context;
     return model.clusters[model.hosts[host].cluster];
   }
 
-  #after(host: number, clock: Distribution): number {
-    return sample(clock, this.#context.engine.streams, this.#streams[host]);
+  private after(host: number, clock: Distribution): number {
+    return sample(clock, this.context.engine.streams, this.streams[host]);
   }
 }

@@ -20,12 +20,12 @@ import { People } from "./people.ts";
 import { Starts } from "./starts.ts";
 
 export class Restart {
-  readonly #context: Context;
-  readonly #instances: Instances;
-  readonly #people: People;
-  readonly #starts: Starts;
+  private readonly context: Context;
+  private readonly instances: Instances;
+  private readonly people: People;
+  private readonly starts: Starts;
   /** By instance: when it was lost, s. */
-  readonly #lostAt: Float64Array;
+  private readonly lostAt: Float64Array;
 
   constructor(
     context: Context,
@@ -35,49 +35,49 @@ export class Restart {
     admission: AdmissionControl,
     detection: Detection,
   ) {
-    this.#context = context;
-    this.#instances = instances;
+    this.context = context;
+    this.instances = instances;
     const people = new People(
       context,
       responders,
-      (instance) => this.#peopleRespond(instance),
+      (instance) => this.peopleRespond(instance),
       (cluster) => this.capacityFreed(cluster),
     );
-    this.#people = people;
+    this.people = people;
     const needed = { instances, placement, admission, detection, people };
-    this.#starts = new Starts(context, needed, (instance) =>
-      this.#tellPeople(instance, context.engine.queue.now),
+    this.starts = new Starts(context, needed, (instance) =>
+      this.tellPeople(instance, context.engine.queue.now),
     );
-    this.#lostAt = context.engine.arrays.float64(context.model.instances.length);
+    this.lostAt = context.engine.arrays.float64(context.model.instances.length);
   }
 
   instanceLost(instance: number): void {
-    const { now } = this.#context.engine.queue;
-    this.#starts.instanceLost(instance);
-    this.#lostAt[instance] = now;
-    if (this.#starts.carriesManagement(instance)) this.#tellPeople(instance, now);
+    const { now } = this.context.engine.queue;
+    this.starts.instanceLost(instance);
+    this.lostAt[instance] = now;
+    if (this.starts.carriesManagement(instance)) this.tellPeople(instance, now);
   }
 
   hostShuttingDown(host: number): void {
-    this.#starts.hostShuttingDown(host);
+    this.starts.hostShuttingDown(host);
   }
 
   hostLost(host: number): void {
-    this.#starts.hostLost(host);
+    this.starts.hostLost(host);
   }
 
   /** What was lost with a host is to be started elsewhere: by the platform, or by people. */
   hostDeclaredDead(host: number): void {
-    const { state, engine } = this.#context;
+    const { state, engine } = this.context;
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
       if (state.phase[instance] === LOST) {
         const { by } = state.recoveryOf(instance);
-        if (this.#starts.isLeftOff(instance)) this.#tellPeople(instance, this.#lostAt[instance]);
+        if (this.starts.isLeftOff(instance)) this.tellPeople(instance, this.lostAt[instance]);
         else if (by === "automatic" && state.groupOf(instance).restartsElsewhere)
-          this.#starts.request(instance);
-        else if (by === "operator") this.#tellPeople(instance, engine.queue.now);
+          this.starts.request(instance);
+        else if (by === "operator") this.tellPeople(instance, engine.queue.now);
       }
       instance = next;
     }
@@ -85,10 +85,10 @@ export class Restart {
 
   /** The platform leaves a lost host alone; people need not. */
   verdictWithheld(host: number): void {
-    const { state, engine } = this.#context;
+    const { state, engine } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (state.phase[instance] === LOST && this.#starts.mayStartElsewhere(instance))
-        this.#tellPeople(instance, engine.queue.now);
+      if (state.phase[instance] === LOST && this.starts.mayStartElsewhere(instance))
+        this.tellPeople(instance, engine.queue.now);
     }
   }
 
@@ -97,19 +97,19 @@ export class Restart {
    * so. The rest is for people, who may have known of the loss for long, unless the platform is about to start it elsewhere.
    */
   hostReturned(host: number): void {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const { cluster } = model.hosts[host];
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (this.#starts.hasDisks(instance, host)) {
-        if (state.phase[instance] === OFF) this.#starts.startOn(instance, host, 0);
-        else if (state.phase[instance] !== LOST || this.#starts.isHung(instance)) {
+      if (this.starts.hasDisks(instance, host)) {
+        if (state.phase[instance] === OFF) this.starts.startOn(instance, host, 0);
+        else if (state.phase[instance] !== LOST || this.starts.isHung(instance)) {
           // It runs, is about to, or waits for its reset.
-        } else if (state.recoveryOf(instance).restartOnReturn && !this.#starts.isLeftOff(instance))
-          this.#starts.resume(instance, host, cluster);
-        else if (!this.#starts.isRestartedElsewhere(instance, host))
-          this.#tellPeople(instance, this.#lostAt[instance]);
+        } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
+          this.starts.resume(instance, host, cluster);
+        else if (!this.starts.isRestartedElsewhere(instance, host))
+          this.tellPeople(instance, this.lostAt[instance]);
       }
       instance = next;
     }
@@ -118,95 +118,91 @@ export class Restart {
 
   /** Kills an instance, to be started where there is room, or on its own host if only that can. */
   kill(instance: number): void {
-    const { state, engine } = this.#context;
-    if (state.phase[instance] !== LOST) this.#instances.lose(instance);
-    this.#starts.isOff(instance);
-    if (state.groupOf(instance).recovery !== undefined) this.#tellPeople(instance, engine.queue.now);
-    else this.#starts.request(instance);
+    const { state, engine } = this.context;
+    if (state.phase[instance] !== LOST) this.instances.lose(instance);
+    this.starts.isOff(instance);
+    if (state.groupOf(instance).recovery !== undefined) this.tellPeople(instance, engine.queue.now);
+    else this.starts.request(instance);
   }
 
   /** Whether its guest waits for a reset. */
   isHung(instance: number): boolean {
-    return this.#starts.isHung(instance);
+    return this.starts.isHung(instance);
   }
 
   /** Its guest hangs for good: nothing of it works until it is started anew. */
   guestHung(instance: number): void {
-    const { model, state, engine } = this.#context;
-    this.#hang(instance);
-    if (model.clusters[state.clusterOf(instance)].recovery.monitorsGuests) this.#starts.enqueue(instance);
-    else this.#tellPeople(instance, engine.queue.now);
+    const { model, state, engine } = this.context;
+    this.hang(instance);
+    if (model.clusters[state.clusterOf(instance)].recovery.monitorsGuests) this.starts.enqueue(instance);
+    else this.tellPeople(instance, engine.queue.now);
   }
 
   /** Its guest was seen to have crashed. A health check resets it where it is, and needs nobody for that. */
   guestCrashed(instance: number, resetBy: "platform" | "people"): void {
-    const { state, engine } = this.#context;
+    const { state, engine } = this.context;
     if (state.phase[instance] !== RUNNING) return;
-    this.#hang(instance);
-    if (resetBy === "platform") this.#starts.startOn(instance, state.hostOf[instance], 0);
-    else this.#tellPeople(instance, engine.queue.now);
+    this.hang(instance);
+    if (resetBy === "platform") this.starts.startOn(instance, state.hostOf[instance], 0);
+    else this.tellPeople(instance, engine.queue.now);
   }
 
   /** Shuts a running instance down in good order, and starts it where it is after so long, s. */
   reboot(instance: number, after: number): void {
-    this.#instances.powerOff(instance);
-    this.#starts.startOn(instance, this.#context.state.hostOf[instance], after);
+    this.instances.powerOff(instance);
+    this.starts.startOn(instance, this.context.state.hostOf[instance], after);
   }
 
   /** Its guest began to start and never began to work, which no platform notices. People know of its loss. */
   startStuck(instance: number): void {
-    const lostAt = this.#lostAt[instance];
-    this.#hang(instance);
-    this.#tellPeople(instance, lostAt);
+    const lostAt = this.lostAt[instance];
+    this.hang(instance);
+    this.tellPeople(instance, lostAt);
   }
 
-  #hang(instance: number): void {
-    this.#instances.lose(instance);
-    this.#starts.needsReset(instance);
+  private hang(instance: number): void {
+    this.instances.lose(instance);
+    this.starts.needsReset(instance);
   }
 
   /** Shuts a running instance down, which takes so long, s, to be started on another host, or where there is room. */
   evict(instance: number, shutDown = 0): void {
-    this.#context.events.instanceStopping(instance);
-    this.#instances.lose(instance);
-    this.#starts.requestAfter(instance, shutDown);
+    this.context.events.instanceStopping(instance);
+    this.instances.lose(instance);
+    this.starts.requestAfter(instance, shutDown);
   }
 
   /** The volume of an instance serves again, or not. */
   volumeChanged(instance: number): void {
-    if (this.#starts.isWaiting(instance)) this.capacityFreed(this.#context.state.clusterOf(instance));
+    if (this.starts.isWaiting(instance)) this.capacityFreed(this.context.state.clusterOf(instance));
   }
 
   /** An instance there was no room for at the beginning waits for some. */
   neverStarted(instance: number): void {
-    this.#starts.neverStarted(instance);
+    this.starts.neverStarted(instance);
   }
 
   /** Something has changed that a start may have lacked. */
   capacityFreed(cluster: number): void {
-    this.#starts.capacityFreed(cluster);
+    this.starts.capacityFreed(cluster);
   }
 
   /** It does not come back by itself; that was noticed at the time `since`, s. */
-  #tellPeople(instance: number, since: number): void {
-    this.#people.tell(instance, this.#starts.incidentOf(instance), since);
+  private tellPeople(instance: number, since: number): void {
+    this.people.tell(instance, this.starts.incidentOf(instance), since);
   }
 
   /** From now on somebody is at it, until it starts; unless the platform is about to start it. */
-  #peopleRespond(instance: number): void {
-    const { state } = this.#context;
+  private peopleRespond(instance: number): void {
+    const { state } = this.context;
     const cluster = state.clusterOf(instance);
     const host = state.hostOf[instance];
-    if (
-      host !== NONE &&
-      this.#starts.mayStart(cluster) &&
-      this.#starts.isRestartedElsewhere(instance, host)
-    ) {
-      this.#people.drop(instance);
+    if (host !== NONE && this.starts.mayStart(cluster) && this.starts.isRestartedElsewhere(instance, host)) {
+      this.people.drop(instance);
       return;
     }
-    this.#people.takeUp(instance);
-    if (this.#starts.isWaiting(instance)) this.capacityFreed(cluster);
-    else this.#starts.enqueue(instance);
+    this.people.takeUp(instance);
+    if (this.starts.isWaiting(instance)) this.capacityFreed(cluster);
+    else this.starts.enqueue(instance);
   }
 }

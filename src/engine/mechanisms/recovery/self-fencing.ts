@@ -7,54 +7,54 @@ import { HOST_UP, STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
 export class SelfFencing {
-  readonly #context: Context;
-  readonly #timer: number;
+  private readonly context: Context;
+  private readonly timer: number;
 
   constructor(context: Context) {
-    this.#context = context;
+    this.context = context;
     const { timers } = context.engine;
-    this.#timer = timers.block(context.model.hosts.length, (host) => this.#reset(host));
+    this.timer = timers.block(context.model.hosts.length, (host) => this.reset(host));
   }
 
   hostCutOff(host: number): void {
-    this.#arm(host);
+    this.arm(host);
   }
 
   hostReconnected(host: number): void {
-    const { model, state } = this.#context;
-    if (state.isManaged(model.hosts[host].cluster)) this.#disarm(host);
+    const { model, state } = this.context;
+    if (state.isManaged(model.hosts[host].cluster)) this.disarm(host);
   }
 
   hostLost(host: number): void {
-    this.#context.engine.queue.cancel(this.#timer + host);
+    this.context.engine.queue.cancel(this.timer + host);
   }
 
   managementLost(cluster: number): void {
-    for (const host of this.#context.model.clusters[cluster].hosts) this.#arm(host);
+    for (const host of this.context.model.clusters[cluster].hosts) this.arm(host);
   }
 
   managementReturned(cluster: number): void {
-    for (const host of this.#context.model.clusters[cluster].hosts) this.#disarm(host);
+    for (const host of this.context.model.clusters[cluster].hosts) this.disarm(host);
   }
 
-  #arm(host: number): void {
-    const { model, state, engine } = this.#context;
+  private arm(host: number): void {
+    const { model, state, engine } = this.context;
     const { selfFenceAfter } = model.clusters[model.hosts[host].cluster].recovery;
     if (selfFenceAfter === Number.POSITIVE_INFINITY || state.hostPhase[host] !== HOST_UP) return;
-    if (engine.queue.isPending(this.#timer + host)) return;
-    engine.queue.schedule(this.#timer + host, engine.queue.now + selfFenceAfter);
+    if (engine.queue.isPending(this.timer + host)) return;
+    engine.queue.schedule(this.timer + host, engine.queue.now + selfFenceAfter);
   }
 
-  #disarm(host: number): void {
-    if (this.#context.state.isInTouch(host)) this.#context.engine.queue.cancel(this.#timer + host);
+  private disarm(host: number): void {
+    if (this.context.state.isInTouch(host)) this.context.engine.queue.cancel(this.timer + host);
   }
 
-  #reset(host: number): void {
-    if (this.#runsRestartable(host)) this.#context.events.hostFenced(host);
+  private reset(host: number): void {
+    if (this.runsRestartable(host)) this.context.events.hostFenced(host);
   }
 
-  #runsRestartable(host: number): boolean {
-    const { state } = this.#context;
+  private runsRestartable(host: number): boolean {
+    const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (state.phase[instance] >= STARTING && state.groupOf(instance).recovery === undefined) return true;
     }

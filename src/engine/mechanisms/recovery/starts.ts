@@ -28,326 +28,326 @@ export interface Needed {
 }
 
 export class Starts {
-  readonly #context: Context;
-  readonly #needed: Needed;
-  readonly #people: People;
-  readonly #giveUp: (instance: number) => void;
-  readonly #powerOns: PowerOns;
-  readonly #waiting: WaitingList;
-  readonly #wishes: readonly PlacementWish[];
-  readonly #retryTimer: number;
-  readonly #dispatchTimer: number;
-  readonly #retryStream: Int32Array;
-  readonly #stuckStream: Int32Array;
+  private readonly context: Context;
+  private readonly needed: Needed;
+  private readonly people: People;
+  private readonly giveUp: (instance: number) => void;
+  private readonly powerOns: PowerOns;
+  private readonly waiting: WaitingList;
+  private readonly wishes: readonly PlacementWish[];
+  private readonly retryTimer: number;
+  private readonly dispatchTimer: number;
+  private readonly retryStream: Int32Array;
+  private readonly stuckStream: Int32Array;
   /** By instance: 1 when management of its own cluster rests on it, and nothing is restarted without management. */
-  readonly #carriesManagement: Uint8Array;
+  private readonly ofManagement: Uint8Array;
 
   /** The cluster whose queue is being visited, whether its platform may start anything now, and whether its storage is gone. */
-  #cluster = NONE;
-  #isAllowed = false;
-  #isStorageLost = false;
-  readonly #leaves = (instance: number) => {
-    const leaves = this.#attempt(instance, this.#cluster);
-    if (!leaves && !this.#lacksOnlyPeople(instance)) this.#onlyPeopleLackAt[this.#cluster] = NONE;
+  private cluster = NONE;
+  private isAllowed = false;
+  private isStorageLost = false;
+  private readonly leaves = (instance: number) => {
+    const leaves = this.attempt(instance, this.cluster);
+    if (!leaves && !this.lacksOnlyPeople(instance)) this.onlyPeopleLackAt[this.cluster] = NONE;
     return leaves;
   };
-  readonly #arePeopleBusy = () => this.#people.areBusyIn(this.#cluster);
+  private readonly arePeopleBusy = () => this.people.areBusyIn(this.cluster);
   /**
    * By cluster: its `hostChanges` when all in the queue lacked nothing but people who are free, or -1. As long as that holds nobody
    * behind the next need be tried: after an outage of an array thousands of guests are reset one after the other.
    */
-  readonly #onlyPeopleLackAt: Int32Array;
-  readonly #hasSlot = (host: number) => this.#powerOns.mayBeginAt(host);
-  readonly #anyHost = () => true;
+  private readonly onlyPeopleLackAt: Int32Array;
+  private readonly hasSlot = (host: number) => this.powerOns.mayBeginAt(host);
+  private readonly anyHost = () => true;
 
   /** By instance: the host it was lost with, and the incident. */
-  readonly #lostOn: Int32Array;
-  readonly #incident: Int32Array;
+  private readonly lostOn: Int32Array;
+  private readonly incident: Int32Array;
   /** 1 for an instance that was never powered on, because there was no room at the beginning. */
-  readonly #isNew: Uint8Array;
+  private readonly isNew: Uint8Array;
   /** 1 while it needs a reset on the host that holds it; and by which of its start failures its last start got stuck, or NONE. */
-  readonly #isHung: Uint8Array;
-  readonly #stuckBy: Int32Array;
+  private readonly hung: Uint8Array;
+  private readonly stuckBy: Int32Array;
   /** 1 when it was shut down in good order: then its next start does not get stuck. */
-  readonly #wasShutDown: Uint8Array;
+  private readonly wasShutDown: Uint8Array;
   /** 1 when its last attempt found no storage, for which it waits. */
-  readonly #lackedStorage: Uint8Array;
+  private readonly lackedStorage: Uint8Array;
   /** Attempts that failed for want of storage, and when the first was made, s. */
-  readonly #failed: Int32Array;
-  readonly #firstAttempt: Float64Array;
+  private readonly failed: Int32Array;
+  private readonly firstAttempt: Float64Array;
 
   /** `giveUp` is called for what the platform does not try to start any more. */
   constructor(context: Context, needed: Needed, giveUp: (instance: number) => void) {
-    this.#context = context;
-    this.#needed = needed;
-    this.#people = needed.people;
-    this.#giveUp = giveUp;
+    this.context = context;
+    this.needed = needed;
+    this.people = needed.people;
+    this.giveUp = giveUp;
     const { model, engine, state } = context;
     const { arrays, timers } = engine;
     const count = model.instances.length;
-    this.#powerOns = new PowerOns(context, (cluster) => this.capacityFreed(cluster));
-    this.#waiting = new WaitingList(arrays, model.clusters.length, count);
-    this.#wishes = model.clusters.map(({ recovery }) => ({
+    this.powerOns = new PowerOns(context, (cluster) => this.capacityFreed(cluster));
+    this.waiting = new WaitingList(arrays, model.clusters.length, count);
+    this.wishes = model.clusters.map(({ recovery }) => ({
       bendRules: !recovery.respectSeparation,
       useFailoverHosts: true,
     }));
-    this.#retryTimer = timers.block(count, (instance) => this.enqueue(instance));
-    this.#dispatchTimer = timers.block(model.clusters.length, (cluster) => this.#dispatch(cluster));
-    this.#retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
-    this.#stuckStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|stuck`));
-    this.#carriesManagement = neededByOwnManagement(model).map((isNeeded, instance) => {
+    this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
+    this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
+    this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
+    this.stuckStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|stuck`));
+    this.ofManagement = neededByOwnManagement(model).map((isNeeded, instance) => {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
-    this.#onlyPeopleLackAt = arrays.int32(model.clusters.length).fill(NONE);
-    this.#lostOn = arrays.int32(count).fill(NONE);
-    this.#incident = arrays.int32(count);
-    this.#isNew = arrays.uint8(count);
-    this.#isHung = arrays.uint8(count);
-    this.#stuckBy = arrays.int32(count).fill(NONE);
-    this.#wasShutDown = arrays.uint8(count);
-    this.#lackedStorage = arrays.uint8(count);
-    this.#failed = arrays.int32(count);
-    this.#firstAttempt = arrays.float64(count);
+    this.onlyPeopleLackAt = arrays.int32(model.clusters.length).fill(NONE);
+    this.lostOn = arrays.int32(count).fill(NONE);
+    this.incident = arrays.int32(count);
+    this.isNew = arrays.uint8(count);
+    this.hung = arrays.uint8(count);
+    this.stuckBy = arrays.int32(count).fill(NONE);
+    this.wasShutDown = arrays.uint8(count);
+    this.lackedStorage = arrays.uint8(count);
+    this.failed = arrays.int32(count);
+    this.firstAttempt = arrays.float64(count);
   }
 
   instanceLost(instance: number): void {
-    this.#lacksOther(instance);
-    const { engine, state } = this.#context;
-    if (this.#powerOns.end(instance)) this.capacityFreed(state.clusterOf(instance));
-    this.#incident[instance] = engine.queue.incident;
-    this.#lostOn[instance] = state.hostOf[instance];
+    this.lacksOther(instance);
+    const { engine, state } = this.context;
+    if (this.powerOns.end(instance)) this.capacityFreed(state.clusterOf(instance));
+    this.incident[instance] = engine.queue.incident;
+    this.lostOn[instance] = state.hostOf[instance];
   }
 
   /** What hung there is off now, like all the rest. */
   hostLost(host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
       this.isOff(instance);
   }
 
   /** What runs there is shut down in good order. */
   hostShuttingDown(host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
-      if (state.phase[instance] === RUNNING && this.#isHung[instance] === 0) this.#wasShutDown[instance] = 1;
+      if (state.phase[instance] === RUNNING && this.hung[instance] === 0) this.wasShutDown[instance] = 1;
   }
 
   /** Whether its platform takes it to be off on purpose, as it was shut down in good order. */
   isLeftOff(instance: number): boolean {
-    const { model, state } = this.#context;
+    const { model, state } = this.context;
     const { restartsShutDown } = model.clusters[state.clusterOf(instance)].recovery;
-    return this.#wasShutDown[instance] === 1 && !restartsShutDown;
+    return this.wasShutDown[instance] === 1 && !restartsShutDown;
   }
 
   /** Whatever its guest waited for, it is off now. */
   isOff(instance: number): void {
-    this.#lacksOther(instance);
-    this.#isHung[instance] = 0;
-    this.#stuckBy[instance] = NONE;
+    this.lacksOther(instance);
+    this.hung[instance] = 0;
+    this.stuckBy[instance] = NONE;
   }
 
   /** Whether its guest waits for a reset. */
   isHung(instance: number): boolean {
-    return this.#isHung[instance] === 1;
+    return this.hung[instance] === 1;
   }
 
   /** Its guest needs a reset on the host that holds it. */
   needsReset(instance: number): void {
-    this.#isHung[instance] = 1;
-    this.#failed[instance] = 0;
+    this.hung[instance] = 1;
+    this.failed[instance] = 0;
   }
 
   /** Whether its loss takes management with it, so that only people can start it. */
   carriesManagement(instance: number): boolean {
-    return this.#carriesManagement[instance] === 1;
+    return this.ofManagement[instance] === 1;
   }
 
   /** The incident an instance was lost in. */
   incidentOf(instance: number): number {
-    return this.#incident[instance];
+    return this.incident[instance];
   }
 
   isWaiting(instance: number): boolean {
-    return this.#waiting.has(instance);
+    return this.waiting.has(instance);
   }
 
   /** An instance there was no room for at the beginning waits for some. */
   neverStarted(instance: number): void {
-    this.#incident[instance] = this.#context.engine.queue.incident;
-    this.#isNew[instance] = 1;
+    this.incident[instance] = this.context.engine.queue.incident;
+    this.isNew[instance] = 1;
     this.enqueue(instance);
   }
 
   /** Something has changed that a start may have lacked: all that wait are tried, once this moment is over. */
   capacityFreed(cluster: number): void {
-    const { queue } = this.#context.engine;
-    if (!this.#waiting.isEmpty(cluster) && !queue.isPending(this.#dispatchTimer + cluster)) {
-      queue.schedule(this.#dispatchTimer + cluster, queue.now);
+    const { queue } = this.context.engine;
+    if (!this.waiting.isEmpty(cluster) && !queue.isPending(this.dispatchTimer + cluster)) {
+      queue.schedule(this.dispatchTimer + cluster, queue.now);
     }
   }
 
   /** Takes a lost instance off the books of its host, which may come back before the instance finds another place. */
   request(instance: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     if (state.groupOf(instance).restartsElsewhere) state.detach(instance);
-    this.#failed[instance] = 0;
+    this.failed[instance] = 0;
     this.enqueue(instance);
   }
 
   enqueue(instance: number): void {
-    this.#lacksOther(instance);
-    const { state, events } = this.#context;
-    if (state.phase[instance] !== LOST || this.#waiting.has(instance)) return;
+    this.lacksOther(instance);
+    const { state, events } = this.context;
+    if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
-    this.#waiting.add(instance, cluster, priority);
+    this.waiting.add(instance, cluster, priority);
     // Whom people are to start waits for them, whatever else may start it before.
-    if (!this.#people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
+    if (!this.people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
     this.capacityFreed(cluster);
   }
 
   /** An instance that was shut down in good order, which takes so long, s, is to be started where there is room. */
   requestAfter(instance: number, shutDown: number): void {
-    this.#wasShutDown[instance] = 1;
+    this.wasShutDown[instance] = 1;
     if (shutDown === 0) {
       this.request(instance);
       return;
     }
-    const { engine, state } = this.#context;
+    const { engine, state } = this.context;
     if (state.groupOf(instance).restartsElsewhere) state.detach(instance);
-    engine.queue.schedule(this.#retryTimer + instance, engine.queue.now + shutDown);
+    engine.queue.schedule(this.retryTimer + instance, engine.queue.now + shutDown);
   }
 
   /** A lost instance whose host is back is started there, if nobody needs to be asked who is away. */
   resume(instance: number, host: number, cluster: number): void {
-    this.#lacksOther(instance);
-    const { detection, needsManagement } = this.#context.model.clusters[cluster].recovery;
+    this.lacksOther(instance);
+    const { detection, needsManagement } = this.context.model.clusters[cluster].recovery;
     const isFree = (detection === "management" && !needsManagement) || this.mayStart(cluster);
-    if (isFree && this.#context.state.volumeDown[instance] === 0) this.startOn(instance, host, 0);
+    if (isFree && this.context.state.volumeDown[instance] === 0) this.startOn(instance, host, 0);
     else this.enqueue(instance);
   }
 
   /** Whether the platform may start anything: somebody watches, and management is there if it is needed. */
   mayStart(cluster: number): boolean {
-    return this.#needed.detection.isWatching(cluster) && this.#isManaged(cluster);
+    return this.needed.detection.isWatching(cluster) && this.isManaged(cluster);
   }
 
-  #isManaged(cluster: number): boolean {
-    const { needsManagement } = this.#context.model.clusters[cluster].recovery;
-    return !needsManagement || this.#context.state.isManaged(cluster);
+  private isManaged(cluster: number): boolean {
+    const { needsManagement } = this.context.model.clusters[cluster].recovery;
+    return !needsManagement || this.context.state.isManaged(cluster);
   }
 
-  #dispatch(cluster: number): void {
-    this.#isAllowed = this.mayStart(cluster);
-    if (!this.#isAllowed && !this.#people.areAtWorkIn(cluster)) return;
-    this.#cluster = cluster;
-    this.#isStorageLost = this.#hasNoStorage(cluster);
-    const changes = this.#context.state.totals.hostChanges[cluster];
-    const isAsBefore = this.#onlyPeopleLackAt[cluster] === changes;
-    this.#onlyPeopleLackAt[cluster] = changes;
-    this.#waiting.visit(cluster, this.#leaves, isAsBefore ? this.#arePeopleBusy : undefined);
+  private dispatch(cluster: number): void {
+    this.isAllowed = this.mayStart(cluster);
+    if (!this.isAllowed && !this.people.areAtWorkIn(cluster)) return;
+    this.cluster = cluster;
+    this.isStorageLost = this.hasNoStorage(cluster);
+    const changes = this.context.state.totals.hostChanges[cluster];
+    const isAsBefore = this.onlyPeopleLackAt[cluster] === changes;
+    this.onlyPeopleLackAt[cluster] = changes;
+    this.waiting.visit(cluster, this.leaves, isAsBefore ? this.arePeopleBusy : undefined);
   }
 
-  #lacksOnlyPeople(instance: number): boolean {
-    const { state } = this.#context;
+  private lacksOnlyPeople(instance: number): boolean {
+    const { state } = this.context;
     const home = state.hostOf[instance];
     const hasAll = home !== NONE && state.isOpen(home) && state.groupOf(instance).store < 0;
-    return hasAll && this.#isHung[instance] === 1 && this.#people.areAt(instance);
+    return hasAll && this.hung[instance] === 1 && this.people.areAt(instance);
   }
 
   /** An instance that is in the queue, or comes into it, may lack something else than before. */
-  #lacksOther(instance: number): void {
-    this.#onlyPeopleLackAt[this.#context.state.clusterOf(instance)] = NONE;
+  private lacksOther(instance: number): void {
+    this.onlyPeopleLackAt[this.context.state.clusterOf(instance)] = NONE;
   }
 
   /** Tries to start an instance; true when it leaves the queue, started or to be tried at its own time. */
-  #attempt(instance: number, cluster: number): boolean {
-    const { state, engine } = this.#context;
+  private attempt(instance: number, cluster: number): boolean {
+    const { state, engine } = this.context;
     if (state.phase[instance] !== LOST) return true;
-    if (!this.#isAllowed && !this.#mayPeopleStart(instance, cluster)) return false;
-    engine.queue.incident = this.#incident[instance];
+    if (!this.isAllowed && !this.mayPeopleStart(instance, cluster)) return false;
+    engine.queue.incident = this.incident[instance];
     const { restartsElsewhere } = state.groupOf(instance);
     const isVolumeDown = state.volumeDown[instance] === 1;
     const home = state.hostOf[instance];
     if (home !== NONE && !isVolumeDown && this.hasDisks(instance, home) && state.draining[home] === 0) {
-      if (this.#isHung[instance] === 1 && this.#people.areAt(instance))
-        return this.#lookAt(instance, home, cluster);
-      if (restartsElsewhere && !this.#hasSlot(home)) return false;
-      if (restartsElsewhere) this.#startHandled(instance, home);
+      if (this.hung[instance] === 1 && this.people.areAt(instance))
+        return this.lookAt(instance, home, cluster);
+      if (restartsElsewhere && !this.hasSlot(home)) return false;
+      if (restartsElsewhere) this.startHandled(instance, home);
       else this.startOn(instance, home, 0);
       return true;
     }
-    if (isVolumeDown || (restartsElsewhere && this.#isStorageLost))
-      return this.#attemptWithoutStorage(instance, cluster);
-    return this.mayStartElsewhere(instance) && this.#attemptElsewhere(instance, cluster);
+    if (isVolumeDown || (restartsElsewhere && this.isStorageLost))
+      return this.attemptWithoutStorage(instance, cluster);
+    return this.mayStartElsewhere(instance) && this.attemptElsewhere(instance, cluster);
   }
 
   /** People reset a guest, if they are not busy with another one. */
-  #lookAt(instance: number, host: number, cluster: number): boolean {
-    if (this.#people.areBusyIn(cluster)) {
-      if (this.#lackedStorage[instance] === 1) this.#context.events.instanceWaiting(instance);
-      this.#lackedStorage[instance] = 0;
+  private lookAt(instance: number, host: number, cluster: number): boolean {
+    if (this.people.areBusyIn(cluster)) {
+      if (this.lackedStorage[instance] === 1) this.context.events.instanceWaiting(instance);
+      this.lackedStorage[instance] = 0;
       return false;
     }
-    this.startOn(instance, host, this.#people.lookAt(instance, this.#stuckBy[instance]));
+    this.startOn(instance, host, this.people.lookAt(instance, this.stuckBy[instance]));
     return true;
   }
 
-  #attemptElsewhere(instance: number, cluster: number): boolean {
-    const { model, events } = this.#context;
-    if (!this.#powerOns.mayLeave(this.#lostOn[instance])) return false;
-    const isNew = this.#isNew[instance] === 1;
+  private attemptElsewhere(instance: number, cluster: number): boolean {
+    const { model, events } = this.context;
+    if (!this.powerOns.mayLeave(this.lostOn[instance])) return false;
+    const isNew = this.isNew[instance] === 1;
     // What has never run is powered on like anything else: no rule is bent for it, no reserve used.
-    const wish = isNew ? ORDINARY : this.#wishes[cluster];
-    if (isNew && !this.#needed.admission.admits(instance)) {
+    const wish = isNew ? ORDINARY : this.wishes[cluster];
+    if (isNew && !this.needed.admission.admits(instance)) {
       events.instanceStranded(instance);
       return false;
     }
-    const host = this.#needed.placement.choose(instance, wish, this.#hasSlot);
+    const host = this.needed.placement.choose(instance, wish, this.hasSlot);
     if (host >= 0) {
-      this.#startHandled(instance, host);
+      this.startHandled(instance, host);
       return true;
     }
-    if (this.#needed.placement.choose(instance, wish, this.#anyHost) >= 0) return false;
+    if (this.needed.placement.choose(instance, wish, this.anyHost) >= 0) return false;
     events.instanceStranded(instance);
     const { whenNoRoom } = model.clusters[cluster].recovery;
-    if (isNew || whenNoRoom === "wait" || this.#people.areAt(instance)) return false;
+    if (isNew || whenNoRoom === "wait" || this.people.areAt(instance)) return false;
     events.restartFailed(instance);
-    this.#giveUp(instance);
+    this.giveUp(instance);
     return true;
   }
 
   /** Waits for its storage, as people do; or fails, to be tried again at the platform's times, until people must act. */
-  #attemptWithoutStorage(instance: number, cluster: number): boolean {
-    const { model, engine, events } = this.#context;
+  private attemptWithoutStorage(instance: number, cluster: number): boolean {
+    const { model, engine, events } = this.context;
     const { attempts, retryEvery } = model.clusters[cluster].recovery;
-    if (attempts.length === 0 || this.#people.areAt(instance)) {
-      this.#lackedStorage[instance] = 1;
+    if (attempts.length === 0 || this.people.areAt(instance)) {
+      this.lackedStorage[instance] = 1;
       events.instanceStranded(instance);
       return false;
     }
     const { now } = engine.queue;
-    const failed = this.#failed[instance]++;
-    if (failed === 0) this.#firstAttempt[instance] = now;
+    const failed = this.failed[instance]++;
+    if (failed === 0) this.firstAttempt[instance] = now;
     events.restartFailed(instance);
     const next =
       failed < attempts.length
-        ? this.#firstAttempt[instance] + attempts[failed]
-        : now + sample(retryEvery, engine.streams, this.#retryStream[instance]);
-    if (next === Number.POSITIVE_INFINITY) this.#giveUp(instance);
-    else engine.queue.schedule(this.#retryTimer + instance, Math.max(now, next));
+        ? this.firstAttempt[instance] + attempts[failed]
+        : now + sample(retryEvery, engine.streams, this.retryStream[instance]);
+    if (next === Number.POSITIVE_INFINITY) this.giveUp(instance);
+    else engine.queue.schedule(this.retryTimer + instance, Math.max(now, next));
     return true;
   }
 
   /** People need nobody who watches, and no management to start what management rests on. */
-  #mayPeopleStart(instance: number, cluster: number): boolean {
-    if (!this.#people.areAt(instance)) return false;
-    return this.#carriesManagement[instance] === 1 || this.#isManaged(cluster);
+  private mayPeopleStart(instance: number, cluster: number): boolean {
+    if (!this.people.areAt(instance)) return false;
+    return this.ofManagement[instance] === 1 || this.isManaged(cluster);
   }
 
   /** Whether an instance can start on the host that holds it: that is up, with its disks. */
   hasDisks(instance: number, host: number): boolean {
-    const { state } = this.#context;
+    const { state } = this.context;
     const { storage } = state.groupOf(instance);
     const isInHost = storage === "local" || storage === "ephemeral";
     return isInHost ? state.hostPhase[host] === HOST_UP : state.isServing(host);
@@ -355,56 +355,56 @@ export class Starts {
 
   /** Its disks let it start on another host than the one that holds it, and somebody would do that. */
   mayStartElsewhere(instance: number): boolean {
-    const { state } = this.#context;
+    const { state } = this.context;
     const { restartsElsewhere, cluster } = state.groupOf(instance);
     if (!restartsElsewhere) return false;
     if (state.hostOf[instance] === NONE || state.recoveryOf(instance).by !== "nobody") return true;
-    return this.#carriesManagement[instance] === 1 && !state.isManaged(cluster);
+    return this.ofManagement[instance] === 1 && !state.isManaged(cluster);
   }
 
   /** Whether the platform still decides what becomes of all that a host lost. */
   isRestartedElsewhere(instance: number, host: number): boolean {
-    const isDeciding = this.#needed.detection.isDeciding(host);
+    const isDeciding = this.needed.detection.isDeciding(host);
     return isDeciding && this.mayStartElsewhere(instance) && !this.isLeftOff(instance);
   }
 
   /** Powers an instance on at a host once it has been handled. */
-  #startHandled(instance: number, host: number): void {
-    const lostOn = this.#lostOn[instance];
+  private startHandled(instance: number, host: number): void {
+    const lostOn = this.lostOn[instance];
     const isMadeAnew =
-      this.#isNew[instance] === 0 &&
-      this.#context.state.groupOf(instance).storage === "ephemeral" &&
+      this.isNew[instance] === 0 &&
+      this.context.state.groupOf(instance).storage === "ephemeral" &&
       lostOn !== host;
-    this.startOn(instance, host, this.#powerOns.begin(instance, host, lostOn));
-    if (isMadeAnew) this.#context.events.instanceDiskLost(instance);
+    this.startOn(instance, host, this.powerOns.begin(instance, host, lostOn));
+    if (isMadeAnew) this.context.events.instanceDiskLost(instance);
   }
 
   startOn(instance: number, host: number, handling: number): void {
-    this.#stuckBy[instance] = this.#drawStartFailure(instance);
-    this.#isNew[instance] = 0;
-    this.#lackedStorage[instance] = 0;
-    this.#isHung[instance] = 0;
-    this.#wasShutDown[instance] = 0;
-    this.#people.drop(instance);
-    this.#context.engine.queue.cancel(this.#retryTimer + instance);
-    this.#needed.instances.startOn(instance, host, handling, this.#stuckBy[instance] !== NONE);
+    this.stuckBy[instance] = this.drawStartFailure(instance);
+    this.isNew[instance] = 0;
+    this.lackedStorage[instance] = 0;
+    this.hung[instance] = 0;
+    this.wasShutDown[instance] = 0;
+    this.people.drop(instance);
+    this.context.engine.queue.cancel(this.retryTimer + instance);
+    this.needed.instances.startOn(instance, host, handling, this.stuckBy[instance] !== NONE);
   }
 
   /** What keeps it from working after this start, or NONE: only after a crash, and not when somebody has just looked at it. */
-  #drawStartFailure(instance: number): number {
-    const { state, engine } = this.#context;
-    if (state.phase[instance] !== LOST || this.#stuckBy[instance] !== NONE) return NONE;
-    if (this.#isNew[instance] === 1 || this.#wasShutDown[instance] === 1) return NONE;
+  private drawStartFailure(instance: number): number {
+    const { state, engine } = this.context;
+    if (state.phase[instance] !== LOST || this.stuckBy[instance] !== NONE) return NONE;
+    if (this.isNew[instance] === 1 || this.wasShutDown[instance] === 1) return NONE;
     const { startFailures } = state.groupOf(instance);
     for (let i = 0; i < startFailures.length; i++) {
-      if (engine.streams.uniform(this.#stuckStream[instance]) < startFailures[i].chance) return i;
+      if (engine.streams.uniform(this.stuckStream[instance]) < startFailures[i].chance) return i;
     }
     return NONE;
   }
 
   /** Hosts are up but none has its storage. */
-  #hasNoStorage(cluster: number): boolean {
-    const { model, state } = this.#context;
+  private hasNoStorage(cluster: number): boolean {
+    const { model, state } = this.context;
     let isAnyUp = false;
     for (const host of model.clusters[cluster].hosts) {
       if (state.hostPhase[host] !== HOST_UP) continue;

@@ -13,44 +13,44 @@ import type { Restart } from "./restart.ts";
 const ANY_HOST = () => true;
 
 export class StorageLoss {
-  readonly #context: Context;
-  readonly #placement: Placement;
-  readonly #restart: Restart;
-  readonly #timer: number;
-  readonly #streams: Int32Array;
+  private readonly context: Context;
+  private readonly placement: Placement;
+  private readonly restart: Restart;
+  private readonly timer: number;
+  private readonly streams: Int32Array;
 
   constructor(context: Context, placement: Placement, restart: Restart) {
-    this.#context = context;
-    this.#placement = placement;
-    this.#restart = restart;
+    this.context = context;
+    this.placement = placement;
+    this.restart = restart;
     const { model, engine } = context;
-    this.#timer = engine.timers.block(model.hosts.length, (host) => this.#restartElsewhere(host));
-    this.#streams = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|storage loss`));
+    this.timer = engine.timers.block(model.hosts.length, (host) => this.restartElsewhere(host));
+    this.streams = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|storage loss`));
   }
 
   hostStalled(host: number): void {
-    const { model, engine } = this.#context;
+    const { model, engine } = this.context;
     const { storageLoss, storageLossAfter } = model.clusters[model.hosts[host].cluster].recovery;
     if (storageLoss === "wait") return;
-    const delay = sample(storageLossAfter, engine.streams, this.#streams[host]);
-    engine.queue.schedule(this.#timer + host, engine.queue.now + delay);
+    const delay = sample(storageLossAfter, engine.streams, this.streams[host]);
+    engine.queue.schedule(this.timer + host, engine.queue.now + delay);
   }
 
   /** The storage is back, or the host is down. */
   hostRecovered(host: number): void {
-    this.#context.engine.queue.cancel(this.#timer + host);
+    this.context.engine.queue.cancel(this.timer + host);
   }
 
-  #restartElsewhere(host: number): void {
-    const { model, state } = this.#context;
+  private restartElsewhere(host: number): void {
+    const { model, state } = this.context;
     const { respectSeparation } = model.clusters[model.hosts[host].cluster].recovery;
     const wish = { bendRules: !respectSeparation, useFailoverHosts: true };
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      const isStopped = state.phase[instance] !== RUNNING && !this.#restart.isHung(instance);
+      const isStopped = state.phase[instance] !== RUNNING && !this.restart.isHung(instance);
       const hangs = !isStopped && state.groupOf(instance).storage === "shared";
-      if (hangs && this.#placement.choose(instance, wish, ANY_HOST) >= 0) this.#restart.kill(instance);
+      if (hangs && this.placement.choose(instance, wish, ANY_HOST) >= 0) this.restart.kill(instance);
       instance = next;
     }
   }

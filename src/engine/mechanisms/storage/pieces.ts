@@ -24,13 +24,13 @@ export class Pieces {
   readonly bytesOn: Float64Array;
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
-  readonly #previousOn: Int32Array;
-  readonly #cluster: ClusterState;
+  private readonly previousOn: Int32Array;
+  private readonly cluster: ClusterState;
 
   constructor({ model, state, engine: { arrays } }: Context, sets: DataSets) {
     const hasJoined = (host: number) => host >= model.hosts.length || state.hasJoined(host);
     this.sets = sets;
-    this.#cluster = state;
+    this.cluster = state;
     const pieces = sets.setOf.length;
     // Domains may vote.
     const hosts = model.hosts.length + model.domains.length;
@@ -41,10 +41,10 @@ export class Pieces {
     this.bytesOn = arrays.float64(hosts);
     this.firstOn = arrays.int32(hosts).fill(NONE);
     this.nextOn = arrays.int32(pieces);
-    this.#previousOn = arrays.int32(pieces);
+    this.previousOn = arrays.int32(pieces);
     for (let piece = pieces - 1; piece >= 0; piece--) {
       const host = sets.hostAtFirst[piece];
-      this.#link(piece, host);
+      this.link(piece, host);
       if (!hasJoined(host)) this.state[piece] = sets.isSpread[sets.setOf[piece]] === 1 ? ABSENT : EMPTY;
     }
   }
@@ -79,14 +79,14 @@ export class Pieces {
   isUp(set: number, without = NONE): boolean {
     const { firstPiece, tolerance } = this.sets;
     return (
-      this.#slotsMissing(set, firstPiece[set + 1], without) <= tolerance[set] && this.hasSource(set, without)
+      this.slotsMissing(set, firstPiece[set + 1], without) <= tolerance[set] && this.hasSource(set, without)
     );
   }
 
   /** Whether everything in a data set can be read from some piece. */
   hasSource(set: number, without = NONE): boolean {
     const { firstWitness, copies } = this.sets;
-    return this.#slotsMissing(set, firstWitness[set], without) < copies[set];
+    return this.slotsMissing(set, firstWitness[set], without) < copies[set];
   }
 
   /**
@@ -98,9 +98,9 @@ export class Pieces {
     const { placeOfHost } = store[set];
     for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
       const host = this.hostOf[piece];
-      if (this.state[piece] === ABSENT || !this.#cluster.hasJoined(host)) continue;
+      if (this.state[piece] === ABSENT || !this.cluster.hasJoined(host)) continue;
       if (isSpread[set] === 1 && placeOfHost[host] === placeOfHost[beside]) continue;
-      if (!this.serves(piece) || this.#cluster.draining[host] > 0) return false;
+      if (!this.serves(piece) || this.cluster.draining[host] > 0) return false;
     }
     return true;
   }
@@ -150,7 +150,7 @@ export class Pieces {
       const place = placeOfHost[host];
       if (place === NONE || this.isReachable[host] === 0 || load[host] >= most) continue;
       if (best !== NONE && this.bytesOn[host] >= this.bytesOn[best]) continue;
-      if (place !== reservedPlace && !this.#isTaken(piece, placeOfHost, place)) best = host;
+      if (place !== reservedPlace && !this.isTaken(piece, placeOfHost, place)) best = host;
     }
     return best;
   }
@@ -163,37 +163,37 @@ export class Pieces {
   /** Puts a piece on another host. */
   move(piece: number, host: number): void {
     this.book(piece, this.hostOf[piece], -1);
-    this.#unlink(piece);
-    this.#link(piece, host);
+    this.unlink(piece);
+    this.link(piece, host);
   }
 
-  #unlink(piece: number): void {
+  private unlink(piece: number): void {
     const old = this.hostOf[piece];
     const next = this.nextOn[piece];
-    const previous = this.#previousOn[piece];
+    const previous = this.previousOn[piece];
     if (previous === NONE) this.firstOn[old] = next;
     else this.nextOn[previous] = next;
-    if (next !== NONE) this.#previousOn[next] = previous;
+    if (next !== NONE) this.previousOn[next] = previous;
   }
 
-  #link(piece: number, host: number): void {
+  private link(piece: number, host: number): void {
     const first = this.firstOn[host];
     this.hostOf[piece] = host;
     this.nextOn[piece] = first;
-    this.#previousOn[piece] = NONE;
-    if (first !== NONE) this.#previousOn[first] = piece;
+    this.previousOn[piece] = NONE;
+    if (first !== NONE) this.previousOn[first] = piece;
     this.firstOn[host] = piece;
     this.book(piece, host, 1);
   }
 
   /** Slots up to, not including, the piece `end` that miss a piece that serves. */
-  #slotsMissing(set: number, end: number, without: number): number {
+  private slotsMissing(set: number, end: number, without: number): number {
     const { firstPiece, slotOf } = this.sets;
     let slots = 0;
     let last = NONE;
     for (let piece = firstPiece[set]; piece < end; piece++) {
       if (this.state[piece] === ABSENT || slotOf[piece] === last) continue;
-      if (this.serves(piece) && !this.#isGoing(this.hostOf[piece], without)) continue;
+      if (this.serves(piece) && !this.isGoing(this.hostOf[piece], without)) continue;
       last = slotOf[piece];
       slots++;
     }
@@ -201,11 +201,11 @@ export class Pieces {
   }
 
   /** Whether a host is the one to do without, or on its way out already while one is to be done without. */
-  #isGoing(host: number, without: number): boolean {
-    return without !== NONE && (host === without || this.#cluster.draining[host] > 0);
+  private isGoing(host: number, without: number): boolean {
+    return without !== NONE && (host === without || this.cluster.draining[host] > 0);
   }
 
-  #isTaken(piece: number, placeOfHost: Int32Array, place: number): boolean {
+  private isTaken(piece: number, placeOfHost: Int32Array, place: number): boolean {
     const { setOf, firstPiece } = this.sets;
     const set = setOf[piece];
     for (let other = firstPiece[set]; other < firstPiece[set + 1]; other++) {

@@ -23,79 +23,79 @@ export class Volumes {
   /** By data set: I/O hangs although enough pieces serve. */
   readonly isPaused: Uint8Array;
 
-  readonly #context: Context;
-  readonly #external: ExternalVolumes;
-  readonly #sets: DataSets;
-  readonly #setOfInstance: Int32Array;
+  private readonly context: Context;
+  private readonly external: ExternalVolumes;
+  private readonly sets: DataSets;
+  private readonly setOfInstance: Int32Array;
   /** Timers by piece: it is awaited no longer; it is up to date. By data set: I/O goes on; it is restored. */
-  readonly #awaitTimer: number;
-  readonly #resyncTimer: number;
-  readonly #resumeTimer: number;
-  readonly #restoreTimer: number;
-  readonly #pauseStream: Int32Array;
-  readonly #resyncStream: Int32Array;
-  readonly #restoreStream: Int32Array;
+  private readonly awaitTimer: number;
+  private readonly resyncTimer: number;
+  private readonly resumeTimer: number;
+  private readonly restoreTimer: number;
+  private readonly pauseStream: Int32Array;
+  private readonly resyncStream: Int32Array;
+  private readonly restoreStream: Int32Array;
 
   /** By piece: the incident it was lost in. */
-  readonly #incident: Int32Array;
+  private readonly incident: Int32Array;
   /** By data set: enough pieces serve; when I/O goes on; its data are lost and not yet restored. How many are. */
-  readonly #isUp: Uint8Array;
-  readonly #resumesAt: Float64Array;
-  readonly #isLost: Uint8Array;
-  readonly #lost: Int32Array;
+  private readonly isUp: Uint8Array;
+  private readonly resumesAt: Float64Array;
+  private readonly isLost: Uint8Array;
+  private readonly lost: Int32Array;
   /** By cluster: the data sets that maintenance waits for; where one was not whole last, as it most likely still is. */
-  readonly #awaitedSets: readonly number[][];
-  readonly #lastAwaited: Int32Array;
+  private readonly awaitedSets: readonly number[][];
+  private readonly lastAwaited: Int32Array;
 
   constructor(context: Context, links: Links) {
-    this.#context = context;
-    this.#external = new ExternalVolumes(context);
+    this.context = context;
+    this.external = new ExternalVolumes(context);
     const { model, engine } = context;
     const { arrays, timers } = engine;
     const sets = dataSetsOf(model);
     const pieces = sets.setOf.length;
-    this.#sets = sets;
-    this.#setOfInstance = new Int32Array(model.instances.length).fill(NONE);
-    this.#awaitedSets = model.clusters.map(() => []);
-    this.#lastAwaited = new Int32Array(model.clusters.length);
+    this.sets = sets;
+    this.setOfInstance = new Int32Array(model.instances.length).fill(NONE);
+    this.awaitedSets = model.clusters.map(() => []);
+    this.lastAwaited = new Int32Array(model.clusters.length);
     for (let set = 0; set < sets.count; set++) {
       const { maintenance, cluster } = sets.store[set];
-      if (maintenance === "when-whole") this.#awaitedSets[cluster].push(set);
+      if (maintenance === "when-whole") this.awaitedSets[cluster].push(set);
       const { start, items } = sets.instances;
-      for (let i = start[set]; i < start[set + 1]; i++) this.#setOfInstance[items[i]] = set;
+      for (let i = start[set]; i < start[set + 1]; i++) this.setOfInstance[items[i]] = set;
     }
-    this.#incident = arrays.int32(pieces);
+    this.incident = arrays.int32(pieces);
     this.pieces = new Pieces(context, sets);
-    this.rebuilds = new Rebuilds(context, links, this.pieces, this.#incident, (set) =>
-      this.#piecesChanged(set),
+    this.rebuilds = new Rebuilds(context, links, this.pieces, this.incident, (set) =>
+      this.piecesChanged(set),
     );
-    this.#awaitTimer = timers.block(pieces, (piece) => this.#awaited(piece));
-    this.#resyncTimer = timers.block(pieces, (piece) => this.#resynced(piece));
-    this.#resumeTimer = timers.block(sets.count, (set) => this.#resume(set));
-    this.#restoreTimer = timers.block(sets.count, (set) => {
-      if (isRestored(context, this.#restoreTimer + set)) this.#restore(set);
+    this.awaitTimer = timers.block(pieces, (piece) => this.awaited(piece));
+    this.resyncTimer = timers.block(pieces, (piece) => this.resynced(piece));
+    this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
+    this.restoreTimer = timers.block(sets.count, (set) => {
+      if (isRestored(context, this.restoreTimer + set)) this.restore(set);
     });
     const streams = (purpose: string) =>
       Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume ${purpose}`));
-    this.#pauseStream = streams("pause");
-    this.#resyncStream = streams("resync");
-    this.#restoreStream = streams("restore");
-    this.#isUp = arrays.uint8(sets.count).fill(1);
+    this.pauseStream = streams("pause");
+    this.resyncStream = streams("resync");
+    this.restoreStream = streams("restore");
+    this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
-    this.#resumesAt = arrays.float64(sets.count);
-    this.#isLost = arrays.uint8(sets.count);
-    this.#lost = arrays.int32(1);
+    this.resumesAt = arrays.float64(sets.count);
+    this.isLost = arrays.uint8(sets.count);
+    this.lost = arrays.int32(1);
   }
 
   /** A host went down, came back, or was cut off or reconnected: its pieces may be reachable or not. */
   reachChanged(host: number): void {
-    const { state } = this.#context;
+    const { state } = this.context;
     const canBeReached =
       state.hostPhase[host] === HOST_UP && state.cutOff[host] === 0 && state.partitioned[host] === 0;
     if (canBeReached === (this.pieces.isReachable[host] === 1)) return;
-    this.#turnPieces(host, canBeReached);
+    this.turnPieces(host, canBeReached);
     if (canBeReached) {
-      this.#restoreLate();
+      this.restoreLate();
       this.rebuilds.hostReturned();
     } else this.rebuilds.hostLost(host);
     this.rebuilds.beginQueued();
@@ -107,7 +107,7 @@ export class Volumes {
     let piece = firstOn[host];
     while (piece !== NONE) {
       const next = nextOn[piece];
-      this.#destroyed(piece);
+      this.destroyed(piece);
       piece = next;
     }
     this.rebuilds.beginQueued();
@@ -115,24 +115,24 @@ export class Volumes {
 
   /** A part became available or not: a domain may be the backend of an external store, or vote in a replicated one. */
   partChanged(part: number, up: boolean): void {
-    this.#external.partChanged(part, up);
-    const { model, parts } = this.#context;
+    this.external.partChanged(part, up);
+    const { model, parts } = this.context;
     if (part < parts.firstDomain || part >= parts.firstQuorum) return;
     const voter = model.hosts.length + part - parts.firstDomain;
     if (up === (this.pieces.isReachable[voter] === 1)) return;
-    this.#turnPieces(voter, up);
+    this.turnPieces(voter, up);
     this.rebuilds.beginQueued();
   }
 
   /** All pieces of a host, or the votes of a domain, can be reached again, or no more. */
-  #turnPieces(host: number, canBeReached: boolean): void {
+  private turnPieces(host: number, canBeReached: boolean): void {
     const { isReachable, firstOn, nextOn } = this.pieces;
     isReachable[host] = canBeReached ? 1 : 0;
     let piece = firstOn[host];
     while (piece !== NONE) {
       const next = nextOn[piece];
-      if (canBeReached) this.#returned(piece);
-      else this.#missing(piece);
+      if (canBeReached) this.returned(piece);
+      else this.missing(piece);
       piece = next;
     }
   }
@@ -144,8 +144,8 @@ export class Volumes {
   canSpare(host: number): boolean {
     const { firstOn, nextOn } = this.pieces;
     for (let piece = firstOn[host]; piece !== NONE; piece = nextOn[piece]) {
-      const set = this.#sets.setOf[piece];
-      if (this.#sets.store[set].maintenance === "anytime" || !this.pieces.hasSource(set)) continue;
+      const set = this.sets.setOf[piece];
+      if (this.sets.store[set].maintenance === "anytime" || !this.pieces.hasSource(set)) continue;
       if (!this.pieces.isUp(set, host)) return false;
     }
     return true;
@@ -158,82 +158,82 @@ export class Volumes {
 
   /** Whether all copies are current that have to be before a round of maintenance goes on to this host. */
   areWholeFor(host: number): boolean {
-    const { cluster } = this.#context.model.hosts[host];
-    const sets = this.#awaitedSets[cluster];
+    const { cluster } = this.context.model.hosts[host];
+    const sets = this.awaitedSets[cluster];
     for (let i = 0; i < sets.length; i++) {
-      const at = (this.#lastAwaited[cluster] + i) % sets.length;
+      const at = (this.lastAwaited[cluster] + i) % sets.length;
       if (this.pieces.isWhole(sets[at], host) || !this.pieces.hasSource(sets[at])) continue;
-      this.#lastAwaited[cluster] = at;
+      this.lastAwaited[cluster] = at;
       return false;
     }
     return true;
   }
 
   /** The host of a piece cannot be reached any more. */
-  #missing(piece: number): void {
-    const { engine } = this.#context;
+  private missing(piece: number): void {
+    const { engine } = this.context;
     const { queue } = engine;
-    const set = this.#sets.setOf[piece];
+    const set = this.sets.setOf[piece];
     const state = this.pieces.state[piece];
-    if (this.#isLost[set] === 1 || state === EMPTY) return;
-    queue.cancel(this.#resyncTimer + piece);
-    this.#incident[piece] = queue.incident;
+    if (this.isLost[set] === 1 || state === EMPTY) return;
+    queue.cancel(this.resyncTimer + piece);
+    this.incident[piece] = queue.incident;
     if (state === ABSENT) return;
-    const { rebuildAfter, rebuildAfterWork } = this.#sets.store[set];
-    const awaited = this.#isWorkedOn(piece) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
-    queue.schedule(this.#awaitTimer + piece, queue.now + awaited);
-    this.#review(set);
+    const { rebuildAfter, rebuildAfterWork } = this.sets.store[set];
+    const awaited = this.isWorkedOn(piece) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
+    queue.schedule(this.awaitTimer + piece, queue.now + awaited);
+    this.review(set);
     // If I/O could not go on anyway, it does not when the piece is lost but when it can again.
-    if (state === CURRENT && this.#isUp[set] === 1) this.#pause(set, piece);
+    if (state === CURRENT && this.isUp[set] === 1) this.pause(set, piece);
   }
 
   /** The host of a piece can be reached again: what the piece holds is of use, or its disks are new. */
-  #returned(piece: number): void {
-    const set = this.#sets.setOf[piece];
-    if (this.#isLost[set] === 1) return;
-    this.#context.engine.queue.cancel(this.#awaitTimer + piece);
+  private returned(piece: number): void {
+    const set = this.sets.setOf[piece];
+    if (this.isLost[set] === 1) return;
+    this.context.engine.queue.cancel(this.awaitTimer + piece);
     if (this.pieces.state[piece] === EMPTY) this.rebuilds.request(piece);
     else this.rebuilds.withdraw(piece);
-    this.#review(set);
+    this.review(set);
   }
 
-  #destroyed(piece: number): void {
-    const { queue } = this.#context.engine;
+  private destroyed(piece: number): void {
+    const { queue } = this.context.engine;
     const { state } = this.pieces;
-    const set = this.#sets.setOf[piece];
-    if (this.#isLost[set] === 1 || state[piece] === EMPTY || state[piece] === ABSENT) return;
+    const set = this.sets.setOf[piece];
+    if (this.isLost[set] === 1 || state[piece] === EMPTY || state[piece] === ABSENT) return;
     state[piece] = EMPTY;
-    this.#incident[piece] = queue.incident;
+    this.incident[piece] = queue.incident;
     if (!this.rebuilds.isRequested(piece)) {
-      queue.schedule(this.#awaitTimer + piece, queue.now + this.#sets.store[set].rebuildAfterDiskLoss);
+      queue.schedule(this.awaitTimer + piece, queue.now + this.sets.store[set].rebuildAfterDiskLoss);
     }
-    this.#review(set);
+    this.review(set);
   }
 
   /** A piece is awaited no longer. */
-  #awaited(piece: number): void {
+  private awaited(piece: number): void {
     this.rebuilds.request(piece);
-    this.#piecesChanged(this.#sets.setOf[piece]);
+    this.piecesChanged(this.sets.setOf[piece]);
   }
 
   /** A piece that returned has been brought up to date, unless there was nothing left to do that from. */
-  #resynced(piece: number): void {
-    const set = this.#sets.setOf[piece];
+  private resynced(piece: number): void {
+    const set = this.sets.setOf[piece];
     if (this.pieces.hasSource(set)) this.pieces.state[piece] = CURRENT;
-    this.#piecesChanged(set);
+    this.piecesChanged(set);
   }
 
   /** -1 where the volume is not on hosts. */
   dataSetOf(instance: number): number {
-    return this.#setOfInstance[instance];
+    return this.setOfInstance[instance];
   }
 
   /** Shows `visit` each part that holds a piece of an instance's volume; none where it is not on hosts. */
   visitHolders(instance: number, visit: (part: number) => void): void {
-    const { model, parts } = this.#context;
-    const set = this.#setOfInstance[instance];
+    const { model, parts } = this.context;
+    const set = this.setOfInstance[instance];
     if (set === NONE) return;
-    const { firstPiece } = this.#sets;
+    const { firstPiece } = this.sets;
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
       if (this.pieces.state[piece] === ABSENT) continue;
       const host = this.pieces.hostOf[piece];
@@ -242,127 +242,127 @@ export class Volumes {
   }
 
   /** A piece of a data set is current that was not, or is to be rebuilt. */
-  #piecesChanged(set: number): void {
-    this.#review(set);
+  private piecesChanged(set: number): void {
+    this.review(set);
     this.rebuilds.beginQueued();
-    this.#context.events.redundancyRestored(this.#sets.store[set].cluster);
+    this.context.events.redundancyRestored(this.sets.store[set].cluster);
   }
 
   /** I/O of a data set that stays available hangs, because of a piece just lost; not if its host left in order, or it only votes. */
-  #pause(set: number, piece: number): void {
-    const { queue, streams } = this.#context.engine;
-    const goesOn = this.#isWorkedOn(piece) || piece >= this.#sets.firstWitness[set];
-    const pause = goesOn ? 0 : sample(this.#sets.store[set].pause, streams, this.#pauseStream[set]);
-    this.#resumesAt[set] = Math.max(this.#resumesAt[set], queue.now + pause);
-    if (this.#resumesAt[set] > queue.now) this.isPaused[set] = 1;
-    queue.schedule(this.#resumeTimer + set, this.#resumesAt[set]);
-    this.#tell(set);
+  private pause(set: number, piece: number): void {
+    const { queue, streams } = this.context.engine;
+    const goesOn = this.isWorkedOn(piece) || piece >= this.sets.firstWitness[set];
+    const pause = goesOn ? 0 : sample(this.sets.store[set].pause, streams, this.pauseStream[set]);
+    this.resumesAt[set] = Math.max(this.resumesAt[set], queue.now + pause);
+    if (this.resumesAt[set] > queue.now) this.isPaused[set] = 1;
+    queue.schedule(this.resumeTimer + set, this.resumesAt[set]);
+    this.tell(set);
   }
 
-  #isWorkedOn(piece: number): boolean {
-    return this.#context.state.hostPhase[this.pieces.hostOf[piece]] === HOST_IN_MAINTENANCE;
+  private isWorkedOn(piece: number): boolean {
+    return this.context.state.hostPhase[this.pieces.hostOf[piece]] === HOST_IN_MAINTENANCE;
   }
 
   /** I/O goes on: whatever is missing now misses what is written. */
-  #resume(set: number): void {
-    const { firstPiece } = this.#sets;
+  private resume(set: number): void {
+    const { firstPiece } = this.sets;
     const { state, hostOf, isReachable } = this.pieces;
     this.isPaused[set] = 0;
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
       if (state[piece] === CURRENT && isReachable[hostOf[piece]] === 0) state[piece] = STALE;
     }
-    this.#tell(set);
+    this.tell(set);
   }
 
   /** Draws all conclusions from what the pieces of a data set are now. */
-  #review(set: number): void {
+  private review(set: number): void {
     this.rebuilds.placeWitnesses(set);
     if (this.pieces.isLost(set)) {
-      this.#lose(set);
+      this.lose(set);
       return;
     }
     const isUp = this.pieces.isUp(set);
-    if (isUp !== (this.#isUp[set] === 1)) this.#turn(set, isUp);
-    if (this.pieces.hasSource(set)) this.#resyncReturned(set);
+    if (isUp !== (this.isUp[set] === 1)) this.turn(set, isUp);
+    if (this.pieces.hasSource(set)) this.resyncReturned(set);
     this.rebuilds.consider(set);
-    this.#tell(set);
+    this.tell(set);
   }
 
   /** A data set becomes available or unavailable. Nothing is written in between, so nothing becomes stale. */
-  #turn(set: number, isUp: boolean): void {
-    const { queue } = this.#context.engine;
-    this.#isUp[set] = isUp ? 1 : 0;
+  private turn(set: number, isUp: boolean): void {
+    const { queue } = this.context.engine;
+    this.isUp[set] = isUp ? 1 : 0;
     this.isPaused[set] = 0;
-    this.#resumesAt[set] = queue.now;
+    this.resumesAt[set] = queue.now;
     // After all that happens at this instant: what returns together is current together.
-    if (isUp) queue.schedule(this.#resumeTimer + set, queue.now);
+    if (isUp) queue.schedule(this.resumeTimer + set, queue.now);
     else {
-      queue.cancel(this.#resumeTimer + set);
-      this.#countDown(set);
+      queue.cancel(this.resumeTimer + set);
+      this.countDown(set);
     }
   }
 
   /** Pieces that are back are brought up to date. */
-  #resyncReturned(set: number): void {
-    const { queue, streams } = this.#context.engine;
-    const { firstPiece, store } = this.#sets;
+  private resyncReturned(set: number): void {
+    const { queue, streams } = this.context.engine;
+    const { firstPiece, store } = this.sets;
     const { state, hostOf, isReachable } = this.pieces;
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
       const isBehind = state[piece] === STALE || state[piece] === ABSENT;
       if (!isBehind || isReachable[hostOf[piece]] === 0) continue;
-      if (queue.isPending(this.#resyncTimer + piece)) continue;
+      if (queue.isPending(this.resyncTimer + piece)) continue;
       const current = queue.incident;
-      queue.incident = this.#incident[piece];
-      const duration = sample(store[set].resync, streams, this.#resyncStream[set]);
-      queue.schedule(this.#resyncTimer + piece, queue.now + duration);
+      queue.incident = this.incident[piece];
+      const duration = sample(store[set].resync, streams, this.resyncStream[set]);
+      queue.schedule(this.resyncTimer + piece, queue.now + duration);
       queue.incident = current;
     }
   }
 
   /** All copies of something in a data set are gone: it is restored from backup. */
-  #lose(set: number): void {
-    const { engine, events } = this.#context;
+  private lose(set: number): void {
+    const { engine, events } = this.context;
     const { queue, streams } = engine;
-    const { firstPiece, instances, store } = this.#sets;
-    this.#isLost[set] = 1;
-    this.#lost[0]++;
+    const { firstPiece, instances, store } = this.sets;
+    this.isLost[set] = 1;
+    this.lost[0]++;
     this.rebuilds.clear(set);
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
-      queue.cancel(this.#awaitTimer + piece);
-      queue.cancel(this.#resyncTimer + piece);
+      queue.cancel(this.awaitTimer + piece);
+      queue.cancel(this.resyncTimer + piece);
       this.pieces.state[piece] = EMPTY;
     }
-    if (this.#isUp[set] === 1) this.#turn(set, false);
-    const duration = sample(store[set].restore, streams, this.#restoreStream[set]);
-    queue.schedule(this.#restoreTimer + set, queue.now + duration);
+    if (this.isUp[set] === 1) this.turn(set, false);
+    const duration = sample(store[set].restore, streams, this.restoreStream[set]);
+    queue.schedule(this.restoreTimer + set, queue.now + duration);
     for (let i = instances.start[set]; i < instances.start[set + 1]; i++)
       events.volumeLost(instances.items[i]);
-    this.#tell(set);
+    this.tell(set);
   }
 
   /** Fresh pieces on reachable hosts; without any, when one returns. */
-  #restore(set: number): void {
-    const { firstPiece, isSpread } = this.#sets;
+  private restore(set: number): void {
+    const { firstPiece, isSpread } = this.sets;
     const { state, hostOf, isReachable } = this.pieces;
     const end = firstPiece[set + 1];
     for (let piece = firstPiece[set]; piece < end; piece++) {
       if (isReachable[hostOf[piece]] === 1) state[piece] = CURRENT;
       else if (isSpread[set] === 1) state[piece] = ABSENT;
-      else this.#restoreElsewhere(piece);
+      else this.restoreElsewhere(piece);
     }
     if (!this.pieces.couldHoldAll(set)) {
       for (let piece = firstPiece[set]; piece < end; piece++) state[piece] = EMPTY;
       return;
     }
-    this.#isLost[set] = 0;
-    this.#lost[0]--;
+    this.isLost[set] = 0;
+    this.lost[0]--;
     for (let piece = firstPiece[set]; piece < end; piece++) {
       if (state[piece] === EMPTY) this.rebuilds.request(piece);
     }
-    this.#piecesChanged(set);
+    this.piecesChanged(set);
   }
 
-  #restoreElsewhere(piece: number): void {
+  private restoreElsewhere(piece: number): void {
     const host = this.rebuilds.newHostFor(piece);
     if (host === NONE) return;
     this.pieces.move(piece, host);
@@ -370,37 +370,37 @@ export class Volumes {
   }
 
   /** Restores what could not be when it was time for it. */
-  #restoreLate(): void {
-    if (this.#lost[0] === 0) return;
-    for (let set = 0; set < this.#sets.count; set++) {
-      const isLate = !this.#context.engine.queue.isPending(this.#restoreTimer + set);
-      if (this.#isLost[set] === 1 && isLate) this.#restore(set);
+  private restoreLate(): void {
+    if (this.lost[0] === 0) return;
+    for (let set = 0; set < this.sets.count; set++) {
+      const isLate = !this.context.engine.queue.isPending(this.restoreTimer + set);
+      if (this.isLost[set] === 1 && isLate) this.restore(set);
     }
   }
 
-  #countDown(set: number): void {
-    const { start, items } = this.#sets.instances;
-    for (let i = start[set]; i < start[set + 1]; i++) this.#context.events.volumeDown(items[i]);
+  private countDown(set: number): void {
+    const { start, items } = this.sets.instances;
+    for (let i = start[set]; i < start[set + 1]; i++) this.context.events.volumeDown(items[i]);
   }
 
   /** It ran on the copy beside it, perhaps, which nobody else can reach. */
   instanceLost(instance: number): void {
-    const set = this.#setOfInstance[instance];
-    if (set !== NONE && this.#isUp[set] === 0) this.#tell(set);
+    const set = this.setOfInstance[instance];
+    if (set !== NONE && this.isUp[set] === 0) this.tell(set);
   }
 
   /** Whether a guest has its volume: as everybody, or, where its host is cut off, from the copy on that. */
   serves(set: number, instance: number): boolean {
-    if (this.#isUp[set] === 1) return this.isPaused[set] === 0;
-    const { phase, hostOf, hostPhase } = this.#context.state;
+    if (this.isUp[set] === 1) return this.isPaused[set] === 0;
+    const { phase, hostOf, hostPhase } = this.context.state;
     const host = hostOf[instance];
     return phase[instance] === RUNNING && hostPhase[host] === HOST_UP && this.pieces.isEnoughOn(host, set);
   }
 
   /** Tells of the volumes of a data set if they serve now and did not, or the other way round. */
-  #tell(set: number): void {
-    const { state, events } = this.#context;
-    const { start, items } = this.#sets.instances;
+  private tell(set: number): void {
+    const { state, events } = this.context;
+    const { start, items } = this.sets.instances;
     for (let i = start[set]; i < start[set + 1]; i++) {
       const instance = items[i];
       const isDown = this.serves(set, instance) ? 0 : 1;
