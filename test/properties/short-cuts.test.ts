@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Demand } from "../../src/engine/mechanisms/demand/demand.ts";
 import { WaitingList } from "../../src/engine/mechanisms/recovery/waiting-list.ts";
 import { Culprits } from "../../src/engine/observers/culprits.ts";
-import { TANGLED } from "../../src/engine/observers/term.ts";
+import { TANGLED } from "../../src/engine/observers/members.ts";
 import { compile, loadScenario } from "../../src/scenario/index.ts";
 import { cases } from "../cases.ts";
 import { rowsOf, simulate } from "../simulate.ts";

@@ -6,6 +6,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
+import { ShortLists } from "../../kernel/short-lists.ts";
 import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import { ColumnLog } from "../../results/column-log.ts";
@@ -24,6 +25,9 @@ import type { Reasons } from "./reasons.ts";
 import { Terms } from "./terms.ts";
 import { Waiting } from "./waiting.ts";
 
+/** Parts that a loop sorts sooner than `sort` is called. */
+const FEW = 32;
+
 export class Blame {
   readonly chains = new ColumnLog(CHAINS);
   readonly parts = new ColumnLog(PARTS);
@@ -39,13 +43,14 @@ export class Blame {
   private readonly causal: CausalChains;
   private readonly path: Path;
 
-  /** By service: 1 while it is down, and the seconds of its current outage by phase. How many are down. */
+  /** By service: 1 while it is down; and these as list 0. */
   private readonly isDown: Uint8Array;
+  private readonly down: ShortLists;
   /** By service: 1 until its outage has been looked at; the incident that set the outage off. */
   private readonly isNew: Uint8Array;
   private readonly trigger: Int32Array;
+  /** By service: the seconds of its current outage by phase. */
   private readonly phases: Float64Array;
-  private readonly downCount: Int32Array;
   /** Time up to which everything is booked, s. */
   private readonly bookedTo: Float64Array;
   private readonly times: BookedTimes;
@@ -82,9 +87,10 @@ export class Blame {
     this.incidents = incidents;
     this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
-    const culprits = new Culprits(context, reasons, incidents);
+    const culprits = new Culprits(context, reasons);
     this.terms = new Terms(model, parts, reasons, {
       culpritOf: (part) => culprits.of(part),
+      originOf: partOf,
       phaseOf: (part) => this.waiting.phaseOfPart(part),
     });
     this.tree = new FaultTree(model, parts, state, reasons, this.terms);
@@ -95,10 +101,10 @@ export class Blame {
     const services = model.services.length;
     this.causal = new CausalChains(arrays, services);
     this.isDown = arrays.uint8(services);
+    this.down = new ShortLists(arrays, 1, services);
     this.isNew = arrays.uint8(services);
     this.trigger = arrays.int32(services);
     this.phases = arrays.float64(services * PHASES.length);
-    this.downCount = arrays.int32(1);
     this.bookedTo = arrays.float64(1);
     this.times = new BookedTimes(context);
     this.found = new Int32Array(partCount);
@@ -108,7 +114,7 @@ export class Blame {
 
   /** Books the time since the last change; to be called before anything that matters here changes. */
   settle(): void {
-    if (this.downCount[0] > 0 && this.engine.queue.now > this.bookedTo[0]) this.bookAll();
+    if (this.down.first(0) !== NONE && this.engine.queue.now > this.bookedTo[0]) this.bookAll();
   }
 
   private bookAll(): void {
@@ -116,21 +122,18 @@ export class Blame {
     const from = this.bookedTo[0];
     this.bookedTo[0] = now;
     this.terms.update();
-    for (let service = 0; service < this.isDown.length; service++) {
-      if (this.isDown[service] === 1 && this.isNew[service] === 1) this.findChains(service);
-    }
     const elapsed = now - Math.max(from, this.model.warmUp);
-    if (!(elapsed > 0)) return;
-    for (let service = 0; service < this.isDown.length; service++) {
-      if (this.isDown[service] === 1) this.book(service, elapsed);
+    for (let service = this.down.first(0); service !== NONE; service = this.down.next(service)) {
+      if (this.isNew[service] === 1) this.findChains(service);
+      if (elapsed > 0) this.book(service, elapsed);
     }
   }
 
   serviceDown(service: number): void {
+    if (this.isDown[service] === 0) this.down.add(0, service);
     this.isDown[service] = 1;
-    this.downCount[0]++;
     this.bookedTo[0] = this.engine.queue.now;
-    this.phases.fill(0, service * PHASES.length, (service + 1) * PHASES.length);
+    for (let phase = 0; phase < PHASES.length; phase++) this.phases[service * PHASES.length + phase] = 0;
     this.isNew[service] = 1;
     this.trigger[service] = this.engine.queue.incident;
     this.causal.begin(service);
@@ -140,7 +143,7 @@ export class Blame {
   serviceUp(service: number): void {
     if (this.isDown[service] === 0) return;
     this.isDown[service] = 0;
-    this.downCount[0]--;
+    this.down.remove(0, service);
     this.times.close(service, this.path.weight);
   }
 
@@ -203,10 +206,9 @@ export class Blame {
     const chains: number[] = [];
     this.chainsFound = chains;
     this.findParts(service, this.keepChain);
-    const found = this.found.subarray(0, this.foundCount);
-    found.sort((a, b) => this.incidentFound[a] - this.incidentFound[b]);
+    this.sortFound();
     const last = trigger === NONE ? NONE : this.incidents.partOf(trigger);
-    const needed = this.counterfactual.keepNeeded(found, last, service);
+    const needed = this.counterfactual.keepNeeded(this.found, this.foundCount, last, service);
     for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 1;
     this.causal.begin(service);
     for (let at = 0; at < chains.length; at += 2 + chains[at + 1]) {
@@ -216,6 +218,18 @@ export class Blame {
     }
     this.causal.end(trigger, this.numbering.firstService + service);
     for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 0;
+  }
+
+  /** By their incidents, the earliest first. */
+  private sortFound(): void {
+    const { found, foundCount, incidentFound } = this;
+    if (foundCount > FEW) found.subarray(0, foundCount).sort((a, b) => incidentFound[a] - incidentFound[b]);
+    for (let i = 1; i < foundCount; i++) {
+      const part = found[i];
+      let at = i;
+      for (; at > 0 && incidentFound[found[at - 1]] > incidentFound[part]; at--) found[at] = found[at - 1];
+      found[at] = part;
+    }
   }
 
   /** Puts the parts to blame for a service that is down into `found`. */

@@ -9,8 +9,9 @@ import type { Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
+import { STALLED, UNREACHABLE } from "./lacks.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
+import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 export class Counterfactual {
@@ -67,12 +68,13 @@ export class Counterfactual {
   }
 
   /**
-   * Leaves out, from the first on, the parts without whose failures the service would still be down. Returns how
+   * Leaves out, from the first on, those of `count` parts without whose failures the service would still be down. Returns how
    * many are left; they are moved to the front in their order. `last` stays in any case.
    */
-  keepNeeded(parts: Int32Array, last: number, service: number): number {
+  keepNeeded(parts: Int32Array, count: number, last: number, service: number): number {
     let kept = 0;
-    for (const part of parts) {
+    for (let i = 0; i < count; i++) {
+      const part = parts[i];
       this.excuse(part);
       if (part !== last && !this.ask(service)) continue;
       this.accuseLast();
@@ -126,11 +128,11 @@ export class Counterfactual {
 
   private isServiceUp(service: number): boolean {
     if (!this.areProcessesBlamed(this.reasons.processesOfService, service)) return false;
-    for (const term of this.terms.of(service)) {
-      let { lacking } = term;
+    for (const { need, members } of this.terms.of(service)) {
+      let lacking = members.lacking(need);
       if (lacking <= 0) continue;
-      for (const part of this.excusedParts) lacking -= term.keptBy.get(part) ?? 0;
-      const { tangled } = term;
+      for (const part of this.excusedParts) lacking -= members.keptBy.get(part)?.count ?? 0;
+      const { tangled } = members;
       for (let i = 0; i < tangled.length && lacking > 0; i++) if (this.isUp(tangled[i])) lacking--;
       if (lacking > 0) return false;
     }
@@ -205,8 +207,7 @@ export class Counterfactual {
 
   private isHostUp(host: number): boolean {
     if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE)) return false;
-    const { nestedIn } = this.model.hosts[host];
-    const outer = nestedIn === undefined ? NONE : this.parts.firstInstance + nestedIn;
+    const outer = this.reasons.outerOf[host];
     if (outer !== NONE && !this.isUp(outer)) return false;
     if (!this.reasons.isOnItsWayBack(host) && this.hasReason(host, outer)) return true;
     return this.isBlamed(this.reasons.downIncident[host]);
@@ -215,7 +216,7 @@ export class Counterfactual {
   /** Whether anything that is failed now keeps the host from being available. */
   private hasReason(host: number, outer: number): boolean {
     if (outer !== NONE && this.reasons.up[outer] === 0) return true;
-    if (this.reasons.felt(host).some(({ effect }) => UNREACHABLE.has(effect))) return true;
+    if (this.reasons.lackOf(host).unreachable.length > 0) return true;
     const { start, items } = this.reasons.processesOfHost;
     for (let i = start[host]; i < start[host + 1]; i++) {
       if (this.reasons.processIncident[items[i]] !== NONE) return true;
@@ -227,8 +228,8 @@ export class Counterfactual {
   private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
     if (!this.areProcessesBlamed(processes, host)) return false;
     return this.reasons
-      .felt(host)
-      .every((requirement) => !effects.has(requirement.effect) || this.isMet(requirement));
+      .lackOf(host)
+      .requirements.every((requirement) => !effects.has(requirement.effect) || this.isMet(requirement));
   }
 
   private isDomainUp(domain: number): boolean {
@@ -236,7 +237,9 @@ export class Counterfactual {
       return this.isBlamed(this.reasons.downIncident[this.parts.firstDomain + domain]);
     return (
       this.areProcessesBlamed(this.reasons.processesOfDomain, domain) &&
-      this.reasons.felt(this.parts.firstDomain + domain).every((requirement) => this.isMet(requirement))
+      this.reasons
+        .lackOf(this.parts.firstDomain + domain)
+        .requirements.every((requirement) => this.isMet(requirement))
     );
   }
 

@@ -1,34 +1,30 @@
 /**
- * The culprit of a host or instance that is down: the part whose failures, and no others, keep it so. Where there is one, the fault
- * tree finds that alone below it, and it would be up without that; so neither has to be asked.
+ * The culprit of a host or instance that is down: the incident that, and no other, keeps it so. Where there is one, the fault
+ * tree finds that alone below it, and it would be up without the part that it began with; so neither has to be asked.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { Effect } from "../../model/effects.ts";
 import type { Lists } from "../../model/lists.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
-import type { Incidents } from "./incidents.ts";
+import { TANGLED } from "./members.ts";
 import { CAPACITY, NOTHING, STORAGE } from "./phases.ts";
-import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
-import { TANGLED } from "./term.ts";
+import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 
 export class Culprits {
   private readonly parts: Parts;
   private readonly state: ClusterState;
   private readonly reasons: Reasons;
-  private readonly incidents: Incidents;
   /** By host: 1 if any of its cluster is an instance. */
   private readonly isNested: Uint8Array;
   /** By host and domain (parts): the answer, and the moment it is of. That of a host which is up is about its storage. */
   private readonly answer: Int32Array;
   private readonly moment: Float64Array;
 
-  constructor({ model, parts, state }: Context, reasons: Reasons, incidents: Incidents) {
+  constructor({ model, parts, state }: Context, reasons: Reasons) {
     this.parts = parts;
     this.state = state;
     this.reasons = reasons;
-    this.incidents = incidents;
     const isNested = model.clusters.map(({ hosts }) =>
       hosts.some((host) => model.hosts[host].nestedIn !== undefined),
     );
@@ -54,11 +50,11 @@ export class Culprits {
       const by = reasons.unavailableBy(instance);
       if (by === BY_HOST || by === BY_STALL) return this.known(host);
       if (by === BY_VOLUME && store >= 0) return TANGLED;
-      return this.ofIncident(reasons.downIncident[this.parts.firstInstance + instance]);
+      return orTangled(reasons.downIncident[this.parts.firstInstance + instance]);
     }
     if (phase === CAPACITY || phase === STORAGE) return TANGLED;
     if (reasons.waitsForManagement(instance)) return TANGLED;
-    const own = this.ofIncident(reasons.instanceIncident[instance]);
+    const own = orTangled(reasons.instanceIncident[instance]);
     return reasons.up[host] === 0 && reasons.waitsForItsHost(instance) ? both(own, this.known(host)) : own;
   }
 
@@ -74,46 +70,38 @@ export class Culprits {
   private ofHost(host: number): number {
     const { up, stalledBy, unreachableBy, downIncident } = this.reasons;
     if (up[host] === 1) {
-      const culprit = this.behind(host, stalledBy, host, STALLED);
+      const culprit = this.behind(stalledBy, host, this.reasons.lackOf(host).stalled);
       return culprit === NONE ? TANGLED : culprit;
     }
-    const culprit = this.behind(host, unreachableBy, host, UNREACHABLE);
+    const culprit = this.behind(unreachableBy, host, this.reasons.lackOf(host).unreachable);
     const isExplained = culprit !== NONE && !this.reasons.isOnItsWayBack(host);
-    return isExplained ? culprit : both(culprit, this.ofIncident(downIncident[host]));
+    return isExplained ? culprit : both(culprit, orTangled(downIncident[host]));
   }
 
   private ofDomain(part: number): number {
     const { processesOfDomain, downIncident } = this.reasons;
-    const culprit = this.behind(part, processesOfDomain, part - this.parts.firstDomain);
-    return culprit === NONE ? this.ofIncident(downIncident[part]) : culprit;
+    const culprit = this.behind(
+      processesOfDomain,
+      part - this.parts.firstDomain,
+      this.reasons.lackOf(part).domains,
+    );
+    return culprit === NONE ? orTangled(downIncident[part]) : culprit;
   }
 
-  /** Of the failed processes of an owner and of what it lacks, with one of these effects; -1 where there is nothing. */
-  private behind(
-    part: number,
-    { start, items }: Lists,
-    owner: number,
-    effects?: ReadonlySet<Effect>,
-  ): number {
-    const { processIncident, up } = this.reasons;
-    const { firstDomain } = this.parts;
+  /** Of the failed processes of an owner and of the domains (parts) it lacks; -1 where there is nothing. */
+  private behind({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
+    const { processIncident } = this.reasons;
     let culprit = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
-      if (processIncident[items[i]] !== NONE)
-        culprit = both(culprit, this.ofIncident(processIncident[items[i]]));
+      if (processIncident[items[i]] !== NONE) culprit = both(culprit, processIncident[items[i]]);
     }
-    for (const { effect, domains } of this.reasons.felt(part)) {
-      if (effects?.has(effect) === false) continue;
-      for (const domain of domains) {
-        if (up[firstDomain + domain] === 0) culprit = both(culprit, this.known(firstDomain + domain));
-      }
-    }
+    for (let i = 0; i < lacking.length; i++) culprit = both(culprit, this.known(lacking[i]));
     return culprit;
   }
+}
 
-  private ofIncident(incident: number): number {
-    return incident === NONE ? TANGLED : this.incidents.partOf(incident);
-  }
+function orTangled(incident: number): number {
+  return incident === NONE ? TANGLED : incident;
 }
 
 /** Of what was found so far, or -1, and one more. */

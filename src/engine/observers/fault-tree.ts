@@ -4,13 +4,12 @@
  * found took part in taking the service down, or keeps it down.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { Requirement } from "../../model/domains.ts";
 import type { Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons, STALLED, UNREACHABLE } from "./reasons.ts";
+import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 /** Parts in the chain from a service to a root cause; four more for each level of nesting. */
@@ -67,11 +66,11 @@ export class FaultTree {
 
   private enterService(service: number, depth: number): void {
     this.findFailed(this.reasons.processesOfService, service, depth);
-    for (const term of this.terms.of(service)) {
-      if (term.lacking <= 0) continue;
+    for (const { need, members } of this.terms.of(service)) {
+      if (members.lacking(need) <= 0) continue;
       const blame = this.blame;
-      if (blame !== undefined) for (const culprit of term.keptBy.keys()) blame(culprit);
-      for (const part of blame === undefined ? term.down : term.tangled) this.enter(part, depth);
+      if (blame !== undefined) for (const culprit of members.keptBy.keys()) blame(culprit);
+      this.enterAll(blame === undefined ? members.telling : members.tangled, depth);
     }
   }
 
@@ -148,7 +147,7 @@ export class FaultTree {
   private enterVolume(instance: number, depth: number): void {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE) this.enterIfDown(backend, depth);
-    for (const part of this.reasons.holdersDown(instance)) this.enter(part, depth);
+    this.enterAll(this.reasons.holdersDown(instance), depth);
   }
 
   private enterManagement(instance: number, depth: number): void {
@@ -158,7 +157,8 @@ export class FaultTree {
 
   private enterHost(host: number, depth: number): void {
     const { unreachableBy, processIncident, downIncident } = this.reasons;
-    let isExplained = false;
+    const { unreachable } = this.reasons.lackOf(host);
+    let isExplained = unreachable.length > 0;
     const { start, items } = unreachableBy;
     for (let i = start[host]; i < start[host + 1]; i++) {
       const incident = processIncident[items[i]];
@@ -166,15 +166,11 @@ export class FaultTree {
       isExplained = true;
       this.found(incident, depth);
     }
-    for (const requirement of this.reasons.felt(host)) {
-      if (!UNREACHABLE.has(requirement.effect)) continue;
+    this.enterAll(unreachable, depth);
+    const outer = this.reasons.outerOf[host];
+    if (outer !== NONE && this.reasons.up[outer] === 0) {
       isExplained = true;
-      this.enterRequirement(requirement, depth);
-    }
-    const { nestedIn } = this.model.hosts[host];
-    if (nestedIn !== undefined && this.reasons.up[this.parts.firstInstance + nestedIn] === 0) {
-      isExplained = true;
-      this.enter(this.parts.firstInstance + nestedIn, depth);
+      this.enter(outer, depth);
     }
     if (!isExplained || this.reasons.isOnItsWayBack(host)) this.found(downIncident[host], depth);
   }
@@ -184,9 +180,7 @@ export class FaultTree {
     if (this.stallEntered[host] === this.stamp || depth === DEPTH_MAX) return;
     this.stallEntered[host] = this.stamp;
     this.chain[depth] = host;
-    for (const requirement of this.reasons.felt(host)) {
-      if (STALLED.has(requirement.effect)) this.enterRequirement(requirement, depth + 1);
-    }
+    this.enterAll(this.reasons.lackOf(host).stalled, depth + 1);
     this.findFailed(this.reasons.stalledBy, host, depth + 1);
   }
 
@@ -196,15 +190,14 @@ export class FaultTree {
       this.found(this.reasons.processIncident[items[i]], depth);
   }
 
-  private enterRequirement({ domains }: Requirement, depth: number): void {
-    for (const domain of domains) this.enterIfDown(this.parts.firstDomain + domain, depth);
+  private enterAll(parts: readonly number[], depth: number): void {
+    for (let i = 0; i < parts.length; i++)
+      if (this.entered[parts[i]] !== this.stamp) this.enter(parts[i], depth);
   }
 
   private enterDomain(domain: number, depth: number): void {
     this.findFailed(this.reasons.processesOfDomain, domain, depth);
-    for (const requirement of this.reasons.felt(this.parts.firstDomain + domain)) {
-      this.enterRequirement(requirement, depth);
-    }
+    this.enterAll(this.reasons.lackOf(this.parts.firstDomain + domain).domains, depth);
     if (this.reasons.isStarting(domain))
       this.found(this.reasons.downIncident[this.parts.firstDomain + domain], depth);
   }
@@ -229,9 +222,8 @@ export class FaultTree {
   }
 
   private seekAtHost(host: number, incident: number, depth: number): boolean {
-    const { nestedIn } = this.model.hosts[host];
-    const { firstInstance } = this.parts;
-    if (nestedIn !== undefined && this.seek(firstInstance + nestedIn, incident, depth)) return true;
+    const outer = this.reasons.outerOf[host];
+    if (outer !== NONE && this.seek(outer, incident, depth)) return true;
     if (this.seekBehind(host, incident, depth)) return true;
     const isHere =
       this.reasons.downIncident[host] === incident ||
@@ -254,12 +246,7 @@ export class FaultTree {
 
   /** Looks behind the requirements that a host or domain (a part) suffers from. */
   private seekBehind(part: number, incident: number, depth: number): boolean {
-    for (const { domains } of this.reasons.felt(part)) {
-      for (const domain of domains) {
-        if (this.seek(this.parts.firstDomain + domain, incident, depth)) return true;
-      }
-    }
-    return false;
+    return this.reasons.lackOf(part).domains.some((domain) => this.seek(domain, incident, depth));
   }
 
   private found(incident: number, depth: number): void {

@@ -6,7 +6,6 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
@@ -16,6 +15,7 @@ import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
 import { Changes } from "./changes.ts";
+import { type Lack, Lacks, STALLED, UNREACHABLE } from "./lacks.ts";
 import {
   BOOT,
   CAPACITY,
@@ -29,13 +29,6 @@ import {
   RESTART,
   STORAGE,
 } from "./phases.ts";
-
-/** Effects that make a host, and all on it, unavailable. */
-export const UNREACHABLE: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
-/** Effects that take the storage of what runs on a host. */
-export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
-
-const NO_REQUIREMENTS: readonly Requirement[] = [];
 
 /** Why a running instance is unavailable. */
 export const BY_HOST = 0;
@@ -79,9 +72,9 @@ export class Reasons implements Partial<Events> {
   readonly memberPart: Int32Array;
   /** By quorum group: the incident in which most of its disks were lost, -1 while it has its data. */
   readonly dataIncident: Int32Array;
-  /** By host and domain (parts): the number of its first requirement. By requirement that is felt late: 1 when it is. */
-  private readonly firstRequirement: Int32Array;
-  private readonly isFelt: Uint8Array;
+  private readonly lacks: Lacks;
+  /** By host: the instance (a part) that it is, or -1. */
+  readonly outerOf: Int32Array;
   /** Failure processes of each host, domain, instance and service; and those of each host that make it unreachable, or take its storage. */
   readonly processesOfHost: Lists;
   readonly unreachableBy: Lists;
@@ -109,7 +102,8 @@ export class Reasons implements Partial<Events> {
   private readonly state: ClusterState;
   private readonly parts: Parts;
 
-  constructor({ model, engine, state, parts }: Context, holders: Holders) {
+  constructor(context: Context, holders: Holders) {
+    const { model, engine, state, parts } = context;
     this.holders = holders;
     this.model = model;
     this.engine = engine;
@@ -137,17 +131,10 @@ export class Reasons implements Partial<Events> {
     this.diskIncident = arrays.int32(this.memberPart.length).fill(NONE);
     this.isIn = arrays.uint8(this.memberPart.length).fill(1);
     this.dataIncident = arrays.int32(model.quorums.length).fill(NONE);
-    this.firstRequirement = new Int32Array(parts.count);
-    let requirements = 0;
-    model.hosts.forEach(({ requirements: own }, host) => {
-      this.firstRequirement[host] = requirements;
-      requirements += own.length;
-    });
-    model.domains.forEach(({ requirements: own }, domain) => {
-      this.firstRequirement[parts.firstDomain + domain] = requirements;
-      requirements += own.length;
-    });
-    this.isFelt = arrays.uint8(requirements);
+    this.lacks = new Lacks(context, this.up);
+    this.outerOf = Int32Array.from(model.hosts, ({ nestedIn }) =>
+      nestedIn === undefined ? NONE : parts.firstInstance + nestedIn,
+    );
     this.processesOfHost = processesOf(model, "host", model.hosts.length);
     this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE);
     this.stalledBy = processesOf(model, "host", model.hosts.length, STALLED);
@@ -242,7 +229,7 @@ export class Reasons implements Partial<Events> {
   }
 
   requirementFelt(part: number, position: number, isFelt: boolean): void {
-    this.isFelt[this.firstRequirement[part] + position] = isFelt ? 1 : 0;
+    this.lacks.setFelt(part, position, isFelt);
     this.changed(part);
   }
 
@@ -383,29 +370,15 @@ export class Reasons implements Partial<Events> {
     return this.isAnyFailed(this.processesOfInstance, instance);
   }
 
-  /** Whether a host's or domain's requirement is met. */
-  isMet(requirement: Requirement): boolean {
-    let up = 0;
-    for (const domain of requirement.domains) up += this.up[this.parts.firstDomain + domain];
-    return up >= requirement.need;
-  }
-
-  /** The unmet requirements that a host or domain (a part) suffers from, some of them only after a time. */
-  felt(part: number): readonly Requirement[] {
-    const { hosts, domains } = this.model;
-    const { requirements } = part < hosts.length ? hosts[part] : domains[part - this.parts.firstDomain];
-    if (requirements.length === 0) return NO_REQUIREMENTS;
-    const first = this.firstRequirement[part];
-    return requirements.filter(
-      (requirement, position) =>
-        !this.isMet(requirement) && (requirement.after === undefined || this.isFelt[first + position] === 1),
-    );
+  /** What a host or domain (a part) suffers from in the moment that is being explained. */
+  lackOf(part: number): Lack {
+    return this.lacks.of(part, this.moment);
   }
 
   /** Whether a domain that is down has all it needs, and starts. */
   isStarting(domain: number): boolean {
     if (this.isAnyFailed(this.processesOfDomain, domain)) return false;
-    return this.felt(this.parts.firstDomain + domain).length === 0;
+    return this.lackOf(this.parts.firstDomain + domain).domains.length === 0;
   }
 
   private isAnyFailed({ start, items }: Lists, owner: number): boolean {

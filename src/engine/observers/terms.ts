@@ -6,14 +6,23 @@ import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
+import { Members, UP } from "./members.ts";
 import { NOTHING, type Phase } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
-import { Term, UP } from "./term.ts";
+
+export interface Term {
+  readonly need: number;
+  readonly members: Members;
+  /** Number of the members: terms over the same parts have them in common. */
+  readonly index: number;
+}
 
 /** Of a part that is down. */
 export interface Explainer {
-  /** Or TANGLED. */
+  /** An incident, or TANGLED. */
   culpritOf(part: number): number;
+  /** The part with which an incident began. */
+  originOf(incident: number): number;
   phaseOf(part: number): Phase;
 }
 
@@ -22,9 +31,10 @@ export class Terms {
   private readonly reasons: Reasons;
   private readonly explainer: Explainer;
   private readonly ofService: readonly (readonly Term[])[];
-  /** By service: 1 while its terms are kept up to date. */
+  private readonly members: Members[] = [];
+  /** By members: 1 while they are kept up to date. */
   private readonly isKnown: Uint8Array;
-  /** By part: service, term and position, for each time it occurs. */
+  /** By part: members and position, for each time it occurs. */
   private readonly occurrences: Lists;
   /** By host: the instances (parts) that were explained by it. */
   private readonly explainedBy: number[][];
@@ -36,17 +46,22 @@ export class Terms {
     this.reasons = reasons;
     this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
-    this.ofService = model.services.map(({ terms }, service) =>
-      terms.map((term, index) => {
+    const indices = new Map<string, number>();
+    this.ofService = model.services.map(({ terms }) =>
+      terms.map((term) => {
         const own = Int32Array.from(term.parts, (part) => parts.of(part));
-        own.forEach((part, position) => {
-          occurrences[part].push(service, index, position);
-        });
-        return new Term(term.need, own);
+        const key = own.join();
+        const index = indices.get(key) ?? this.members.length;
+        if (index === this.members.length) {
+          indices.set(key, index);
+          this.members.push(new Members(own));
+          for (const [position, part] of own.entries()) occurrences[part].push(index, position);
+        }
+        return { need: term.need, members: this.members[index], index };
       }),
     );
     this.occurrences = flatten(occurrences);
-    this.isKnown = new Uint8Array(model.services.length);
+    this.isKnown = new Uint8Array(this.members.length);
     this.explainedBy = model.hosts.map(() => []);
     this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
@@ -59,8 +74,8 @@ export class Terms {
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
       if (part < this.parts.firstInstance) this.hostChanged(part);
       const { start, items } = this.occurrences;
-      for (let i = start[part]; i < start[part + 1]; i += 3) {
-        if (this.isKnown[items[i]] === 1) this.explain(this.ofService[items[i]][items[i + 1]], items[i + 2]);
+      for (let i = start[part]; i < start[part + 1]; i += 2) {
+        if (this.isKnown[items[i]] === 1) this.explain(this.members[items[i]], items[i + 1]);
       }
     }
   }
@@ -68,20 +83,21 @@ export class Terms {
   /** The terms of a service as of the last `update`. */
   of(service: number): readonly Term[] {
     const terms = this.ofService[service];
-    if (this.isKnown[service] === 1) return terms;
-    this.isKnown[service] = 1;
-    for (const term of terms) {
-      for (let position = 0; position < term.parts.length; position++) this.explain(term, position);
+    for (const { members, index } of terms) {
+      if (this.isKnown[index] === 1) continue;
+      this.isKnown[index] = 1;
+      for (let position = 0; position < members.parts.length; position++) this.explain(members, position);
     }
     return terms;
   }
 
-  private explain(term: Term, position: number): void {
-    const part = term.parts[position];
+  private explain(members: Members, position: number): void {
+    const part = members.parts[position];
     const culprit = this.reasons.up[part] === 1 ? UP : this.explainer.culpritOf(part);
     if (culprit !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
       this.hangOnHost(part);
-    term.set(position, culprit, culprit < 0 ? NOTHING : this.explainer.phaseOf(part));
+    if (culprit < 0) members.set(position, culprit, NONE, NOTHING);
+    else members.set(position, culprit, this.explainer.originOf(culprit), this.explainer.phaseOf(part));
   }
 
   private hangOnHost(part: number): void {

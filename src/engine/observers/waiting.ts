@@ -6,6 +6,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
+import type { Members } from "./members.ts";
 import {
   BOOT,
   DETECTION,
@@ -19,7 +20,6 @@ import {
   RESTORE,
 } from "./phases.ts";
 import { BY_HOST, phaseOfUnavailability, type Reasons } from "./reasons.ts";
-import type { Term } from "./term.ts";
 import type { Terms } from "./terms.ts";
 
 export class Waiting {
@@ -44,13 +44,14 @@ export class Waiting {
   /** Of a service that is down. */
   phaseOf(service: number): Phase {
     let farthest = this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION);
-    for (const term of this.terms.of(service)) {
-      if (term.lacking > 0) farthest = Math.max(farthest, this.phaseOfTerm(term));
+    for (const { need, members } of this.terms.of(service)) {
+      const lacking = members.lacking(need);
+      if (lacking > 0) farthest = Math.max(farthest, this.phaseOfTerm(members, lacking));
     }
     return farthest;
   }
 
-  private phaseOfTerm({ lacking, inPhase, tangled }: Term): Phase {
+  private phaseOfTerm({ inPhase, tangled }: Members, lacking: number): Phase {
     const counts = tangled.length === 0 ? inPhase : inPhase.slice();
     for (const part of tangled) counts[this.phaseOfPart(part)]++;
     let phase = ELECTION;
@@ -135,10 +136,8 @@ export class Waiting {
   }
 
   private phaseOfHost(host: number): Phase {
-    const { nestedIn } = this.model.hosts[host];
-    if (nestedIn !== undefined && this.reasons.up[this.parts.firstInstance + nestedIn] === 0) {
-      return this.phaseOfInstance(nestedIn);
-    }
+    const outer = this.reasons.outerOf[host];
+    if (outer !== NONE && this.reasons.up[outer] === 0) return this.phaseOfPart(outer);
     const phase = this.reasons.hostPhase[host];
     if (phase !== NOTHING && phase !== REPAIR) return phase;
     return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR);
