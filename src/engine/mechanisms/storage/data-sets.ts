@@ -54,7 +54,7 @@ export function dataSetsOf(model: Model): DataSets {
   const bytesOn = new Float64Array(model.hosts.length);
   model.stores.forEach((store, storeIndex) => {
     if (store.kind !== "replicated") return;
-    const instances = [...model.instances.keys()].filter(
+    const instances = model.clusters[store.cluster].instances.filter(
       (instance) => model.groups[model.instances[instance].group].store === storeIndex,
     );
     const disk = (instance: number) => model.groups[model.instances[instance].group].disk;
@@ -84,7 +84,7 @@ export function dataSetsOf(model: Model): DataSets {
  * any, by the volume's name: neighbours often share a rack, and the copies of a volume are no likelier to.
  */
 function placesForVolume(
-  { hosts: all }: Model,
+  { hosts: all, clusters }: Model,
   store: ReplicatedStore,
   name: string,
   bytes: number,
@@ -97,7 +97,7 @@ function placesForVolume(
   const lot = lotsOf(name);
   while (hosts.length < (witnessAt === undefined ? pieces : copies)) {
     let best = NONE;
-    for (let host = 0; host < placeOfHost.length; host++) {
+    for (const host of clusters[store.cluster].hosts) {
       const place = placeOfHost[host];
       if (place < 0 || isTaken[place] === 1) continue;
       const isBetter =

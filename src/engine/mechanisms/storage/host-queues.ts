@@ -1,18 +1,20 @@
 /** One queue at each host, first come first served; each item is in at most one of them. All operations take O(1). */
 
 import type { StateArrays } from "../../../kernel/arrays.ts";
+import { Bits } from "../../../kernel/bits.ts";
 import { NONE } from "../../../kernel/none.ts";
 
 export class HostQueues {
   /** First item at a host, or -1. */
   readonly first: Int32Array;
+  /** Hosts at which anything waits. */
+  readonly hosts: Bits;
   private readonly last: Int32Array;
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
-  /** Host an item waits at, or -1; items at each host; items at all. */
+  /** Host an item waits at, or -1; items at each host. */
   private readonly at: Int32Array;
   private readonly length: Int32Array;
-  private readonly totals: Int32Array;
 
   constructor(arrays: StateArrays, hosts: number, items: number) {
     this.first = arrays.int32(hosts).fill(NONE);
@@ -21,12 +23,7 @@ export class HostQueues {
     this.previous = arrays.int32(items);
     this.at = arrays.int32(items).fill(NONE);
     this.length = arrays.int32(hosts);
-    this.totals = arrays.int32(1);
-  }
-
-  /** Items at all hosts. */
-  get total(): number {
-    return this.totals[0];
+    this.hosts = new Bits(hosts, (length) => arrays.int32(length));
   }
 
   lengthAt(host: number): number {
@@ -47,7 +44,7 @@ export class HostQueues {
     else this.next[last] = item;
     this.last[host] = item;
     this.length[host]++;
-    this.totals[0]++;
+    this.hosts.set(host, true);
   }
 
   /** Takes an item out of its queue, if it is in one. */
@@ -62,6 +59,6 @@ export class HostQueues {
     else this.previous[next] = previous;
     this.at[item] = NONE;
     this.length[host]--;
-    this.totals[0]--;
+    this.hosts.set(host, this.length[host] > 0);
   }
 }

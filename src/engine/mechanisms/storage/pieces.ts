@@ -139,14 +139,14 @@ export class Pieces {
    */
   hostFor(piece: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, firstWitness } = this.sets;
-    const { placeOfHost, witnessAt } = store[setOf[piece]];
+    const { placeOfHost, witnessAt, cluster } = store[setOf[piece]];
     if (witnessAt !== undefined && piece >= firstWitness[setOf[piece]]) {
       const host = this.hostOf[piece];
       return this.isReachable[host] === 1 ? host : NONE;
     }
     const reservedPlace = reserved === NONE ? NONE : placeOfHost[reserved];
     let best = NONE;
-    for (let host = 0; host < placeOfHost.length; host++) {
+    for (const host of this.cluster.model.clusters[cluster].hosts) {
       const place = placeOfHost[host];
       if (place === NONE || this.isReachable[host] === 0 || load[host] >= most) continue;
       if (best !== NONE && this.bytesOn[host] >= this.bytesOn[best]) continue;

@@ -4,6 +4,7 @@
  * served, at the host they are to be read from. One piece of a data set is rebuilt after the other. What is copied is
  * kept when the source is lost, and goes on from another one; it is lost with the target.
  */
+import { Bits } from "../../../kernel/bits.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import type { Links } from "../links.ts";
@@ -19,10 +20,9 @@ export class Rebuilds {
   private readonly copies: RebuildCopies;
   private readonly queues: HostQueues;
   private readonly rebuilt: (set: number) => void;
-  /** By piece: incident it was lost in; whether it is to be rebuilt. How many are. */
+  /** By piece: incident it was lost in; and those that are to be rebuilt. */
   private readonly incident: Int32Array;
-  private readonly isDue: Uint8Array;
-  private readonly due: Int32Array;
+  private readonly due: Bits;
   /** By data set: the piece that is rebuilt, or -1; onto which host, -1: all; bytes left when nothing is copied. */
   private readonly piece: Int32Array;
   private readonly target: Int32Array;
@@ -46,8 +46,7 @@ export class Rebuilds {
     const { arrays } = engine;
     this.copies = new RebuildCopies(context, links, sets, (set) => this.copied(set));
     this.queues = new HostQueues(arrays, model.hosts.length, sets.count);
-    this.isDue = arrays.uint8(sets.setOf.length);
-    this.due = arrays.int32(1);
+    this.due = new Bits(sets.setOf.length, (length) => arrays.int32(length));
     this.piece = arrays.int32(sets.count).fill(NONE);
     this.target = arrays.int32(sets.count).fill(NONE);
     this.remaining = arrays.float64(sets.count);
@@ -60,20 +59,17 @@ export class Rebuilds {
 
   /** A piece is to be rebuilt. `consider` and `beginQueued` are to be called afterwards. */
   request(piece: number): void {
-    if (this.isDue[piece] === 1) return;
-    this.isDue[piece] = 1;
-    this.due[0]++;
+    this.due.set(piece, true);
   }
 
   isRequested(piece: number): boolean {
-    return this.isDue[piece] === 1;
+    return this.due.has(piece);
   }
 
   /** A piece need not be rebuilt: what was copied of it is given up. */
   withdraw(piece: number): void {
-    if (this.isDue[piece] === 0) return;
-    this.isDue[piece] = 0;
-    this.due[0]--;
+    if (!this.due.has(piece)) return;
+    this.due.set(piece, false);
     const set = this.sets.setOf[piece];
     if (this.piece[set] === piece) this.giveUp(set);
   }
@@ -82,7 +78,7 @@ export class Rebuilds {
   placeWitnesses(set: number): void {
     const { firstWitness, firstPiece, storeIndex } = this.sets;
     for (let piece = firstWitness[set]; piece < firstPiece[set + 1]; piece++) {
-      if (this.isDue[piece] === 0 || !this.pieces.hasSource(set)) continue;
+      if (!this.due.has(piece) || !this.pieces.hasSource(set)) continue;
       const host = this.newHostFor(piece);
       if (host === NONE) continue;
       this.withdraw(piece);
@@ -105,17 +101,16 @@ export class Rebuilds {
 
   /** Begins what is queued as far as its hosts may take one more. */
   beginQueued(): void {
-    const { first, total } = this.queues;
-    if (total === 0) return;
-    for (let host = 0; host < first.length; host++) {
+    const { first, hosts } = this.queues;
+    for (let host = hosts.next(0); host !== NONE; host = hosts.next(host + 1)) {
       while (first[host] !== NONE && this.beginAt(host, first[host])) {}
     }
   }
 
   /** A host cannot be reached: rebuilds to it are for nothing, those from it go on from elsewhere. */
   hostLost(host: number): void {
-    if (this.due[0] === 0) return;
-    for (let set = 0; set < this.sets.count; set++) {
+    if (this.due.count === 0) return;
+    for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) {
       if (this.target[set] !== host) continue;
       this.giveUp(set);
       this.consider(set);
@@ -135,12 +130,13 @@ export class Rebuilds {
 
   /** There is a new place for what had none. */
   hostReturned(): void {
-    if (this.due[0] === 0) return;
-    const { setOf, firstPiece } = this.sets;
-    const isDue = this.isDue;
-    for (let piece = isDue.indexOf(1); piece >= 0; piece = isDue.indexOf(1, firstPiece[setOf[piece] + 1])) {
-      this.consider(setOf[piece]);
-    }
+    for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
+  }
+
+  /** The first data set from one on of which a piece is to be rebuilt, or -1. */
+  private nextDue(from: number): number {
+    const piece = this.due.next(this.sets.firstPiece[from]);
+    return piece === NONE ? NONE : this.sets.setOf[piece];
   }
 
   /** Nothing of a data set is to be rebuilt any more. */
@@ -173,7 +169,7 @@ export class Rebuilds {
     const { firstPiece, firstWitness, isSpread } = this.sets;
     const { hostOf, isReachable } = this.pieces;
     for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
-      if (this.isDue[piece] === 0) continue;
+      if (!this.due.has(piece)) continue;
       const isHome = isSpread[set] === 1 && isReachable[hostOf[piece]] === 1;
       const hasPlace =
         isHome || (isSpread[set] === 1 ? this.pieces.couldHoldAll(set) : this.newHostFor(piece) !== NONE);

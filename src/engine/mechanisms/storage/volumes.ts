@@ -6,6 +6,7 @@
  * lost, and restored from backup.
  */
 
+import { Bits } from "../../../kernel/bits.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
@@ -38,11 +39,10 @@ export class Volumes {
 
   /** By piece: the incident it was lost in. */
   private readonly incident: Int32Array;
-  /** By data set: enough pieces serve; when I/O goes on; its data are lost and not yet restored. How many are. */
+  /** By data set: enough pieces serve; when I/O goes on. Those whose data are lost and not yet restored. */
   private readonly isUp: Uint8Array;
   private readonly resumesAt: Float64Array;
-  private readonly isLost: Uint8Array;
-  private readonly lost: Int32Array;
+  private readonly lost: Bits;
   /** By cluster: the data sets that maintenance waits for; where one was not whole last, as it most likely still is. */
   private readonly awaitedSets: readonly number[][];
   private readonly lastAwaited: Int32Array;
@@ -83,8 +83,7 @@ export class Volumes {
     this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
     this.resumesAt = arrays.float64(sets.count);
-    this.isLost = arrays.uint8(sets.count);
-    this.lost = arrays.int32(1);
+    this.lost = new Bits(sets.count, (length) => arrays.int32(length));
   }
 
   /** A host went down, came back, or was cut off or reconnected: its pieces may be reachable or not. */
@@ -175,7 +174,7 @@ export class Volumes {
     const { queue } = engine;
     const set = this.sets.setOf[piece];
     const state = this.pieces.state[piece];
-    if (this.isLost[set] === 1 || state === EMPTY) return;
+    if (this.lost.has(set) || state === EMPTY) return;
     queue.cancel(this.resyncTimer + piece);
     this.incident[piece] = queue.incident;
     if (state === ABSENT) return;
@@ -190,7 +189,7 @@ export class Volumes {
   /** The host of a piece can be reached again: what the piece holds is of use, or its disks are new. */
   private returned(piece: number): void {
     const set = this.sets.setOf[piece];
-    if (this.isLost[set] === 1) return;
+    if (this.lost.has(set)) return;
     this.context.engine.queue.cancel(this.awaitTimer + piece);
     if (this.pieces.state[piece] === EMPTY) this.rebuilds.request(piece);
     else this.rebuilds.withdraw(piece);
@@ -201,7 +200,7 @@ export class Volumes {
     const { queue } = this.context.engine;
     const { state } = this.pieces;
     const set = this.sets.setOf[piece];
-    if (this.isLost[set] === 1 || state[piece] === EMPTY || state[piece] === ABSENT) return;
+    if (this.lost.has(set) || state[piece] === EMPTY || state[piece] === ABSENT) return;
     state[piece] = EMPTY;
     this.incident[piece] = queue.incident;
     if (!this.rebuilds.isRequested(piece)) {
@@ -324,8 +323,7 @@ export class Volumes {
     const { engine, events } = this.context;
     const { queue, streams } = engine;
     const { firstPiece, instances, store } = this.sets;
-    this.isLost[set] = 1;
-    this.lost[0]++;
+    this.lost.set(set, true);
     this.rebuilds.clear(set);
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
       queue.cancel(this.awaitTimer + piece);
@@ -354,8 +352,7 @@ export class Volumes {
       for (let piece = firstPiece[set]; piece < end; piece++) state[piece] = EMPTY;
       return;
     }
-    this.isLost[set] = 0;
-    this.lost[0]--;
+    this.lost.set(set, false);
     for (let piece = firstPiece[set]; piece < end; piece++) {
       if (state[piece] === EMPTY) this.rebuilds.request(piece);
     }
@@ -371,10 +368,8 @@ export class Volumes {
 
   /** Restores what could not be when it was time for it. */
   private restoreLate(): void {
-    if (this.lost[0] === 0) return;
-    for (let set = 0; set < this.sets.count; set++) {
-      const isLate = !this.context.engine.queue.isPending(this.restoreTimer + set);
-      if (this.isLost[set] === 1 && isLate) this.restore(set);
+    for (let set = this.lost.next(0); set !== NONE; set = this.lost.next(set + 1)) {
+      if (!this.context.engine.queue.isPending(this.restoreTimer + set)) this.restore(set);
     }
   }
 
