@@ -113,6 +113,11 @@ export class Rules {
     return this.taken.at(rule, place) - (place === this.at[position] || place === this.to[position] ? 1 : 0);
   }
 
+  /** No place has more instances of a rule, with those on their way there. */
+  mostAtOnePlace(rule: number): number {
+    return this.taken.most[rule];
+  }
+
   /** At one place, if that with the fewest has so many. */
   private mostAllowed(rule: number, fewest: number): number {
     const { kind, maxSkew } = this.rules[rule];

@@ -108,10 +108,9 @@ export class Placement {
   private heaviest(group: InstanceGroup): number {
     const { state } = this.context;
     this.keepShould = false;
-    if (this.hasShould[this.instance] === 0) {
-      const position = this.weighers.bestIn(state.capacity[group.cluster], group, this.accepts);
-      return position === NONE ? NONE : this.hosts[position];
-    }
+    const position = this.weighers.bestIn(state.capacity[group.cluster], this.instance, this.accepts);
+    if (position !== NONE) return this.hosts[position];
+    if (this.hasShould[this.instance] === 0) return NONE;
     this.weighers.begin();
     for (const host of this.hosts) {
       if (state.isOpen(host) && this.hasRoom(group, host) && this.qualifies(host)) this.weighers.add(host);

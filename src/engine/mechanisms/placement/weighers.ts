@@ -9,15 +9,16 @@
  *   negative when the rule separates; 1 where a pin wants the instance. Nova allows one such rule per instance; several
  *   are added up.
  *
- * One choice costs three searches in the index of what hosts have free, or, under should rules, a pass over the candidates.
+ * One choice costs three searches in the index of what hosts have free. It takes a pass over the candidates under a should rule with more
+ * instances than places, and where a host with another of the rule's instances might win for its room.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { InstanceGroup } from "../../../model/instances.ts";
 import type { CapacityIndex, Weigh } from "../../state/capacity-index.ts";
 import type { Context } from "../context.ts";
 
 /** Parts of a core that free CPU is counted in, so that rounding in sums decides no tie. */
 const PER_CORE = 1e6;
+const ROUNDING = 1e-12;
 
 export class Weighers {
   private readonly context: Context;
@@ -51,29 +52,39 @@ export class Weighers {
     this.hosts[i] = host;
     this.memory[i] = countedMemory(memory - state.reservedMemory[host]);
     this.cpu[i] = countedCpu(cores - state.reservedCpu[host]);
-    this.rules[i] = 0;
   }
 
-  /** Position of the host that an instance without should rules goes to, or -1. */
-  bestIn(
-    index: CapacityIndex,
-    { reservedCpu, reservedMemory }: InstanceGroup,
-    accepts: (position: number) => boolean,
-  ): number {
-    const best = (weigh: Weigh) => index.best(reservedCpu, reservedMemory, accepts, weigh);
+  /**
+   * Position of the host that an instance goes to, of those that the index has and `accepts`; -1 if there is none, or if it takes
+   * a look at all of them to tell.
+   */
+  bestIn(index: CapacityIndex, instance: number, accepts: (position: number) => boolean): number {
+    const { model, state } = this.context;
+    const { reservedCpu, reservedMemory, cluster } = state.groupOf(instance);
+    const worst = this.mostOthers(instance);
+    if (worst === Infinity) return NONE;
+    const best = (weigh: Weigh, among = accepts) => index.best(reservedCpu, reservedMemory, among, weigh);
     const largest = best((_, memory) => countedMemory(memory));
     if (largest === NONE) return NONE;
     const mostMemory = countedMemory(index.memoryAt(largest));
     const mostCpu = countedCpu(index.cpuAt(best(countedCpu)));
-    return best(
-      (cpu, memory) => scaled(countedMemory(memory), 0, mostMemory) + scaled(countedCpu(cpu), 0, mostCpu),
+    const byRoom: Weigh = (cpu, memory) =>
+      scaled(countedMemory(memory), 0, mostMemory) + scaled(countedCpu(cpu), 0, mostCpu);
+    if (worst === 0) return best(byRoom);
+    const { hosts } = model.clusters[cluster];
+    const alone = best(
+      byRoom,
+      (position) => this.byRules(instance, hosts[position]) === 0 && accepts(position),
     );
+    if (alone === NONE) return NONE;
+    // Any other gets 2 for its room at most, and 1 / worst less by the rules at least.
+    return byRoom(index.cpuAt(alone), index.memoryAt(alone)) > 2 - 1 / worst + ROUNDING ? alone : NONE;
   }
 
   /** The candidate an instance goes to under its rules, or -1 if there is none. */
   best(instance: number): number {
     if (this.count <= 1) return this.count === 0 ? NONE : this.hosts[0];
-    this.weighRules(instance);
+    for (let i = 0; i < this.count; i++) this.rules[i] = this.byRules(instance, this.hosts[i]);
     const mostMemory = this.largest(this.memory);
     const mostCpu = this.largest(this.cpu);
     const mostKept = this.largest(this.rules);
@@ -92,17 +103,28 @@ export class Weighers {
     return best;
   }
 
-  private weighRules(instance: number): void {
+  /** What the should rules of an instance give a host, before it is scaled. */
+  private byRules(instance: number, host: number): number {
     const { model, state } = this.context;
     const { start, items } = state.rules.of;
+    let sum = 0;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const { kind, must, allowed } = model.rules[items[position]];
-      if (must) continue;
-      for (let i = 0; i < this.count; i++) {
-        const host = this.hosts[i];
-        this.rules[i] += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
-      }
+      if (!must) sum += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
     }
+    return sum;
+  }
+
+  /** Of should rules that separate: with so many others an instance shares a place at most. Infinity if it is under any other. */
+  private mostOthers(instance: number): number {
+    const { model, state } = this.context;
+    const { start, items } = state.rules.of;
+    let sum = 0;
+    for (let position = start[instance]; position < start[instance + 1]; position++) {
+      const { kind, must } = model.rules[items[position]];
+      if (!must) sum += kind === "separate" ? state.rules.mostAtOnePlace(items[position]) : Infinity;
+    }
+    return sum;
   }
 
   private largest(values: Float64Array): number {

@@ -70,6 +70,14 @@ describe("weighers", () => {
     );
   });
 
+  it("let a host with one member win for its room where another has two", () => {
+    // Sums 0.6 + 0.6 + 1, 1 + 1 + 0.5, 0.1 + 0.1 + 0.
+    const hosts = [60, 100, 10].map((size) => ({ memory: size, cores: size }));
+    const groups = [{ count: 4, reservedCpu: 0, reservedMemory: 0 }];
+    const rules = [hostRule("separate", false, [0, 1, 2, 3], 3)];
+    expect(place({ hosts, groups, rules }, [1, 2, 2]).placement.choose(3, STRICT, ANY)).toBe(1);
+  });
+
   it("count a member that is being migrated at both ends", () => {
     const groups = [{ count: 2, reservedMemory: 0 }];
     const rules = [hostRule("separate", false, [0, 1], 3)];
