@@ -137,13 +137,12 @@ test("scenarios and variants of one name keep their own results", async () => {
   expect(readdirSync(inFolder("results"))).toEqual(["apart-1", "apart-1.2", "apart-1.3"]);
 });
 
-test("ten errors at most, whose lines are quoted around them", async () => {
+test("ten errors at most, of which only the wrong values are quoted", async () => {
   const groups = Array.from({ length: 30 }, (_, i) => `h${i}: {count: 1, memory: 16Gi}`);
   writeScenario(inFolder("s.yaml"), `clusters: {c: {platform: plain, hosts: {${groups}}}}`);
   const lines = (await quorate(["validate", "s.yaml"], inFolder())).stderr.trimEnd().split("\n");
   expect(lines).toHaveLength(31);
   expect(lines[0]).toContain("did you mean 16GiB");
-  expect(lines[28]).toHaveLength(80);
-  expect(lines[28].slice(lines[29].indexOf("^"))).toMatch(/^16Gi},h10/);
+  expect(lines.slice(28, 30)).toEqual(["    1 | memory: 16Gi", "      |         ^"]);
   expect(lines[30]).toBe("... and 20 more");
 });
