@@ -64,7 +64,7 @@ export interface RunArguments extends AnswerArguments {
 export function withRunOptions(command: Command, out: string): Command {
   withAnswerOptions(command, "(default: until all services are known well)").option(
     "--tables <names>",
-    "further tables to write: migrations (with all incidents of rebalancing)",
+    "further tables to write: migrations (with all incidents of routine work)",
     parseTables,
   );
   return withHistoryOptions(command, out);

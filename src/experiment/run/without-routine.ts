@@ -1,18 +1,20 @@
-/** Most incidents only say that the rebalancer moved something. People ask about those that led to anything. */
+/** Most incidents only say that the rebalancer moved something, or that planned work went well. People ask about those that led to anything. */
 import type { Model } from "../../model/model.ts";
 import { engineCause } from "../../model/parts.ts";
 import type { ColumnBatch } from "../../results/table.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../../results/tables.ts";
 import { batchOf, rowsOf } from "../record/columns.ts";
 
-/** The incidents of some replications, of rebalancing only those that took something down or that another table names. */
+const ROUTINE = ["rebalancing", "maintenance", "rollout"] as const;
+
+/** The incidents of some replications, of routine only those that took something down or that another table names. */
 export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
-  const rebalancing = engineCause(model, "rebalancing");
+  const routine = ROUTINE.map((cause) => engineCause(model, cause));
   const named = new Map<number, Set<number>>();
   for (const { rows, columns } of [rowsOf(batches, CHAINS), rowsOf(batches, VIOLATIONS)]) {
     const { cause, replication, incident } = columns;
     for (let row = 0; row < rows; row++) {
-      if (cause[row] !== rebalancing) continue;
+      if (!routine.includes(cause[row])) continue;
       named.set(replication[row], (named.get(replication[row]) ?? new Set<number>()).add(incident[row]));
     }
   }
@@ -20,7 +22,7 @@ export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: 
   const { cause, recovery_s, replication, incident } = rowsOf(batches, INCIDENTS).columns;
   const kept: number[] = [];
   for (let row = 0; row < all.rows; row++) {
-    const isRoutine = cause[row] === rebalancing && recovery_s[row] === 0;
+    const isRoutine = routine.includes(cause[row]) && recovery_s[row] === 0;
     if (!isRoutine || named.get(replication[row])?.has(incident[row])) kept.push(row);
   }
   if (kept.length === all.rows) return all;

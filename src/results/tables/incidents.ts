@@ -6,7 +6,7 @@ export const INCIDENTS = defineTable({
   name: "incidents",
   file: "incidents.arrow",
   description:
-    "One initiating event with everything that followed from it: its blast radius and its recovery. Rebalancing that led to nothing is there only with --tables migrations.",
+    "One initiating event with everything that followed from it: its blast radius and its recovery. Rebalancing, maintenance and rollouts that took nothing down are there only with --tables migrations.",
   columns: [
     VARIANT,
     REPLICATION,

@@ -6,7 +6,13 @@ import { ColumnLog } from "../../../src/results/column-log.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../../../src/results/tables.ts";
 import { tinyModel } from "../../engine/mechanisms/tiny-model.ts";
 
-test("of rebalancing those incidents are kept that took something down, or that a chain or a broken rule names", () => {
+const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
+  6: "warning",
+  7: "maintenance",
+  8: "rollout",
+};
+
+test("of routine those incidents are kept that took something down, or that a chain or a broken rule names", () => {
   const model = tinyModel({ hosts: [], groups: [] });
   const [incidents, chains, violations] = [
     new ColumnLog(INCIDENTS),
@@ -21,10 +27,10 @@ test("of rebalancing those incidents are kept that took something down, or that 
     const row = log.add();
     log.columns.replication[row] = replication;
     log.columns.incident[row] = incident;
-    log.columns.cause[row] = engineCause(model, incident === 6 ? "maintenance" : "rebalancing");
+    log.columns.cause[row] = engineCause(model, CAUSES[incident] ?? "rebalancing");
   };
-  for (let incident = 0; incident <= 6; incident++) add(incidents, 0, incident);
-  incidents.columns.recovery_s.set([0, 2, Number.NaN, 0, 0, 0, 0]);
+  for (let incident = 0; incident <= 8; incident++) add(incidents, 0, incident);
+  incidents.columns.recovery_s.set([0, 2, Number.NaN, 0, 0, 0, 0, 0, 0]);
   add(chains, 0, 3);
   add(violations, 0, 4);
   add(chains, 1, 5);
