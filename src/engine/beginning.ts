@@ -9,8 +9,8 @@ import { LOST } from "./state/state.ts";
 
 /** Brings everything up. What is down from the beginning is only told to `records`: nothing follows from it. */
 export function bringUp(context: Context, mechanisms: Mechanisms, records: Events): void {
-  const { model, state, parts, events } = context;
-  const { hosts, quorums, detection, demand, services } = mechanisms;
+  const { model, parts, events } = context;
+  const { hosts, quorums, detection, services } = mechanisms;
   for (let domain = 0; domain < model.domains.length; domain++) {
     events.partChanged(parts.firstDomain + domain, true);
   }
@@ -20,9 +20,6 @@ export function bringUp(context: Context, mechanisms: Mechanisms, records: Event
   }
   quorums.begin();
   detection.begin();
-  for (let instance = 0; instance < model.instances.length; instance++) {
-    if (state.phase[instance] !== LOST) demand.instanceRunning(instance);
-  }
   startLate(context, mechanisms, records);
   for (let service = 0; service < model.services.length; service++) {
     if (!services.isUp(service)) records.partChanged(parts.firstService + service, false);

@@ -38,34 +38,6 @@ function seededState(text: string): Int32Array {
   return Int32Array.of(a, b, c, d);
 }
 
-export interface Generator {
-  a: number;
-  b: number;
-  c: number;
-  d: number;
-}
-
-/**
- * One round: a 32-bit signed integer, each as likely as any other; seedrandom's unsigned one less half of its range. Enough where
- * a value is used as it is, not for the tail of a distribution.
- */
-export function nextInteger(generator: Generator): number {
-  let { a, b, c, d } = generator;
-  b = (b << 25) ^ (b >>> 7) ^ c;
-  c = (c - d) | 0;
-  d = (d << 24) ^ (d >>> 8) ^ a;
-  a = (a - b) | 0;
-  b = (b << 20) ^ (b >>> 12) ^ c;
-  c = (c - d) | 0;
-  d = (d << 16) ^ (c >>> 16) ^ a;
-  a = (a - b) | 0;
-  generator.a = a;
-  generator.b = b;
-  generator.c = c;
-  generator.d = d;
-  return a ^ (1 << 31);
-}
-
 export class Streams {
   private readonly count: number;
   private readonly keys: Int32Array;
@@ -135,22 +107,6 @@ export class Streams {
     words[at + 2] = c;
     words[at + 3] = d;
     return result;
-  }
-
-  /** The state of a stream, for drawing many numbers in a row by `nextInteger`; then it is to be put back. */
-  take(stream: number): Generator {
-    const words = this.words;
-    const at = this.open(stream);
-    return { a: words[at], b: words[at + 1], c: words[at + 2], d: words[at + 3] };
-  }
-
-  putBack(stream: number, { a, b, c, d }: Generator): void {
-    const words = this.words;
-    const at = WIDTH * stream;
-    words[at] = a;
-    words[at + 1] = b;
-    words[at + 2] = c;
-    words[at + 3] = d;
   }
 
   /** Where the state of a stream is that is about to be drawn from. */

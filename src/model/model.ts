@@ -26,8 +26,6 @@ export interface Model {
   /** Length of a replication and the part at its start left out of the statistics, s. */
   readonly horizon: number;
   readonly warmUp: number;
-  /** Time between changes of demand, s. */
-  readonly demandStep: number;
   readonly causes: readonly string[];
   readonly domains: readonly Domain[];
   readonly hosts: readonly Host[];

@@ -1,3 +1,4 @@
+import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import type { DemandProfile } from "../../src/model/instances.ts";
 import type { Model } from "../../src/model/model.ts";
@@ -39,6 +40,27 @@ describe("CPU that instances ask for and do not get", () => {
     }
     expect(activity.demanded_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(3.6, 6);
     expect(activity.unmet_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(unmet, 6);
+  });
+
+  test("what is denied at rare peaks is that of instances which each draw every hour of their own", () => {
+    const random = seedrandom("own hours");
+    const noises = [0, 0, 0];
+    const hours = 2_400_000;
+    let unmet = 0;
+    for (let hour = 0; hour < hours; hour++) {
+      const usual = 2 * (0.6 + 0.2 * Math.cos((2 * Math.PI * (hour - 14)) / 24));
+      let asked = 0;
+      for (let i = 0; i < 3; i++) {
+        noises[i] = 0.9 * noises[i] + Math.sqrt(12 * (1 - 0.81)) * (random.quick() - 0.5);
+        asked += Math.max(0, Math.min(2, usual * (1 + 0.2 * noises[i])));
+      }
+      unmet += Math.max(0, asked - 5) / hours;
+    }
+    const { activity } = oneHost(5, "40%..80%", {}, 200);
+    expectMean(
+      Array.from(activity.unmet_cpu_core_s, (sum) => sum / (20 * DAY)),
+      unmet,
+    );
   });
 
   test("noise leaves the mean and has the stated coefficient of variation", () => {

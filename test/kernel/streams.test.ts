@@ -1,7 +1,7 @@
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../src/kernel/arrays.ts";
-import { nextInteger, Streams, streamKey } from "../../src/kernel/streams.ts";
+import { Streams, streamKey } from "../../src/kernel/streams.ts";
 
 function streamsOf(names: readonly string[], seed = "seed", replication = 0): Streams {
   const streams = new Streams(new StateArrays(), names);
@@ -50,15 +50,6 @@ describe("streams", () => {
       const expected = documentedGenerator(used[stream], "seed 7", 12);
       for (let i = 0; i < 1000; i++) expect(streams.uniform(stream)).toBe(expected.double());
     }
-  });
-
-  test("draw 32 bits as seedrandom's quick() does, less a half, and go on from there", () => {
-    const streams = streamsOf(["noise"], "seed 7", 12);
-    const expected = documentedGenerator("noise", "seed 7", 12);
-    const generator = streams.take(0);
-    for (let i = 0; i < 1000; i++) expect(nextInteger(generator) / 2 ** 32).toBe(expected.quick() - 0.5);
-    streams.putBack(0, generator);
-    expect(streams.uniform(0)).toBe(expected.double());
   });
 
   test("stay the same for ever", () => {

@@ -5,7 +5,9 @@
  * For a given number of events the estimates vary least when branches are as many as A sqrt(V / E): A how many such failures
  * there are, V the mean square of what a branch finds, E its events.
  */
+
 import type { Model } from "../../model/model.ts";
+import { STEP } from "../mechanisms/demand/profiles.ts";
 import type { Findings } from "./findings.ts";
 import { IN_MAINTENANCE, situationAfter, situationAmong, situationCount, UNDISTURBED } from "./situations.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
@@ -34,7 +36,7 @@ export const EVENTS_OF_A_COPY = 10;
 /** Events take twice as long with so many hosts, and so on: measured with 200; with 2,000 that all fail at once it is more. */
 const HOSTS = 100;
 /** Steps of an instance's demand that take as long as an event of a small site. */
-const DEMANDS = 400;
+const DEMANDS = 1000;
 /** Branches that what is known of a class in other situations stands for. */
 const PRIOR = 20;
 
@@ -48,7 +50,7 @@ export function timeOfEvents({ hosts }: Model): number {
 
 /** What running demand ahead takes in a history, in events of the model: it is hardly any itself. */
 export function eventsOfDemand(model: Model): number {
-  return (model.instances.length * model.horizon) / model.demandStep / DEMANDS / timeOfEvents(model);
+  return (model.instances.length * model.horizon) / STEP / DEMANDS / timeOfEvents(model);
 }
 
 /** Before anything is known: as many branches of each class while all is well. What follows a failure comes by itself. */

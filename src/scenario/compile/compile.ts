@@ -3,7 +3,6 @@
 import { infrastructureOf } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
-import { HOUR } from "../../text/units.ts";
 import type { Cluster as Given } from "../language/clusters.ts";
 import type { Scenario } from "../language/scenario.ts";
 import type { Resolved } from "../load/load.ts";
@@ -130,7 +129,6 @@ function assemble(compilation: Compilation, { name, scenario, record }: Resolved
     horizon: scenario.horizon,
     warmUp: scenario.warmUp,
     // Load follows the hours of the day.
-    demandStep: HOUR,
     causes: compilation.causes,
     domains: compilation.domains,
     hosts: compilation.hosts,

@@ -30,7 +30,6 @@ export interface TinyCluster {
   readonly hosts: readonly Partial<Host>[];
   readonly groups: readonly TinyGroup[];
   readonly rules?: readonly Rule[];
-  readonly demandStep?: number;
   readonly admission?: Partial<AdmissionPolicy>;
   readonly migration?: Partial<MigrationPolicy>;
   readonly rebalancing?: Partial<RebalancingPolicy>;
@@ -49,7 +48,6 @@ export function tinyModel(tiny: TinyCluster): Model {
     title: "Tiny",
     horizon: Infinity,
     warmUp: 0,
-    demandStep: tiny.demandStep ?? 3600,
     causes: [],
     domains: [],
     hosts: tiny.hosts.map((host, index) => ({

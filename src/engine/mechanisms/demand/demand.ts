@@ -1,5 +1,5 @@
 /**
- * What CPU instances ask for, and what they do not get. Demand is another every `model.demandStep` (forecast.ts); a host asked
+ * What CPU instances ask for, and what they do not get. Demand is another every hour (profiles.ts); a host asked
  * for more than it has divides what it has (cpu-contention.ts).
  *
  * Most hours change nothing but demand. A cluster rests through those in which no host will be overloaded and its rebalancer would
@@ -10,7 +10,8 @@ import { isRebalanced } from "../../../model/clusters.ts";
 import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import { grantCpu } from "./cpu-contention.ts";
-import { Forecast, STEPS_AT_ONCE } from "./forecast.ts";
+import { Forecast } from "./forecast.ts";
+import { STEP, STEPS_A_DAY } from "./profiles.ts";
 
 /** Cores by which sums of the same demands may differ. */
 const ROUNDING = 1e-9;
@@ -66,7 +67,7 @@ export class Demand {
     this.toldDemanded = arrays.float64(model.clusters.length);
     this.toldUnmet = arrays.float64(model.clusters.length);
     this.isResting = arrays.uint8(model.clusters.length);
-    this.demandedAt = arrays.float64(STEPS_AT_ONCE * model.clusters.length);
+    this.demandedAt = arrays.float64(STEPS_A_DAY * model.clusters.length);
     this.wasWoken = arrays.uint8(model.clusters.length);
     this.noLoads = new Float64Array(model.hosts.length);
     context.state.clusterChanged = (cluster) => this.wake(cluster);
@@ -79,12 +80,13 @@ export class Demand {
   /** To be called when the first instances have been placed: counts what they ask for and starts the clock. */
   start(): void {
     const { model, engine, state } = this.context;
+    this.forecast.start();
     for (let cluster = 0; cluster < model.clusters.length; cluster++) {
       if (!this.forecast.hasDemand(cluster)) continue;
       for (const instance of model.clusters[cluster].instances) {
         if (state.phase[instance] === RUNNING) this.forecast.move(instance, state.hostOf[instance], cluster);
       }
-      if (this.forecast.varies(cluster)) engine.queue.schedule(this.timer + cluster, model.demandStep);
+      if (this.forecast.varies(cluster)) engine.queue.schedule(this.timer + cluster, STEP);
       this.recompute(cluster);
     }
   }
@@ -122,10 +124,13 @@ export class Demand {
     const { forecast } = this;
     if (this.unmet[cluster] > 0 || !engine.queue.isPending(this.timer + cluster)) return;
     const hosts = this.hosts[cluster];
-    const cores = this.cores;
+    const { cores } = this;
+    const { lines } = forecast;
+    // What is imported would be fetched in each turn.
+    const steps = STEPS_A_DAY | 0;
     const next = forecast.steps[cluster] + 1;
     const first = forecast.stepOf(cluster) + 1;
-    const end = Math.min(STEPS_AT_ONCE, first + Math.floor(model.horizon / model.demandStep) - next);
+    const end = Math.min(STEPS_A_DAY, first + Math.floor(model.horizon / STEP) - next);
     let step = first;
     for (; step < end; step++) {
       let demanded = 0;
@@ -133,7 +138,7 @@ export class Demand {
       let squares = 0;
       for (let i = 0; i < hosts.length; i++) {
         const host = hosts[i];
-        const asked = forecast.ofHost(host, step);
+        const asked = lines[steps * host + step];
         const load = asked * perCore[i];
         demanded += asked;
         sum += load;
@@ -141,22 +146,22 @@ export class Demand {
         if (asked > cores[host]) squares += Infinity;
       }
       if (!(squares - (sum * sum) / count < count * deviation * deviation)) break;
-      this.demandedAt[STEPS_AT_ONCE * cluster + step] = demanded;
+      this.demandedAt[STEPS_A_DAY * cluster + step] = demanded;
     }
     if (step === first) return;
     this.isResting[cluster] = 1;
-    engine.queue.schedule(this.timer + cluster, (next + step - first) * model.demandStep);
+    engine.queue.schedule(this.timer + cluster, (next + step - first) * STEP);
   }
 
   /** If a cluster rests it does so no more, and its demand is that of now. */
   wake(cluster: number): void {
     this.wasWoken[cluster] = 1;
     if (this.isResting[cluster] === 0) return;
-    const { model, engine } = this.context;
+    const { engine } = this.context;
     const { forecast } = this;
     const before = forecast.steps[cluster];
     this.catchUp(cluster);
-    engine.queue.schedule(this.timer + cluster, (forecast.steps[cluster] + 1) * model.demandStep);
+    engine.queue.schedule(this.timer + cluster, (forecast.steps[cluster] + 1) * STEP);
     if (forecast.steps[cluster] === before) return;
     const step = forecast.stepOf(cluster);
     for (const host of this.hosts[cluster]) this.demandOn[host] = forecast.ofHost(host, step);
@@ -164,13 +169,13 @@ export class Demand {
 
   /** Tells of the steps that a cluster has rested through. */
   private catchUp(cluster: number): void {
-    const { model, engine } = this.context;
+    const { engine } = this.context;
     const { forecast } = this;
     this.isResting[cluster] = 0;
-    while ((forecast.steps[cluster] + 1) * model.demandStep < engine.queue.now) {
+    while ((forecast.steps[cluster] + 1) * STEP < engine.queue.now) {
       forecast.step(cluster);
-      this.demanded[cluster] = this.demandedAt[STEPS_AT_ONCE * cluster + forecast.stepOf(cluster)];
-      this.report(cluster, forecast.steps[cluster] * model.demandStep);
+      this.demanded[cluster] = this.demandedAt[STEPS_A_DAY * cluster + forecast.stepOf(cluster)];
+      this.report(cluster, forecast.steps[cluster] * STEP);
     }
   }
 
@@ -183,7 +188,7 @@ export class Demand {
       return;
     }
     this.catchUp(cluster);
-    engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * model.demandStep);
+    engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * STEP);
     this.recompute(cluster);
     // Where something happens in every hour, looking ahead would be in vain.
     if (!isRebalanced(own) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);

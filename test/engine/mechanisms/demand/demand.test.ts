@@ -54,13 +54,12 @@ describe("demand", () => {
       {
         hosts: [{}],
         groups: [{ count: 1, cpu: 10, demand: { mean: 0.5, noise: 0.1, correlation: 0.6 } }],
-        demandStep: 1,
       },
       [0],
     );
     const x: number[] = [];
     demand.start();
-    simulation.run(steps, () => x.push((demands(demand)[0] / 5 - 1) / 0.1));
+    simulation.run(steps * HOUR, () => x.push((demands(demand)[0] / 5 - 1) / 0.1));
     const mean = x.reduce((sum, value) => sum + value, 0) / steps;
     const variance = x.reduce((sum, value) => sum + value * value, 0) / steps;
     const product = x.slice(1).reduce((sum, value, i) => sum + value * x[i], 0) / (steps - 1);

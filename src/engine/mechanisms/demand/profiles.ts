@@ -1,0 +1,166 @@
+/**
+ * What each instance asks for in any hour, running or not: cpu * mean * (1 + daily * cos(2 pi (t - peak) / 24 h)) times its noise
+ * (noise.ts), at most its vCPUs. Nothing that happens changes that, so variants see the same demand.
+ *
+ * All demands are multiples of 2^-40 cores, whose sums are exact up to 8,192 cores: the load of a host does not depend on the order in
+ * which instances came and went, and hosts with the same instances tie.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { InstanceGroup } from "../../../model/instances.ts";
+import { cosineOfTurns } from "../../../numerics/elementary.ts";
+import type { Context } from "../context.ts";
+import { GRAIN, RING, recordOf } from "./noise.ts";
+
+/** Time between changes of demand, s; and how many of them a day has. */
+export const STEP = 3600;
+export const STEPS_A_DAY = 24;
+
+// What modules export and import is no constant to the compiler, and is fetched and checked in each turn of a loop.
+const STEPS = STEPS_A_DAY;
+const MASK = RING - 1;
+
+/** A record of noise is followed by its first day once more, so that no day is cut in two. */
+const RECORD = RING + STEPS;
+/** More than any index: what is masked by it need not be checked for overflow. */
+const SMALL = 0xfffffff;
+
+/** Cores. */
+const EXACT = 2 ** -40;
+
+export class Profiles {
+  private readonly context: Context;
+  /** Records of noise one after the other. */
+  private readonly noise: Float32Array;
+  /** By group: where its record begins; its vCPUs; 1 if noise can take it beyond them; for each step of a day, cores without noise. */
+  private readonly record: Int32Array;
+  private readonly most: Float64Array;
+  private readonly isCapped: Uint8Array;
+  private readonly usual: Float64Array;
+  /** By instance: its group; its stream, if it has noise; its place in the ring at time 0. */
+  private readonly group: Int32Array;
+  private readonly stream: Int32Array;
+  private readonly place: Int32Array;
+  /** Of the instances being added up: where their day begins in `noise`, and in `usual`. */
+  private readonly noiseAt: Int32Array;
+  private readonly usualAt: Int32Array;
+
+  constructor(context: Context) {
+    this.context = context;
+    const { model, engine } = context;
+    const { groups, instances } = model;
+    const records = groups.map(({ demand }) => recordOf(demand));
+    const different = [...new Set(records)];
+    this.noise = new Float32Array(different.length * RECORD);
+    different.forEach(({ factors }, index) => {
+      this.noise.set(factors, index * RECORD);
+      this.noise.set(factors.subarray(0, STEPS), index * RECORD + RING);
+    });
+    const days = groups.map(usualDay);
+    this.record = Int32Array.from(records, (record) => different.indexOf(record) * RECORD);
+    this.most = Float64Array.from(groups, ({ cpu }) => rounded(cpu, EXACT));
+    this.isCapped = Uint8Array.from(days, (day, group) =>
+      Math.max(...day) * records[group].loudest > this.most[group] ? 1 : 0,
+    );
+    this.usual = Float64Array.from(days.flat());
+    this.group = Int32Array.from(instances, ({ group }) => group);
+    this.stream = Int32Array.from(instances, ({ name, group }) =>
+      groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
+    );
+    // It never changes after a mark.
+    this.place = engine.arrays.journal(instances.length).int32();
+    this.noiseAt = new Int32Array(instances.length);
+    this.usualAt = new Int32Array(instances.length);
+  }
+
+  /** Draws the places for a replication. */
+  start(): void {
+    const { streams } = this.context.engine;
+    this.stream.forEach((stream, instance) => {
+      if (stream !== NONE) this.place[instance] = Math.floor(RING * streams.uniform(stream));
+    });
+  }
+
+  /** Cores that an instance asks for in a step, counted from time 0. */
+  at(instance: number, step: number): number {
+    const group = this.group[instance];
+    const asked = this.usual[STEPS * group + (step % STEPS)] * this.noise[this.placeOf(instance, step)];
+    return Math.min(asked, this.most[group]);
+  }
+
+  /** Adds what an instance asks for in the rest of a day, from a step on, to the day's line that begins at `line` of `sums`; or takes it away. */
+  addRest(instance: number, step: number, sign: 1 | -1, sums: Float64Array, line: number): void {
+    const noise = this.noise;
+    const usual = this.usual;
+    const group = this.group[instance];
+    const most = this.most[group];
+    for (let hour = step % STEPS, at = this.placeOf(instance, step); hour < STEPS; hour++, at++) {
+      const asked = usual[STEPS * group + hour] * noise[at];
+      sums[line + hour] += sign * Math.min(asked, most);
+    }
+  }
+
+  /**
+   * Sets such a line to what the first `count` of the instances ask for together in the day that begins with a step. Much of a quiet year
+   * is spent here: with the sums of six hours in registers it takes half as long as by `addRest`.
+   */
+  sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, line: number): void {
+    const noise = this.noise;
+    const usual = this.usual;
+    const noiseAt = this.noiseAt;
+    const usualAt = this.usualAt;
+    let plain = 0;
+    for (let i = 0; i < count; i++) {
+      const group = this.group[instances[i]];
+      if (this.isCapped[group] === 1) continue;
+      noiseAt[plain] = this.placeOf(instances[i], step);
+      usualAt[plain++] = STEPS * group;
+    }
+    for (let hour = 0; hour < STEPS; hour += 6) {
+      let a = 0;
+      let b = 0;
+      let c = 0;
+      let d = 0;
+      let e = 0;
+      let f = 0;
+      for (let i = 0; i < plain; i++) {
+        const n = (noiseAt[i] + hour) & SMALL;
+        const u = (usualAt[i] + hour) & SMALL;
+        a += usual[u] * noise[n];
+        b += usual[u + 1] * noise[n + 1];
+        c += usual[u + 2] * noise[n + 2];
+        d += usual[u + 3] * noise[n + 3];
+        e += usual[u + 4] * noise[n + 4];
+        f += usual[u + 5] * noise[n + 5];
+      }
+      const at = line + hour;
+      sums[at] = a;
+      sums[at + 1] = b;
+      sums[at + 2] = c;
+      sums[at + 3] = d;
+      sums[at + 4] = e;
+      sums[at + 5] = f;
+    }
+    for (let i = 0; plain < count && i < count; i++) {
+      if (this.isCapped[this.group[instances[i]]] === 1) this.addRest(instances[i], step, 1, sums, line);
+    }
+  }
+
+  private placeOf(instance: number, step: number): number {
+    return this.record[this.group[instance]] + ((this.place[instance] + step) & MASK);
+  }
+}
+
+/** Cores without noise in each step of a day; so coarse that they are exact with it too. */
+function usualDay({ cpu, demand }: InstanceGroup): number[] {
+  return Array.from({ length: STEPS }, (_, step) => {
+    const curve = cosineOfTurns((step - demand.peak / STEP) / STEPS);
+    return rounded(
+      cpu * demand.mean * Math.max(0, 1 + demand.daily * curve),
+      demand.noise > 0 ? EXACT / GRAIN : EXACT,
+    );
+  });
+}
+
+function rounded(cores: number, unit: number): number {
+  return unit * Math.round(cores / unit);
+}
