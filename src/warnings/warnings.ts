@@ -6,7 +6,7 @@ import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
 import type { Finding } from "../scenario/language/given.ts";
-import { type Problem, scenarioError } from "../scenario/load/problems.ts";
+import { located, type Problem } from "../scenario/load/problems.ts";
 import { managementOnItself, memoryAfterALoss, rulesAfterALoss } from "./after-a-loss.ts";
 import { copiesTogether } from "./copies-together.ts";
 import { idleDomains } from "./idle.ts";
@@ -41,7 +41,7 @@ export function warningsOn(resolved: Resolved, model: Model): readonly Problem[]
     ...recordOnTop(resolved, model),
     ...(resolved.record?.log.notes ?? []).map((message) => ({ path: ["script"], message })),
   ];
-  return scenarioError(resolved.source, findings).problems;
+  return located(resolved.source, findings);
 }
 
 /** Recorded outages that are played among others, which happen at random. */

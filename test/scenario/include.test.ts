@@ -106,6 +106,23 @@ describe("a problem is told where it is written", () => {
     ]);
   });
 
+  test.each([
+    ["cpu: 2", "cpu: hunter2", /web\.cpu: "…" is not a number$/],
+    ["cpu: 2", 'cpu: "a\\"hunter2\\nb"', /"…" is not a number$/],
+    ["cpu: 2", `cpu: ${"hunter2".repeat(99)}`, /"…" is not a number$/],
+    ["cpu: 2", "hunter2: hunter2", /instances\.web: unknown key/],
+    ["cpu: 2", "cores: hunter2", /web: .*cpu/],
+    ["cpu: 2", "cpu: [hunter2, {a: hunter2}]", /web\.cpu: /],
+    ["cpu: 2", "in: {hunter2: 1}", /web\.in: .*"…"/],
+    ["cpu: 2", "start: {hunter2: 1}", /a map of … is no time/],
+    ["of web", "of hunter2", /"…"/],
+    [" of web", " hunter2", /needs: /],
+  ])("in the included file without what is wrong there: case %#", (right, wrong, said) => {
+    const message = messageOf(() => compile(over("", ESTATE.replace(right, wrong))));
+    expect(message).toMatch(said);
+    expect(message).not.toContain("hunter2");
+  });
+
   test("what only shows when it is put together, and warnings", () => {
     expect(messageOf(() => compile(over("", ESTATE.replace("of web", "of wbe"))))).toMatch(
       /^site\/estate\.yaml:12:16 [^\n]*$/,

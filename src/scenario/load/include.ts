@@ -1,7 +1,7 @@
 /** `include: estate.yaml`: a scenario that lies under this one. What both name is one thing, and this one has the last word. */
 import { scenario } from "../language/scenario.ts";
 import { isMap, type Path, type RawMap, valueAt } from "../paths.ts";
-import { ScenarioError, type Source, scenarioError } from "./problems.ts";
+import { located, ScenarioError, type Source, scenarioError } from "./problems.ts";
 
 /** What a file holds, and what is needed to point into it. */
 export interface Parsed {
@@ -45,16 +45,14 @@ function scenarioIn(source: Source, name: string, parse: (fileName: string) => P
   const file = { ...parsed.file, isIncluded: true };
   const stranger = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
   if (stranger !== undefined) {
-    const [{ line, column }] = scenarioError(file, [{ path: [stranger], message: "", atKey: true }]).problems;
+    const [{ line, column }] = located(file, [{ path: [stranger], message: "", atKey: true }]);
     throw refused(`no scenario has the key at ${file.fileName}:${line}:${column}`);
   }
   const nested = ["include", "variants"].filter((key) => Object.hasOwn(data, key));
   const message = `an included file has none: write it in ${source.fileName}`;
   if (nested.length === 0) return { file, data };
-  throw scenarioError(
-    file,
-    nested.map((key) => ({ path: [key], message, atKey: true })),
-  );
+  const findings = nested.map((key) => ({ path: [key], message, atKey: true }));
+  throw new ScenarioError(located(file, findings));
 }
 
 /** How much of a path is written. */

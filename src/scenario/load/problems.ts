@@ -17,6 +17,7 @@ import {
 import { bytesOf, shortened } from "../../text/visible.ts";
 import type { Finding } from "../language/given.ts";
 import { type Path, pathText } from "../paths.ts";
+import { unquoted } from "./unquoted.ts";
 
 /** A problem with its position, 1-based. */
 export interface Problem {
@@ -100,12 +101,18 @@ function inOrder(a: Problem, b: Problem): number {
   return Number(a.included ?? false) - Number(b.included ?? false) || a.line - b.line || a.column - b.column;
 }
 
-/** Findings with positions, in the order of the file. */
+/** Findings with positions, in the order of the file; of an included file they repeat nothing that is wrong. */
 export function scenarioError(source: Source, findings: readonly Finding[]): ScenarioError {
-  const problems = findings.map((finding) => placed(source, finding));
-  problems.sort(inOrder);
-  const unique = [...new Map(problems.map((problem) => [printed(problem), problem])).values()];
-  return new ScenarioError(unique);
+  return new ScenarioError(eachOnce(findings.map((finding) => placed(source, finding, true))));
+}
+
+/** The same as they are, for warnings and for what has no word of the file. */
+export function located(source: Source, findings: readonly Finding[]): Problem[] {
+  return eachOnce(findings.map((finding) => placed(source, finding)));
+}
+
+function eachOnce(problems: Problem[]): Problem[] {
+  return [...new Map(problems.sort(inOrder).map((problem) => [printed(problem), problem])).values()];
 }
 
 /** What the YAML parser says to programmers, for whoever writes a scenario. */
@@ -121,7 +128,8 @@ export function syntaxError(source: Source): ScenarioError | undefined {
   const { pos, message, code } = first;
   const isList = source.text.endsWith(" of [", pos[0] + 1);
   const remedy = isList ? "of several write 1 of feed + battery, without [ ]" : YAML_REMEDIES[code];
-  return errorAt(source, pos[0], remedy ?? shortened(message, MESSAGE_MAX));
+  // Behind a colon the parser repeats the text, to the end of the line.
+  return errorAt(source, pos[0], remedy ?? shortened(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX));
 }
 
 /** A problem at an offset of the text. */
@@ -148,28 +156,38 @@ function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: n
 }
 
 /** A finding with its position. */
-export function placed(source: Source, { path: found, message, atKey }: Finding): Problem {
+export function placed(
+  source: Source,
+  { path: found, message, atKey = false }: Finding,
+  isError = false,
+): Problem {
   const path = source.writtenAt?.(found) ?? found;
   const written = source.includedAt?.(path) ?? source;
-  const spot = spotOf(written, path, atKey ?? false);
+  const spot = spotOf(written, path, atKey);
   const quote = written.isIncluded ? undefined : quoteOf(written, spot);
+  const isHidden = isError && written.isIncluded;
+  const isKeyWrong = atKey || (spot.value !== undefined && message.includes(`"${path.at(-1)}"`));
   const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";
   return {
     file: written.fileName,
     ...positionOf(written, startOf(spot.wrong ?? written.document.contents) ?? 0),
-    path: pathText(path),
-    message: shortened(message, WHOLE_MAX),
+    path: pathText(isHidden && isKeyWrong ? path.slice(0, -1) : path),
+    message: shortened(
+      isHidden ? unquoted(message, [spot.value, isKeyWrong && (spot.key ?? spot.wrong)]) : message,
+      WHOLE_MAX,
+    ),
     ...(isElsewhere && { variant }),
     ...(written.isIncluded && { included: true }),
     ...(quote && { quote }),
   };
 }
 
-/** Nodes of YAML: what is wrong, nothing if it is the whole file; and its key, if it is the value of one. */
+/** Nodes of YAML: what is wrong, nothing if it is the whole file; its key, if it is the value of one; and the value that it is about, unless that is a block. */
 interface Spot {
   readonly wrong?: unknown;
   readonly key?: unknown;
+  readonly value?: unknown;
 }
 
 /** Where a path is in the text; where it ends early (a key is missing), the key of what should hold it. */
@@ -184,9 +202,9 @@ function spotOf({ document }: Source, path: Path, atKey: boolean): Spot {
   // A list or map starts on a line of its own, and YAML makes a missing value null: the key says more.
   const isBlock = (isYamlMap(node) || isSeq(node)) && node.flow !== true;
   const isEmpty = startOf(node) === undefined || (isScalar(node) && node.value === null);
-  return atKey || isBlock || isEmpty || key === undefined || key === node
-    ? { wrong: key }
-    : { wrong: node, key };
+  const value = isBlock && !atKey ? undefined : node;
+  const isKey = atKey || isBlock || isEmpty || key === undefined || key === node;
+  return isKey ? { wrong: key, value } : { wrong: node, key, value };
 }
 
 /** Characters of a key and of a value that are quoted, so that both fit 80 columns. */

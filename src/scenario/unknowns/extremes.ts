@@ -23,7 +23,7 @@ export function checkExtremes({ ranges, asWritten }: Resolved, check: (world: Re
         const problems = error.problems.map((problem) => {
           const near = ranges.find(({ input }) => input.startsWith(problem.path));
           const end =
-            near === undefined
+            near === undefined || problem.included
               ? "a range goes beyond its ends"
               : `${near.text} can be ${valueIn(near, levelOf(near.input), 3)}`;
           return {
