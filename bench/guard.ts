@@ -59,6 +59,13 @@ for (const [platform, hosts] of [
   );
 }
 
+const apart = (hosts: number) => site("openstack", { hosts, vms: 6 * hosts, days: 30, apart: 12 });
+check(
+  "an event with anti-affinity, 2048 hosts against 16",
+  timesAsLong(3, events(apart(2048)), events(apart(16), 100)),
+  3,
+);
+
 check("setting up a host, of 4000 against 500", timesAsLong(1, settingUp(4000), settingUp(500)), 1.5);
 
 for (const [name, text] of [
@@ -74,5 +81,10 @@ for (const [name, text] of [
   check(`share of explaining outages, ${name}`, explaining, 0.2);
   check(`share of copies for branches, ${name}`, copying, 0.1);
 }
+
+const crowds = events(scenario("google-cluster-year"), 20);
+crowds(0);
+const [explaining] = await sharesOf(() => crowds(1), [/blame\.js/]);
+check("share of explaining outages, 2000 hosts at once", explaining, 0.2);
 
 printTable("what must not become slow again", [["what", "ratio", "mark", ""], ...rows]);

@@ -25,14 +25,17 @@ interface Size {
   readonly hosts: number;
   readonly vms: number;
   readonly days: number;
+  /** VMs are in groups of so many, which should be on different hosts. */
+  readonly apart?: number;
 }
 
 /** Clusters alike. All hosts are patched once a month, so that each has as much to do, however many there are. */
-export function site(platform: string, { clusters = 1, hosts, vms, days }: Size): string {
+export function site(platform: string, { clusters = 1, hosts, vms, days, apart }: Size): string {
   const each = (line: (name: string) => string) =>
     Array.from({ length: clusters }, (_, i) => `  ${line(`c${i}`)}`).join("\n");
   const servers = `{host: {count: ${hosts}, cpu: 64, memory: 512GiB, network: 25Gbps, in: rack}}`;
-  const instances = `{vm: {count: ${vms}, cpu: 4, memory: 16GB}}`;
+  const group = `{count: ${apart ?? vms}, cpu: 4, memory: 16GB${apart === undefined ? "" : ", spread: host"}}`;
+  const instances = `{${Array.from({ length: vms / (apart ?? vms) }, (_, i) => `vm${i || ""}: ${group}`).join(", ")}}`;
   return `
 horizon: ${days}d
 domains: {rack: {count: ${Math.max(4, Math.ceil(hosts / 16))}}}

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import type { ContingencyBatch, ContingencyTask } from "../../../workers/contingency-task.ts";
 import type { Model } from "../../model/model.ts";
+import { closing } from "../../results/closing.ts";
 import { completeFolder } from "../../results/folder/checksums.ts";
 import { Output } from "../../results/folder/output.ts";
 import { writeScenario } from "../../results/run-folder.ts";
 import { CONTINGENCIES } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
-import { closing } from "../parts/job.ts";
 import { BatchSize } from "../replicate/batch-size.ts";
 import { inOrder } from "../replicate/in-order.ts";
 import { ContingencyError, ContingencyPool } from "../replicate/pool.ts";

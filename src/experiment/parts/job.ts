@@ -1,7 +1,9 @@
 /** The work of `run`, `compare` or `sweep` in its folder, which is left with a whole result, or with parts to go on from. */
+
 import { readdirSync } from "node:fs";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { formatCount } from "../../format/format.ts";
+import { closing } from "../../results/closing.ts";
 import { Output } from "../../results/folder/output.ts";
 import { PART_NAME } from "../../results/folder/part-file.ts";
 import { codeOf, onDisk, ResultsError } from "../../results/results-error.ts";
@@ -101,18 +103,6 @@ export class Job {
 export function shareOf({ number, of }: Share, all: number): { first: number; count: number } {
   const first = Math.floor(((number - 1) * all) / of);
   return { first, count: Math.floor((number * all) / of) - first };
-}
-
-/** Closes something when the work is over, however it ends; of two errors the first is told. */
-export async function closing<T>(thing: { close(): void }, work: () => Promise<T>): Promise<T> {
-  const done = await work().catch((error) => {
-    try {
-      thing.close();
-    } catch {}
-    throw error;
-  });
-  thing.close();
-  return done;
 }
 
 /** Those of another run go as its result does; without one they are all there is of that work, and somebody has to say so. */

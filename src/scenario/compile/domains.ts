@@ -7,10 +7,10 @@ import { NO_PLACE, type Places } from "../language/places.ts";
 import type { Reference } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
-import { grouped } from "./grouped.ts";
 import { checkDepth } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
 import { hostsCalled, numberOf, type ToldHost } from "./per.ts";
+import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
 
@@ -40,7 +40,7 @@ export function addDomains(compilation: Compilation): void {
       taken.add(member.name);
     }
   // A kind stands for all of it, unless some are called so.
-  for (const [kind, alike] of grouped(domains, ({ level }) => level))
+  for (const [kind, alike] of positionsBy(domains, ({ level }) => level))
     if (!names.has(kind, ["domain"])) names.add("domain", kind, alike);
   for (const one of declared) place(compilation, one);
   for (const one of declared) addNeeds(compilation, one);

@@ -5,10 +5,10 @@ import { YEAR } from "../../text/units.ts";
 import type { Reference } from "../language/reference.ts";
 import type { Service as Given } from "../language/services.ts";
 import type { Compilation } from "./compilation.ts";
-import { grouped } from "./grouped.ts";
 import { singleServices } from "./groups.ts";
 import { checkDepth } from "./limits.ts";
 import type { Names, PartKind } from "./names.ts";
+import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
 
@@ -37,7 +37,7 @@ export function addServices(compilation: Compilation): void {
   const { names } = compilation;
   const all = singles(compilation);
   for (const [i, { name }] of all.entries()) names.add("service", name, [i]);
-  for (const [key, alike] of grouped(all, (one) => one.key)) names.add("service", key, alike);
+  for (const [key, alike] of positionsBy(all, (one) => one.key)) names.add("service", key, alike);
   const voters = all.flatMap((service) =>
     Object.entries(service.given.quorum ?? {}).map(([called, given]) => ({ service, called, given })),
   );

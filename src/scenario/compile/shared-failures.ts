@@ -7,7 +7,7 @@ import type { SharedFailures } from "../language/hits.ts";
 import type { Path } from "../paths.ts";
 import { type Compilation, NEVER, type ProcessGroup } from "./compilation.ts";
 import { allAround, checkPlaced, isCalled } from "./domains.ts";
-import { grouped } from "./grouped.ts";
+import { positionsBy } from "./positions-by.ts";
 
 type SharedGroup = ProcessGroup & { readonly hits: SharedFailures };
 
@@ -177,7 +177,7 @@ function groupsOf(
   checkPlaced(compilation, first, among, at, "members");
   if (torn > 0) compilation.report(at, `${torn} of ${placesOf.length} members are in several of ${among}`);
   if (placesOf.some((places) => places.length !== 1)) return [];
-  return [...grouped(placesOf, ([place]) => place)].map(([place, members]) => ({
+  return [...positionsBy(placesOf, ([place]) => place)].map(([place, members]) => ({
     processes: members.map((i) => processes[i]),
     called: (kind) => `${all} ${kind} in ${domains[place].name}`,
   }));

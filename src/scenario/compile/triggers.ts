@@ -5,7 +5,7 @@ import type { Name } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { around, nearOnes } from "./domains.ts";
-import { grouped } from "./grouped.ts";
+import { positionsBy } from "./positions-by.ts";
 import { ownersOf } from "./shared-failures.ts";
 
 /** Adds common causes for each; those that a change sets off are its mistakes. Failure processes must be complete. */
@@ -30,7 +30,7 @@ export function addTriggers(compilation: Compilation): void {
         : [...found.indices, ...ownOf[i]],
     );
     // Those that the same things set off fail together.
-    const groups = [...grouped(subjectsOf, String).values()];
+    const groups = [...positionsBy(subjectsOf, String).values()];
     for (const group of groups) {
       const subjects = subjectsOf[group[0]];
       const which =

@@ -1,6 +1,6 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
 import type { Written } from "../../model/unknowns.ts";
-import { grouped } from "../compile/grouped.ts";
+import { positionsBy } from "../compile/positions-by.ts";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
 import { managementOf } from "../language/management.ts";
 import { type Scenario, scenario as scenarioType } from "../language/scenario.ts";
@@ -138,7 +138,7 @@ export function writtenIn(text: string, fileName: string): Parsed {
 
 /** Values of one section together, in the order in which the sections were read first. */
 function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
-  return [...grouped(values, ({ section }) => section).values()].flatMap((indices) =>
+  return [...positionsBy(values, ({ section }) => section).values()].flatMap((indices) =>
     indices.map((i) => values[i]),
   );
 }
