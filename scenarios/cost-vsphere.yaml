@@ -7,9 +7,9 @@
 # 1,233 kUSD, most of it staff and licences; what the downtime costs is small beside them.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99634 % (99.99628 to 99.99641 %)
-#   worker-capacity: available 99.99273 % (99.99264 to 99.99281 %)
-#   management-plane: available 99.99548 % (99.99539 to 99.99558 %)
+#   kubernetes-api: available 99.99633 % (99.99619 to 99.99648 %)
+#   worker-capacity: available 99.99269 % (99.99253 to 99.99289 %)
+#   management-plane: available 99.99550 % (99.99530 to 99.99568 %)
 title: Three years of twenty hosts on VMware vSphere
 horizon: 3y
 domains:

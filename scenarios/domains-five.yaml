@@ -10,9 +10,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.9999822 % (99.9999816 to 99.9999827 %)
-#   five-members: available 99.9999999855 % (99.9999999847 to 99.9999999863 %)
-#   storage: available 99.9999999529 % (99.9999999511 to 99.9999999546 %)
+#   three-members: available 99.9999822 % (99.9999816 to 99.9999828 %)
+#   five-members: available 99.9999999856 % (99.9999999848 to 99.9999999863 %)
+#   storage: available 99.9999999530 % (99.9999999512 to 99.9999999547 %)
 title: Majorities over five failure domains
 horizon: 50y
 domains:

@@ -8,7 +8,7 @@
 # Nobody notices the update.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999997 % (99.99999979 to 100.00000000 %)
+#   kubernetes-api: available 99.99999994 % (99.99999959 to 100.00000000 %)
 #   every-worker: available, no outage seen (98.5 to 100.0 %)
 #   worker-capacity: available, no outage seen (98.5 to 100.0 %)
 title: Firmware update with shared storage

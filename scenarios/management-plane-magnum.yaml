@@ -9,16 +9,16 @@
 # Masakari restarts through Nova. So a cluster suffers from the controllers only where a server dies meanwhile.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.97436 % (99.97404 to 99.97468 %)
-#     infrastructure alone 99.9999218 % (99.9999204 to 99.9999232 %)
-#   magnum: available 99.97436 % (99.97404 to 99.97468 %)
-#     infrastructure alone 99.9999218 % (99.9999204 to 99.9999232 %)
-#   a-etcd: available 99.9999597 % (99.9999589 to 99.9999606 %)
-#   b-etcd: available 99.9999597 % (99.9999589 to 99.9999606 %)
-#   a-api: available 99.9999585 % (99.9999574 to 99.9999594 %)
-#   b-api: available 99.9999550 % (99.9999540 to 99.9999560 %)
-#   a-workload: available 99.999791 % (99.999781 to 99.999801 %)
-#   all-apis: available 99.9999514 % (99.9999503 to 99.9999523 %)
+#   nova: available 99.97459 % (99.97420 to 99.97499 %)
+#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999220 %)
+#   magnum: available 99.97459 % (99.97420 to 99.97499 %)
+#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999220 %)
+#   a-etcd: available 99.9999576 % (99.9999558 to 99.9999593 %)
+#   b-etcd: available 99.9999573 % (99.9999552 to 99.9999591 %)
+#   a-api: available 99.9999566 % (99.9999548 to 99.9999584 %)
+#   b-api: available 99.9999530 % (99.9999509 to 99.9999548 %)
+#   a-workload: available 99.999786 % (99.999777 to 99.999795 %)
+#   all-apis: available 99.9999492 % (99.9999469 to 99.9999511 %)
 title: Magnum over Kubernetes clusters on OpenStack
 domains:
   rack: {count: 3}

@@ -10,13 +10,13 @@
 # larger than any of its clusters, and its availability is that of one VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.9711 % (99.9704 to 99.9718 %)
-#     infrastructure alone 99.9964 % (99.9953 to 99.9966 %)
-#   provisioning: available 99.9711 % (99.9704 to 99.9718 %)
-#     infrastructure alone 99.9964 % (99.9953 to 99.9966 %)
-#   guest-api: available 99.99696 % (99.99687 to 99.99705 %)
-#   guest-workload: available 99.99678 % (99.99668 to 99.99687 %)
-#   work-b-vms: available 99.99595 % (99.99588 to 99.99601 %)
+#   vcenter: available 99.9710 % (99.9703 to 99.9716 %)
+#     infrastructure alone 99.9965 % (99.9956 to 99.9966 %)
+#   provisioning: available 99.9710 % (99.9703 to 99.9716 %)
+#     infrastructure alone 99.9965 % (99.9956 to 99.9966 %)
+#   guest-api: available 99.99698 % (99.99689 to 99.99707 %)
+#   guest-workload: available 99.99676 % (99.99665 to 99.99687 %)
+#   work-b-vms: available 99.99598 % (99.99589 to 99.99606 %)
 title: vCenter and Supervisor over three clusters, in one of them
 domains:
   array: {count: 3}

@@ -11,7 +11,7 @@
 # as long as one of three pods and two of three nodes are left.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.99999061 % (99.99999035 to 99.99999086 %)
+#   harvester-control-plane: available 99.99999063 % (99.99999037 to 99.99999088 %)
 #   rancher-etcd: available 99.9999752 % (99.9999745 to 99.9999756 %)
 #   rancher: available 99.9999752 % (99.9999745 to 99.9999756 %)
 #   guest-api: available 99.9999806 % (99.9999798 to 99.9999812 %)

@@ -13,10 +13,10 @@
 # where the layer below was back after two.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.99999485 % (99.99999462 to 99.99999506 %)
-#   platform-etcd: available 99.99700 % (99.99686 to 99.99713 %)
-#   tenant-etcd: available 99.99692 % (99.99677 to 99.99706 %)
-#   application: available 99.99646 % (99.99631 to 99.99660 %)
+#   servers: available 99.99999485 % (99.99999464 to 99.99999505 %)
+#   platform-etcd: available 99.99696 % (99.99681 to 99.99710 %)
+#   tenant-etcd: available 99.99687 % (99.99672 to 99.99701 %)
+#   application: available 99.99640 % (99.99625 to 99.99655 %)
 title: Pods on VMs on VMs on servers
 domains:
   rack: {count: 3}

@@ -7,9 +7,9 @@
 # The databases hang whenever the logs have taken all there is: hours a year.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.8844 % (99.8828 to 99.8857 %)
+#   database: available 99.8844 % (99.8827 to 99.8857 %)
 #   worker-capacity: available 99.8757 % (99.8741 to 99.8769 %)
-#   logging: available 99.8713 % (99.8697 to 99.8725 %)
+#   logging: available 99.8712 % (99.8697 to 99.8724 %)
 title: No storage tiering
 domains:
   datastore:

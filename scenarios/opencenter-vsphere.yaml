@@ -10,12 +10,12 @@
 # `quorate explain` tells for every number whether it is set here, a default of vSphere, or an assumption.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.9542 % (99.9530 to 99.9555 %)
-#     infrastructure alone 99.99785 % (99.99778 to 99.99791 %)
-#   worker-capacity: available 99.9496 % (99.9481 to 99.9510 %)
-#     infrastructure alone 99.99373 % (99.99365 to 99.99381 %)
-#   management-plane: available 99.99579 % (99.99570 to 99.99589 %)
-#     infrastructure alone 99.99700 % (99.99693 to 99.99708 %)
+#   kubernetes-api: available 99.9552 % (99.9535 to 99.9569 %)
+#     infrastructure alone 99.99782 % (99.99773 to 99.99790 %)
+#   worker-capacity: available 99.9476 % (99.9453 to 99.9499 %)
+#     infrastructure alone 99.99366 % (99.99351 to 99.99378 %)
+#   management-plane: available 99.99580 % (99.99568 to 99.99592 %)
+#     infrastructure alone 99.99699 % (99.99687 to 99.99710 %)
 title: openCenter reference architecture on vSphere
 # Some five years between feed failures, an hour to a working day to repair: an assumption to be replaced by the
 # site's own record.

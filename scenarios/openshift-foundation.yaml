@@ -10,8 +10,8 @@
 # set to that of pods.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999914 % (99.9999900 to 99.9999925 %)
-#   hosted-control-plane: available 99.9999921 % (99.9999909 to 99.9999931 %)
+#   foundation-management: available 99.9999913 % (99.9999899 to 99.9999924 %)
+#   hosted-control-plane: available 99.9999922 % (99.9999909 to 99.9999932 %)
 #   database: available 99.999999935 % (99.999999928 to 99.999999941 %)
 #   application-capacity: available 99.9999980 % (99.9999968 to 99.9999988 %)
 title: OpenShift Virtualization, foundation cluster and workloads over two domains

@@ -7,9 +7,9 @@
 # The databases are away for minutes a year, nearly forty times less; the logs as long as before.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.99698 % (99.99685 to 99.99711 %)
-#   worker-capacity: available 99.99674 % (99.99661 to 99.99685 %)
-#   logging: available 99.8887 % (99.8847 to 99.8929 %)
+#   database: available 99.99699 % (99.99694 to 99.99704 %)
+#   worker-capacity: available 99.996748 % (99.996706 to 99.996799 %)
+#   logging: available 99.8863 % (99.8847 to 99.8880 %)
 title: Storage tiering
 # NVMe for the databases, bulk disks for the logs. Logs still fill their own datastore.
 domains:

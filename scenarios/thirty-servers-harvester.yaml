@@ -10,15 +10,15 @@
 # volumes with a replica on it for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99627 % (99.99606 to 99.99642 %)
-#   staging-api: available 99.99655 % (99.99639 to 99.99669 %)
-#   prod-api: available 99.99689 % (99.99674 to 99.99703 %)
-#   ml-api: available 99.99647 % (99.99630 to 99.99662 %)
-#   data-api: available 99.99652 % (99.99636 to 99.99667 %)
-#   prod-workers: available 99.99668 % (99.99653 to 99.99682 %)
-#   ml-workers: available 99.99588 % (99.99566 to 99.99604 %)
-#   data-workers: available 99.99613 % (99.99593 to 99.99629 %)
-#   management-plane: available 99.99998845 % (99.99998816 to 99.99998875 %)
+#   dev-api: available 99.99626 % (99.99605 to 99.99641 %)
+#   staging-api: available 99.99654 % (99.99638 to 99.99668 %)
+#   prod-api: available 99.99688 % (99.99673 to 99.99702 %)
+#   ml-api: available 99.99646 % (99.99629 to 99.99661 %)
+#   data-api: available 99.99651 % (99.99635 to 99.99666 %)
+#   prod-workers: available 99.99667 % (99.99652 to 99.99681 %)
+#   ml-workers: available 99.99587 % (99.99565 to 99.99603 %)
+#   data-workers: available 99.99612 % (99.99593 to 99.99628 %)
+#   management-plane: available 99.99998844 % (99.99998814 to 99.99998873 %)
 title: Thirty servers, five clusters, on Harvester
 domains:
   feed: {count: 2}

@@ -9,16 +9,16 @@
 # and balancing go on by themselves.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99537 % (99.99523 to 99.99550 %)
-#   staging-api: available 99.99576 % (99.99565 to 99.99587 %)
-#   prod-api: available 99.99612 % (99.99599 to 99.99624 %)
-#   ml-api: available 99.99570 % (99.99557 to 99.99584 %)
-#   data-api: available 99.99574 % (99.99562 to 99.99587 %)
-#   prod-workers: available 99.99506 % (99.99494 to 99.99518 %)
-#   ml-workers: available 99.99365 % (99.99352 to 99.99378 %)
-#   data-workers: available 99.99388 % (99.99375 to 99.99400 %)
-#   supervisor: available 99.99511 % (99.99498 to 99.99524 %)
-#   management-plane: available 99.99560 % (99.99548 to 99.99571 %)
+#   dev-api: available 99.99537 % (99.99515 to 99.99551 %)
+#   staging-api: available 99.99582 % (99.99571 to 99.99592 %)
+#   prod-api: available 99.99614 % (99.99602 to 99.99625 %)
+#   ml-api: available 99.99576 % (99.99565 to 99.99586 %)
+#   data-api: available 99.99582 % (99.99570 to 99.99593 %)
+#   prod-workers: available 99.99504 % (99.99492 to 99.99515 %)
+#   ml-workers: available 99.99373 % (99.99362 to 99.99384 %)
+#   data-workers: available 99.99395 % (99.99384 to 99.99406 %)
+#   supervisor: available 99.99502 % (99.99484 to 99.99517 %)
+#   management-plane: available 99.99550 % (99.99534 to 99.99563 %)
 title: Thirty servers, five clusters, on vSphere
 domains:
   feed: {count: 2}

@@ -12,18 +12,18 @@
 # loss of one concerns 25 hosts, not 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.9999967 % (99.9999919 to 99.9999984 %)
-#   h2-management: available 99.999989 % (99.999948 to 99.999997 %)
-#   h3-management: available 99.999993 % (99.999972 to 99.999997 %)
-#   h4-management: available 99.999983 % (99.999918 to 99.999994 %)
-#   h5-management: available 99.999985 % (99.999965 to 99.999994 %)
-#   h6-management: available 99.999983 % (99.999910 to 99.999997 %)
-#   h7-management: available 99.999995 % (99.999979 to 99.999998 %)
-#   h8-management: available 99.999988 % (99.999937 to 99.999997 %)
-#   kubernetes-api: available 99.999943 % (99.999900 to 99.999967 %)
-#   every-kubernetes-api: available 99.999819 % (99.999767 to 99.999860 %)
-#   worker-capacity: available 99.999940 % (99.999899 to 99.999961 %)
-#   management-plane: available 99.99992 % (99.99983 to 99.99995 %)
+#   h1-management: available 99.9999975 % (99.9999936 to 99.9999986 %)
+#   h2-management: available 99.99998 % (99.99989 to 100.00000 %)
+#   h3-management: available 99.999990 % (99.999979 to 99.999995 %)
+#   h4-management: available 99.999980 % (99.999961 to 99.999991 %)
+#   h5-management: available 99.999972 % (99.999921 to 99.999989 %)
+#   h6-management: available 99.999992 % (99.999970 to 99.999996 %)
+#   h7-management: available 99.999994 % (99.999976 to 99.999997 %)
+#   h8-management: available 99.999994 % (99.999973 to 99.999998 %)
+#   kubernetes-api: available 99.999947 % (99.999914 to 99.999969 %)
+#   every-kubernetes-api: available 99.999814 % (99.999762 to 99.999852 %)
+#   worker-capacity: available 99.999943 % (99.999904 to 99.999962 %)
+#   management-plane: available 99.999902 % (99.999847 to 99.999934 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

@@ -8,14 +8,14 @@
 # One API or all eight are away for minutes a year, mostly with their storage; the region's control plane for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.998890 % (99.998853 to 99.998927 %)
-#   every-kubernetes-api: available 99.99848 % (99.99842 to 99.99854 %)
-#   worker-capacity: available 99.99821 % (99.99816 to 99.99827 %)
-#   keystone: available 99.9999633 % (99.9999612 to 99.9999647 %)
-#   nova: available 99.9999195 % (99.9999167 to 99.9999220 %)
-#   neutron: available 99.9999195 % (99.9999167 to 99.9999220 %)
-#   cinder: available 99.9999195 % (99.9999167 to 99.9999220 %)
-#   management-plane: available 99.9999195 % (99.9999167 to 99.9999220 %)
+#   kubernetes-api: available 99.998909 % (99.998890 to 99.998926 %)
+#   every-kubernetes-api: available 99.998471 % (99.998429 to 99.998512 %)
+#   worker-capacity: available 99.998231 % (99.998197 to 99.998265 %)
+#   keystone: available 99.9999627 % (99.9999605 to 99.9999644 %)
+#   nova: available 99.9999189 % (99.9999157 to 99.9999219 %)
+#   neutron: available 99.9999189 % (99.9999157 to 99.9999219 %)
+#   cinder: available 99.9999189 % (99.9999157 to 99.9999219 %)
+#   management-plane: available 99.9999189 % (99.9999157 to 99.9999219 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

@@ -8,9 +8,9 @@
 # A failover costs some three minutes about every other year: nearly four hundred times less than without.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999026 % (99.999999015 to 99.999999037 %)
+#   kubernetes-api: available 99.999999038 % (99.999999027 to 99.999999049 %)
 #   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999996 %)
-#   management-plane: available 99.999771 % (99.999741 to 99.999797 %)
+#   management-plane: available 99.999781 % (99.999747 to 99.999808 %)
 title: vCenter with high availability
 people:
   engineers: {count: 2}

@@ -9,9 +9,9 @@
 # nothing can be changed in them.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999036 % (99.999999023 to 99.999999048 %)
-#   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999996 %)
-#   management-plane: available 99.91591 % (99.91541 to 99.91640 %)
+#   kubernetes-api: available 99.999999028 % (99.999999016 to 99.999999040 %)
+#   worker-capacity: available 99.9999999996 % (99.9999999996 to 99.9999999997 %)
+#   management-plane: available 99.9162 % (99.9157 to 99.9168 %)
 title: vCenter without high availability
 people:
   engineers: {count: 2}

@@ -16,7 +16,7 @@
 # Answer (95 % intervals of quorate run):
 #   required-api: available 99.999997859 % (99.999997841 to 99.999997876 %)
 #   preferred-api: available 99.999922 % (99.999914 to 99.999925 %)
-#   spread-api: available 99.999997856 % (99.999997839 to 99.999997874 %)
+#   spread-api: available 99.999997857 % (99.999997839 to 99.999997874 %)
 #   hosting-management: available 99.99999069 % (99.99999056 to 99.99999082 %)
 title: Control-plane VMs kept apart as required, as preferred, as spread
 domains:
