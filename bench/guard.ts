@@ -76,7 +76,7 @@ for (const [name, text] of [
   const simulation = new BranchingSimulation(model);
   const [explaining, copying] = await sharesOf(
     () => learn(simulation, model),
-    [/blame\.js/, /(arrays|journal)\.js/],
+    [/blame\.js/, /kernel.(arrays|journal|times)\.js/],
   );
   check(`share of explaining outages, ${name}`, explaining, 0.2);
   check(`share of copies for branches, ${name}`, copying, 0.1);

@@ -6,6 +6,7 @@
  */
 import { Journal } from "./journal.ts";
 import { type Copy, Memory } from "./memory.ts";
+import { Times } from "./times.ts";
 
 /** A copy of all state arrays at one moment; can be restored any number of times. */
 export type Snapshot = readonly [short: Copy, long: Copy];
@@ -44,6 +45,13 @@ export class StateArrays {
     const journal = new Journal(this.long, rows, width);
     this.marked.push(journal);
     return journal;
+  }
+
+  /** Allocates n times as part of the state, which a mark does not copy. */
+  times(n: number, atFirst = 0): Times {
+    const times = new Times(this.long, n, atFirst);
+    this.marked.push(times);
+    return times;
   }
 
   /** Allocates n doubles, all `blank`, of which the first `used()` matter. Where they are blank beyond, they are so after `goBack`. */

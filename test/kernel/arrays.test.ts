@@ -44,7 +44,8 @@ test("the way back to a mark leaves all as a snapshot has it, also from marks wi
       const stack = arrays.partlyUsed(99, Infinity, () => used[0]);
       const journal = arrays.journal(10, width);
       const rows = [journal.float64(), journal.int32()];
-      const all = () => [used, stack, ...rows].join();
+      const times = arrays.times(10, Number.NaN);
+      const all = () => [used, stack, ...rows, Array.from({ length: 10 }, (_, i) => times.of(i))].join();
       const marks: string[] = [];
       steps.forEach(([what, row], value) => {
         if (what === "mark") {
@@ -56,6 +57,8 @@ test("the way back to a mark leaves all as a snapshot has it, also from marks wi
         } else if (what === "push") stack[used[0]++] = value;
         else if (what === "pop" && used[0] > 0) stack[--used[0]] = Infinity;
         else {
+          // Several times, and so often that the notes have to grow.
+          for (let i = 0; i < 2 * width; i++) times.set(row, value + i);
           journal.changing(row);
           for (const array of rows) array.fill(value, row * width, (row + 1) * width);
         }

@@ -3,6 +3,7 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
+import type { Times } from "../../kernel/times.ts";
 import type { Model } from "../../model/model.ts";
 import { ColumnLog } from "../../results/column-log.ts";
 import { ACTIVITY } from "../../results/tables.ts";
@@ -39,7 +40,7 @@ export class Activity implements Partial<Events> {
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly counts: Float64Array;
-  private readonly strandedSince: Float64Array;
+  private readonly strandedSince: Times;
   private readonly stranded: Float64Array;
   /** By cluster: demand and unmet demand since a time, cores, and both summed up to then, core-seconds. */
   private readonly since: Float64Array;
@@ -53,7 +54,7 @@ export class Activity implements Partial<Events> {
     this.engine = engine;
     const { arrays } = engine;
     this.counts = arrays.float64(COUNTERS.length);
-    this.strandedSince = arrays.float64(model.instances.length).fill(NOT_STRANDED);
+    this.strandedSince = arrays.times(model.instances.length, NOT_STRANDED);
     this.stranded = arrays.float64(1);
     this.since = arrays.float64(model.clusters.length);
     this.demandNow = arrays.float64(model.clusters.length);
@@ -89,13 +90,14 @@ export class Activity implements Partial<Events> {
   }
 
   instanceStranded(instance: number): void {
-    if (this.strandedSince[instance] === NOT_STRANDED) this.strandedSince[instance] = this.engine.queue.now;
+    if (this.strandedSince.of(instance) === NOT_STRANDED)
+      this.strandedSince.set(instance, this.engine.queue.now);
   }
 
   instanceStarting(instance: number): void {
-    if (this.strandedSince[instance] === NOT_STRANDED) return;
-    this.stranded[0] += this.engine.queue.now - this.strandedSince[instance];
-    this.strandedSince[instance] = NOT_STRANDED;
+    if (this.strandedSince.of(instance) === NOT_STRANDED) return;
+    this.stranded[0] += this.engine.queue.now - this.strandedSince.of(instance);
+    this.strandedSince.set(instance, NOT_STRANDED);
   }
 
   demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
@@ -105,7 +107,8 @@ export class Activity implements Partial<Events> {
   }
 
   end(events: number, incidents: number): void {
-    for (let instance = 0; instance < this.strandedSince.length; instance++) this.instanceStarting(instance);
+    for (let instance = 0; instance < this.model.instances.length; instance++)
+      this.instanceStarting(instance);
     for (let cluster = 0; cluster < this.since.length; cluster++)
       this.settleDemand(cluster, this.engine.queue.now);
     const row = this.rows.add();

@@ -6,6 +6,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
+import type { Times } from "../../kernel/times.ts";
 import type { Parts } from "../../model/parts.ts";
 import { ColumnLog } from "../../results/column-log.ts";
 import { INCIDENTS } from "../../results/tables.ts";
@@ -34,7 +35,7 @@ export class Incidents implements Partial<Events> {
   private readonly hostLostBy: Int32Array;
   private readonly hostCutOffBy: Int32Array;
   private readonly instanceLostBy: Int32Array;
-  private readonly instanceLostAt: Float64Array;
+  private readonly instanceLostAt: Times;
   private readonly isStranded: Uint8Array;
 
   constructor({ model, engine, parts, path }: Context, partTimes: PartTimes) {
@@ -48,7 +49,7 @@ export class Incidents implements Partial<Events> {
     this.hostLostBy = engine.arrays.int32(model.hosts.length).fill(NONE);
     this.hostCutOffBy = engine.arrays.int32(model.hosts.length).fill(NONE);
     this.instanceLostBy = engine.arrays.int32(model.instances.length).fill(NONE);
-    this.instanceLostAt = engine.arrays.float64(model.instances.length);
+    this.instanceLostAt = engine.arrays.times(model.instances.length);
     this.isStranded = engine.arrays.uint8(model.instances.length);
   }
 
@@ -155,7 +156,7 @@ export class Incidents implements Partial<Events> {
     const { incident, now } = this.engine.queue;
     this.instanceBack(instance);
     this.instanceLostBy[instance] = incident;
-    this.instanceLostAt[instance] = now;
+    this.instanceLostAt.set(instance, now);
     if (incident === NONE) return;
     this.rows.columns.instances_lost[this.changing(incident)]++;
     if (this.hasCrashed(instance, incident)) this.partTimes.began(this.partOf(incident));
@@ -195,7 +196,7 @@ export class Incidents implements Partial<Events> {
       const incident = this.instanceLostBy[instance];
       if (incident === NONE) continue;
       const row = this.changing(incident);
-      this.rows.columns.instance_lost_s[row] += now - this.instanceLostAt[instance];
+      this.rows.columns.instance_lost_s[row] += now - this.instanceLostAt.of(instance);
     }
   }
 
@@ -212,7 +213,7 @@ export class Incidents implements Partial<Events> {
     const { now } = this.engine.queue;
     this.instanceLostBy[instance] = NONE;
     this.isStranded[instance] = 0;
-    this.rows.columns.instance_lost_s[this.changing(incident)] += now - this.instanceLostAt[instance];
+    this.rows.columns.instance_lost_s[this.changing(incident)] += now - this.instanceLostAt.of(instance);
     if (this.hasCrashed(instance, incident)) this.partTimes.ended(this.partOf(incident));
     this.broughtBack(incident);
   }

@@ -6,6 +6,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
+import type { Times } from "../../kernel/times.ts";
 import { partNames } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Path } from "../state/path.ts";
@@ -16,7 +17,7 @@ export class PartTimes {
   private readonly path: Path;
   /** By part: what of it is failed now; since when there is anything; time until then, s. */
   private readonly reasons: Int32Array;
-  private readonly since: Float64Array;
+  private readonly since: Times;
   private readonly time: Float64Array;
 
   constructor({ model, engine, path }: Context) {
@@ -24,7 +25,7 @@ export class PartTimes {
     this.warmUp = model.warmUp;
     const parts = partNames(model).length;
     this.reasons = engine.arrays.int32(parts);
-    this.since = engine.arrays.float64(parts);
+    this.since = engine.arrays.times(parts);
     this.time = engine.counts.float64(parts);
     this.path = path;
   }
@@ -32,7 +33,7 @@ export class PartTimes {
   /** One more reason for a part to count as failed; -1 is nothing. */
   began(part: number): void {
     if (part === NONE) return;
-    if (this.reasons[part]++ === 0) this.since[part] = this.engine.queue.now;
+    if (this.reasons[part]++ === 0) this.since.set(part, this.engine.queue.now);
   }
 
   ended(part: number): void {
@@ -59,7 +60,7 @@ export class PartTimes {
   }
 
   private sinceThen(part: number): number {
-    const from = Math.max(this.since[part], this.warmUp);
+    const from = Math.max(this.since.of(part), this.warmUp);
     return Math.max(0, this.engine.queue.now - from);
   }
 }

@@ -18,8 +18,6 @@ const ROUNDING = 1e-9;
 
 export class Demand {
   readonly forecast: Forecast;
-  /** Cores an instance asks for and does not get; 0 for those that do not run. */
-  readonly unmetOf: Float64Array;
   /** Cores asked for by the running instances on each host. */
   readonly demandOn: Float64Array;
 
@@ -60,7 +58,6 @@ export class Demand {
     this.cores = arrays.float64(model.hosts.length);
     this.cores.set(model.hosts.map(({ cores }) => cores));
     this.demandOn = arrays.float64(model.hosts.length);
-    this.unmetOf = arrays.float64(instances);
     this.unmetOn = arrays.float64(model.hosts.length);
     this.demanded = arrays.float64(model.clusters.length);
     this.unmet = arrays.float64(model.clusters.length);
@@ -233,15 +230,8 @@ export class Demand {
       count++;
     }
     grantCpu(this.cores[host], count, this.asked, this.reserved, this.shares, this.granted);
-    let position = 0;
     let unmet = 0;
-    for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (this.forecast.countedOn[instance] !== host) continue;
-      const denied = this.asked[position] - this.granted[position];
-      this.unmetOf[instance] = denied;
-      unmet += denied;
-      position++;
-    }
+    for (let i = 0; i < count; i++) unmet += this.asked[i] - this.granted[i];
     const inCluster = this.unmet[cluster] + unmet - this.unmetOn[host];
     this.unmet[cluster] = inCluster > ROUNDING ? inCluster : 0;
     this.unmetOn[host] = unmet;
@@ -263,7 +253,6 @@ export class Demand {
     const source = this.forecast.countedOn[instance];
     if (source === host || demand.mean === 0) return;
     this.forecast.move(instance, host, cluster);
-    this.unmetOf[instance] = 0;
     const asked = this.forecast.ofInstance(instance, cluster);
     if (source !== NONE) this.add(source, cluster, -asked);
     if (host !== NONE) this.add(host, cluster, asked);

@@ -13,6 +13,7 @@
 import { type Distribution, sample, sampleFromAge } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
+import type { Times } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
 import { RUNNING } from "../../state/state.ts";
@@ -46,9 +47,9 @@ export class Failures {
   /** 1 while a failure of the process is announced. */
   private readonly isAnnounced: Uint8Array;
   /** When a failure of a given time ends, s. */
-  private readonly givenEnd: Float64Array;
+  private readonly givenEnd: Times;
   /** When the lifetime under way began, s; NaN while the clock stands still. */
-  private readonly livesSince: Float64Array;
+  private readonly livesSince: Times;
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
@@ -81,8 +82,8 @@ export class Failures {
     this.startStream = streams("at start", ({ atStart }) => atStart !== undefined);
     this.failed = engine.arrays.uint8(count);
     this.isAnnounced = engine.arrays.uint8(count);
-    this.givenEnd = engine.arrays.float64(count);
-    this.livesSince = engine.arrays.float64(count);
+    this.givenEnd = engine.arrays.times(count);
+    this.livesSince = engine.arrays.times(count);
   }
 
   start(): void {
@@ -128,7 +129,7 @@ export class Failures {
     if (this.failed[process] === 1 || !this.isThere(process) || this.standsStill(process)) return 0;
     const { now } = this.context.engine.queue;
     const age = this.age[process];
-    return hazard(this.lifetime[process], Number.isNaN(age) ? now - this.livesSince[process] : age + now);
+    return hazard(this.lifetime[process], Number.isNaN(age) ? now - this.livesSince.of(process) : age + now);
   }
 
   /** Fails a process, unless it is failed, as if its clock had run out; its repair takes so long, s, or is drawn if that is NaN. */
@@ -136,7 +137,7 @@ export class Failures {
     if (this.failed[process] === 1) return;
     const { queue } = this.context.engine;
     queue.cancel(this.failTimer + process);
-    this.repairs.given[process] = repair;
+    this.repairs.given.set(process, repair);
     this.fail(process);
   }
 
@@ -156,8 +157,8 @@ export class Failures {
   strikeFor(process: number, duration: number): void {
     const { queue } = this.context.engine;
     const end = queue.now + duration;
-    if (this.failed[process] === 1 && end <= this.givenEnd[process]) return;
-    this.givenEnd[process] = end;
+    if (this.failed[process] === 1 && end <= this.givenEnd.of(process)) return;
+    this.givenEnd.set(process, end);
     this.strike(process);
     if (this.failed[process] === 1) this.repairs.endAt(process, end);
   }
@@ -167,7 +168,7 @@ export class Failures {
     const one = this.context.model.processes[process];
     if (!isNoticedLate(one) && one.crew === NONE) this.strikeFor(process, repair);
     else if (this.failed[process] === 0) {
-      this.repairs.given[process] = repair;
+      this.repairs.given.set(process, repair);
       this.strike(process);
       if (delay !== undefined && this.isFailed(process)) this.repairs.noticeAfter(process, delay);
     }
@@ -181,7 +182,7 @@ export class Failures {
   /** Until `renew`. */
   stopClock(process: number): void {
     const { queue } = this.context.engine;
-    this.livesSince[process] = Number.NaN;
+    this.livesSince.set(process, Number.NaN);
     queue.cancel(this.failTimer + process);
     queue.cancel(this.warningTimer + process);
     this.endWarning(process);
@@ -190,12 +191,12 @@ export class Failures {
   /** A new lifetime begins: now, or with the repair of what is failed. */
   renew(process: number): void {
     this.stopClock(process);
-    this.livesSince[process] = this.context.engine.queue.now;
+    this.livesSince.set(process, this.context.engine.queue.now);
     if (this.failed[process] === 0) this.scheduleFailure(process);
   }
 
   private standsStill(process: number): boolean {
-    return Number.isNaN(this.livesSince[process]);
+    return Number.isNaN(this.livesSince.of(process));
   }
 
   /** False for a process of a host that has not joined its cluster yet, and for the crash of a guest that does not run. */
@@ -208,7 +209,7 @@ export class Failures {
   private scheduleFailure(process: number): void {
     if (this.standsStill(process)) return;
     const { queue } = this.context.engine;
-    this.livesSince[process] = queue.now;
+    this.livesSince.set(process, queue.now);
     const lifetime = this.sampleLifetime(process);
     // First the warning, so that it comes first also when it comes in the same instant.
     if (this.warningStream[process] !== NONE) this.scheduleWarning(process, lifetime);

@@ -2,8 +2,10 @@
  * From the failure of a process to its repair: it is noticed (at once, after a while, or by the next test), waits until one of its
  * crew is free and there, and takes its time. For a service that is down, and for what many have at once, people leave whatever else they do.
  */
+
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import type { Times } from "../../../kernel/times.ts";
 import { isNoticedLate } from "../../../model/failures.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders.ts";
@@ -12,7 +14,7 @@ import { RepairCrews } from "./repair-crews.ts";
 export class Repairs {
   /** By process: the incident it failed in; how long its next repair is to take, s, NaN where that is drawn. */
   readonly incident: Int32Array;
-  readonly given: Float64Array;
+  readonly given: Times;
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly crews: RepairCrews;
@@ -61,7 +63,7 @@ export class Repairs {
       isNoticedLate(one) ? engine.stream(`${one.name}|noticed`) : NONE,
     );
     this.incident = arrays.int32(count);
-    this.given = arrays.float64(count).fill(Number.NaN);
+    this.given = arrays.times(count, Number.NaN);
     this.unnoticed = arrays.uint8(count);
   }
 
@@ -135,8 +137,8 @@ export class Repairs {
   private begin(process: number): void {
     const { queue, streams } = this.context.engine;
     const drawn = sample(this.repair[process], streams, this.repairStream[process]);
-    const given = this.given[process];
-    this.given[process] = Number.NaN;
+    const given = this.given.of(process);
+    this.given.set(process, Number.NaN);
     queue.incident = this.incident[process];
     const from = this.responders.repairFrom(this.crew[process], queue.incident, queue.now);
     this.schedule(process, from, Number.isNaN(given) ? drawn : given);

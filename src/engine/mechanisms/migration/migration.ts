@@ -9,6 +9,7 @@
 import { mean, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
+import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Links } from "../links.ts";
@@ -44,7 +45,7 @@ export class Migrations implements CopyListener {
   private readonly target: Int32Array;
   private readonly reason: Uint8Array;
   private readonly incident: Int32Array;
-  private readonly started: Float64Array;
+  private readonly started: Times;
 
   /** Migrations under way that touch a host, and that leave it. */
   private readonly touching: Int32Array;
@@ -81,7 +82,7 @@ export class Migrations implements CopyListener {
     this.target = arrays.int32(instances).fill(NONE);
     this.reason = arrays.uint8(instances);
     this.incident = arrays.int32(instances);
-    this.started = arrays.float64(instances);
+    this.started = arrays.times(instances);
     this.touching = arrays.int32(model.hosts.length);
     this.leaving = arrays.int32(model.hosts.length);
     this.fetching = new ShortLists(arrays, model.hosts.length, instances);
@@ -230,7 +231,7 @@ export class Migrations implements CopyListener {
     const cluster = state.clusterOf(instance);
     const { overhead } = model.clusters[cluster].migration;
     this.stage[instance] = SETTING_UP;
-    this.started[instance] = queue.now;
+    this.started.set(instance, queue.now);
     this.touching[this.source[instance]]++;
     this.touching[this.target[instance]]++;
     this.leaving[this.source[instance]]++;
@@ -325,7 +326,7 @@ export class Migrations implements CopyListener {
       this.target[instance],
       this.reason[instance] as MigrationReason,
       outcome,
-      this.started[instance],
+      this.started.of(instance),
       pause,
       isCopied ? this.preCopy.roundsOf(instance) : 0,
       isCopied ? this.preCopy.transferredBy(instance) : 0,

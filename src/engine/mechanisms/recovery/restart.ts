@@ -8,7 +8,9 @@
  *
  * What a start needs, and when it is tried, is in starts.ts.
  */
+
 import { NONE } from "../../../kernel/none.ts";
+import type { Times } from "../../../kernel/times.ts";
 import { LOST, OFF, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
@@ -25,7 +27,7 @@ export class Restart {
   private readonly people: People;
   private readonly starts: Starts;
   /** By instance: when it was lost, s. */
-  private readonly lostAt: Float64Array;
+  private readonly lostAt: Times;
 
   constructor(
     context: Context,
@@ -48,13 +50,13 @@ export class Restart {
     this.starts = new Starts(context, needed, (instance) =>
       this.tellPeople(instance, context.engine.queue.now),
     );
-    this.lostAt = context.engine.arrays.float64(context.model.instances.length);
+    this.lostAt = context.engine.arrays.times(context.model.instances.length);
   }
 
   instanceLost(instance: number): void {
     const { now } = this.context.engine.queue;
     this.starts.instanceLost(instance);
-    this.lostAt[instance] = now;
+    this.lostAt.set(instance, now);
     if (this.starts.carriesManagement(instance)) this.tellPeople(instance, now);
   }
 
@@ -74,7 +76,7 @@ export class Restart {
       const next = state.nextOn[instance];
       if (state.phase[instance] === LOST) {
         const { by } = state.recoveryOf(instance);
-        if (this.starts.isLeftOff(instance)) this.tellPeople(instance, this.lostAt[instance]);
+        if (this.starts.isLeftOff(instance)) this.tellPeople(instance, this.lostAt.of(instance));
         else if (by === "automatic" && state.groupOf(instance).restartsElsewhere)
           this.starts.request(instance);
         else if (by === "operator") this.tellPeople(instance, engine.queue.now);
@@ -109,7 +111,7 @@ export class Restart {
         } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
           this.starts.resume(instance, host, cluster);
         else if (!this.starts.isRestartedElsewhere(instance, host))
-          this.tellPeople(instance, this.lostAt[instance]);
+          this.tellPeople(instance, this.lostAt.of(instance));
       }
       instance = next;
     }
@@ -155,7 +157,7 @@ export class Restart {
 
   /** Its guest began to start and never began to work, which no platform notices. People know of its loss. */
   startStuck(instance: number): void {
-    const lostAt = this.lostAt[instance];
+    const lostAt = this.lostAt.of(instance);
     this.hang(instance);
     this.tellPeople(instance, lostAt);
   }

@@ -6,8 +6,10 @@
  *
  * Who is to start what is decided in restart.ts.
  */
+
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, LOST, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
@@ -74,7 +76,7 @@ export class Starts {
   private readonly lackedStorage: Uint8Array;
   /** Attempts that failed for want of storage, and when the first was made, s. */
   private readonly failed: Int32Array;
-  private readonly firstAttempt: Float64Array;
+  private readonly firstAttempt: Times;
 
   /** `giveUp` is called for what the platform does not try to start any more. */
   constructor(context: Context, needed: Needed, giveUp: (instance: number) => void) {
@@ -108,7 +110,7 @@ export class Starts {
     this.wasShutDown = arrays.uint8(count);
     this.lackedStorage = arrays.uint8(count);
     this.failed = arrays.int32(count);
-    this.firstAttempt = arrays.float64(count);
+    this.firstAttempt = arrays.times(count);
   }
 
   instanceLost(instance: number): void {
@@ -328,11 +330,11 @@ export class Starts {
     }
     const { now } = engine.queue;
     const failed = this.failed[instance]++;
-    if (failed === 0) this.firstAttempt[instance] = now;
+    if (failed === 0) this.firstAttempt.set(instance, now);
     events.restartFailed(instance);
     const next =
       failed < attempts.length
-        ? this.firstAttempt[instance] + attempts[failed]
+        ? this.firstAttempt.of(instance) + attempts[failed]
         : now + sample(retryEvery, engine.streams, this.retryStream[instance]);
     if (next === Number.POSITIVE_INFINITY) this.giveUp(instance);
     else engine.queue.schedule(this.retryTimer + instance, Math.max(now, next));

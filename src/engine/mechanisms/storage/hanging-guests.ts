@@ -3,6 +3,7 @@
  * when its platform resumes it. Past the timeout its file systems are read-only and its processes gone: it is as good as lost, and
  * nothing but a reset helps.
  */
+import type { Times } from "../../../kernel/times.ts";
 import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
@@ -12,7 +13,7 @@ export class HangingGuests {
   private readonly resumeTimer: number;
   private readonly resumeStream: Int32Array;
   /** By instance: since when its disks stand still, s. */
-  private readonly since: Float64Array;
+  private readonly since: Times;
 
   constructor(context: Context) {
     this.context = context;
@@ -21,7 +22,7 @@ export class HangingGuests {
     this.giveUpTimer = engine.timers.block(count, (instance) => events.guestHung(instance));
     this.resumeTimer = engine.timers.block(count, (instance) => this.resume(instance));
     this.resumeStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|resume`));
-    this.since = engine.arrays.float64(count);
+    this.since = engine.arrays.times(count);
   }
 
   /** The disks of a running instance stand still, or do so no more. */
@@ -30,7 +31,7 @@ export class HangingGuests {
     const { queue, streams } = engine;
     const { cluster, diskTimeout = model.clusters[cluster].recovery.diskTimeout } = state.groupOf(instance);
     if (hang) {
-      this.since[instance] = queue.now;
+      this.since.set(instance, queue.now);
       if (diskTimeout < Number.POSITIVE_INFINITY)
         queue.schedule(this.giveUpTimer + instance, queue.now + diskTimeout);
       return;
@@ -40,7 +41,7 @@ export class HangingGuests {
     const { resumedWithin } = model.clusters[cluster].recovery;
     if (resumedWithin === 0) return;
     // Whoever resumes it looks the less often the longer it has hung.
-    const most = Math.min(resumedWithin, queue.now - this.since[instance]);
+    const most = Math.min(resumedWithin, queue.now - this.since.of(instance));
     const delay = most * streams.uniform(this.resumeStream[instance]);
     state.isResuming[instance] = 1;
     queue.schedule(this.resumeTimer + instance, queue.now + delay);

@@ -153,7 +153,7 @@ describe("demand", () => {
 });
 
 describe("contention", () => {
-  it("is told per cluster and kept per instance, as long as a host is overloaded", () => {
+  it("is told per cluster, as long as a host is overloaded", () => {
     const { simulation, demand, reported } = demanding(
       {
         hosts: [{ cores: 6 }, { cores: 6 }],
@@ -167,19 +167,12 @@ describe("contention", () => {
     let changes = 0;
     simulation.follows.demandChanged = () => changes++;
     demand.start();
-    // 10 cores are asked of 6: by shares 2.4 + 2.4 + 1.2.
     expect(reported).toEqual([[0, 10, expect.closeTo(4, 9)]]);
-    expect([...demand.unmetOf]).toEqual([
-      expect.closeTo(1.6, 9),
-      expect.closeTo(1.6, 9),
-      expect.closeTo(0.8, 9),
-    ]);
     const { state } = simulation;
     state.detach(0);
     state.attach(0, 1);
     demand.instanceMoved(0);
     expect(reported.at(-1)).toEqual([0, 10, 0]);
-    expect([...demand.unmetOf]).toEqual([0, 0, 0]);
     expect(changes).toBe(reported.length);
   });
 
@@ -193,6 +186,5 @@ describe("contention", () => {
     simulation.state.setPhase(1, LOST);
     demand.instanceLost(1);
     expect(reported.at(-1)).toEqual([0, 4, 0]);
-    expect([...demand.unmetOf]).toEqual([0, 0]);
   });
 });
