@@ -1,6 +1,6 @@
 /**
  * What it takes to know every service of a scenario (95 %) when rare failures are made to happen: CPU time, learning included, scaled to a
- * machine on which a plain year of the reference scenario takes 10 ms; and how many times more events plain histories would take, their
+ * machine on which a plain year of the reference scenario takes 7.5 ms; and how many times more events plain histories would take, their
  * variance taken from the weighted outages, as plain runs miss their own tail.
  */
 import { parse } from "yaml";
@@ -14,8 +14,8 @@ import { learn } from "./learn.ts";
 import { cpuOf, printTable } from "./measure.ts";
 import { modelOf, REFERENCE, scenario, simulationOf } from "./sites.ts";
 
-/** Marks were set for a machine on which that year took 20 ms, when it took twice as long as now; s. */
-const YEAR = 0.01;
+/** Marks were set for a machine on which that year took 20 ms, before it became 2.7 times as fast; s. */
+const YEAR = 0.0075;
 /** From so many the variances are taken. */
 const EVENTS = 4_000_000;
 
