@@ -115,11 +115,27 @@ describe("a problem is told where it is written", () => {
     ["cpu: 2", "cpu: [hunter2, {a: hunter2}]", /web\.cpu: /],
     ["cpu: 2", "in: {hunter2: 1}", /web\.in: .*"…"/],
     ["cpu: 2", "start: {hunter2: 1}", /a map of … is no time/],
+    ["cpu: 2", "start: hunter2..hunter2", /"…" is not a duration/],
+    ["cpu: 2", "start: 4", /: … has no unit/],
     ["of web", "of hunter2", /"…"/],
     [" of web", " hunter2", /needs: /],
   ])("in the included file without what is wrong there: case %#", (right, wrong, said) => {
     const message = messageOf(() => compile(over("", ESTATE.replace(right, wrong))));
     expect(message).toMatch(said);
+    expect(message).not.toContain("hunter2");
+  });
+
+  test.each([
+    ["a block", "start:\n          hunter2: 1"],
+    ["a list", "cpu:\n          - hunter2"],
+    ["an alias", "pool: &a hunter2\n        cpu: *a"],
+    ["an alias of a map", "start: &a {hunter2: 1}\n        diskTimeout: *a"],
+    ["a merge", "<<: {cpu: hunter2}"],
+    ["a key in a merge", "<<: {hunter2: 1}"],
+  ])("nor if that stands in %s", (_, wrong) => {
+    const estate = `clusters:\n  prod:\n    platform: plain\n    hosts: {esx: 2}\n    instances:\n      web:\n        ${wrong}\n`;
+    const message = messageOf(() => compile(over("", estate)));
+    expect(message).toMatch(/^site\/estate\.yaml:\d+:\d+ clusters\.prod\.instances\.web/);
     expect(message).not.toContain("hunter2");
   });
 

@@ -377,7 +377,7 @@ describe("the printed text", () => {
     ["a long value", "cpu: 16", `cpu: ${"x".repeat(99)}`, [`cpu: ${"x".repeat(49)}…`]],
     ["nothing of several lines", "cpu: 16", "cpu: [1, # hunter2\n          2]", []],
     ["nothing of what is no YAML", "cpu: 16", "cpu: a: hunter2", []],
-    ["nothing that the parser repeats", "cpu: 16", "cpu: >x\r  a: hunter2", []],
+    ["nothing that the parser repeats", "cpu: 16", "cpu: | hunter2", []],
     ["nothing of what is no scenario", SMALL, "KEY=hunter2\n", []],
   ])("quotes %s", (_, original, replacement, quoted) => {
     const { message } = problemsOf(SMALL.replace(original, replacement));

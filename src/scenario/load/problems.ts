@@ -166,7 +166,7 @@ export function placed(
   const spot = spotOf(written, path, atKey);
   const quote = written.isIncluded ? undefined : quoteOf(written, spot);
   const isHidden = isError && written.isIncluded;
-  const isKeyWrong = atKey || (spot.value !== undefined && message.includes(`"${path.at(-1)}"`));
+  const isKeyWrong = atKey || message.includes(`"${path.at(-1)}"`);
   const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";
   return {
@@ -174,7 +174,9 @@ export function placed(
     ...positionOf(written, startOf(spot.wrong ?? written.document.contents) ?? 0),
     path: pathText(isHidden && isKeyWrong ? path.slice(0, -1) : path),
     message: shortened(
-      isHidden ? unquoted(message, [spot.value, isKeyWrong && (spot.key ?? spot.wrong)]) : message,
+      isHidden
+        ? unquoted(message, written.document, [isKeyWrong && (spot.key ?? spot.wrong), spot.value])
+        : message,
       WHOLE_MAX,
     ),
     ...(isElsewhere && { variant }),
@@ -183,7 +185,7 @@ export function placed(
   };
 }
 
-/** Nodes of YAML: what is wrong, nothing if it is the whole file; its key, if it is the value of one; and the value that it is about, unless that is a block. */
+/** Nodes of YAML: what is wrong, nothing if it is the whole file; its key, if it is the value of one; and the value that it is about, or that should hold it. */
 interface Spot {
   readonly wrong?: unknown;
   readonly key?: unknown;
@@ -196,15 +198,14 @@ function spotOf({ document }: Source, path: Path, atKey: boolean): Spot {
   let key: unknown;
   for (const step of path) {
     const pair = child(isAlias(node) ? node.resolve(document) : node, step);
-    if (pair.key === undefined) return { wrong: key };
+    if (pair.key === undefined) return { wrong: key, value: node };
     [key, node] = [pair.key, pair.value];
   }
   // A list or map starts on a line of its own, and YAML makes a missing value null: the key says more.
   const isBlock = (isYamlMap(node) || isSeq(node)) && node.flow !== true;
   const isEmpty = startOf(node) === undefined || (isScalar(node) && node.value === null);
-  const value = isBlock && !atKey ? undefined : node;
   const isKey = atKey || isBlock || isEmpty || key === undefined || key === node;
-  return isKey ? { wrong: key, value } : { wrong: node, key, value };
+  return isKey ? { wrong: key, value: node } : { wrong: node, key, value: node };
 }
 
 /** Characters of a key and of a value that are quoted, so that both fit 80 columns. */
