@@ -4,10 +4,12 @@ import { NONE } from "./none.ts";
 export class Bits {
   /** How many there are, then the bits. */
   private readonly words: Int32Array;
+  private readonly end: number;
 
   /** Of the numbers below `end`; `allocate` gives so many integers, all 0. */
   constructor(end: number, allocate: (length: number) => Int32Array) {
     this.words = allocate((end >> 5) + 2);
+    this.end = end;
   }
 
   get count(): number {
@@ -24,16 +26,29 @@ export class Bits {
     this.words[0] += isIn ? 1 : -1;
   }
 
-  /** The first from a number on, which is `end` at most; or -1. */
-  next(from: number): number {
+  /** The first from a number on and before another, both `end` at most; or -1. */
+  next(from: number, before = this.end): number {
     const { words } = this;
     if (words[0] === 0) return NONE;
     let word = 1 + (from >> 5);
     let bits = words[word] & (-1 << (from & 31));
     while (bits === 0) {
-      if (++word === words.length) return NONE;
+      if (32 * word++ >= before) return NONE;
       bits = words[word];
     }
-    return 32 * word - 1 - Math.clz32(bits & -bits);
+    const number = 32 * word - 1 - Math.clz32(bits & -bits);
+    return number < before ? number : NONE;
+  }
+
+  /** Those from a number on and before another as they are now. */
+  between(from: number, before: number): number[] {
+    const numbers: number[] = [];
+    for (let one = this.next(from, before); one !== NONE; one = this.next(one + 1, before)) numbers.push(one);
+    return numbers;
+  }
+
+  /** The same of a run of consecutive numbers, such as the hosts of a cluster. */
+  among(run: readonly number[]): number[] {
+    return run.length === 0 ? [] : this.between(run[0], run[0] + run.length);
   }
 }

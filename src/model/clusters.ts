@@ -15,6 +15,7 @@ export interface Pool {
 export interface Cluster {
   readonly name: string;
   readonly platform: string;
+  /** Consecutive. */
   readonly hosts: readonly number[];
   readonly instances: readonly number[];
   readonly pools: readonly Pool[];

@@ -11,6 +11,10 @@ test.each([1, 31, 32, 33, 96, 200])("bits of %i numbers are a set in ascending o
       const found: number[] = [];
       for (let one = bits.next(0); one >= 0; one = bits.next(one + 1)) found.push(one);
       expect(found).toEqual(expected.sort((a, b) => a - b));
+      for (const before of [0, end >> 1, end]) {
+        const from = before >> 2;
+        expect(bits.between(from, before)).toEqual(found.filter((one) => one >= from && one < before));
+      }
       expect(bits.count).toBe(found.length);
     }),
     { seed: 1 },

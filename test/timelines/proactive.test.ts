@@ -183,7 +183,7 @@ describe("planned maintenance", () => {
     // The round waited for a-01, and nothing went there before its failure.
     expect(history.since(W, /migrates to a-01/)[0]).toMatch(/^10810 /);
     const { state } = history.simulation.context;
-    expect([...state.draining, ...state.quarantined, ...state.announced]).toEqual(Array(9).fill(0));
+    expect([...state.draining, state.quarantined.count, ...state.announced]).toEqual(Array(7).fill(0));
   });
 
   it("leaves a host out that is being emptied because of a warning", () => {
@@ -255,7 +255,7 @@ describe("quarantine", () => {
       `${5 * 3600} incident of a-01`,
     ]);
     const { state } = history.simulation.context;
-    expect([...state.draining, ...state.quarantined, ...state.announced]).toEqual(Array(9).fill(0));
+    expect([...state.draining, state.quarantined.count, ...state.announced]).toEqual(Array(7).fill(0));
   });
 });
 
@@ -328,7 +328,7 @@ describe("a severe warning", () => {
     const history = tellingMigrations({ horizon: "20d", clusters: { prod: cluster("mixed", { hosts }) } });
     const done = (time: number) => {
       const { quarantined, draining } = history.runUntil(time).simulation.context.state;
-      return [quarantined[0], draining[0]];
+      return [Number(quarantined.has(0)), draining[0]];
     };
     expect(done(W + 400)).toEqual([0, 1]);
     expect(done(W + 5 * DAY + 400)).toEqual([1, 0]);

@@ -195,9 +195,8 @@ export class Counterfactual {
   private isThereMoreRoom(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);
     if (this.roomAsked[cluster] === this.stamp) return this.roomAnswer[cluster] === 1;
-    const isMore = this.model.clusters[cluster].hosts.some((host) => {
+    const isMore = this.reasons.missingIn(cluster).some((host) => {
       const isStalled = this.reasons.isStalled(host);
-      if (!isStalled && this.reasons.up[host] === 1) return false;
       return this.isUp(host) && (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STALLED));
     });
     this.roomAsked[cluster] = this.stamp;

@@ -137,7 +137,7 @@ export class FaultTree {
     const cluster = this.state.clusterOf(instance);
     if (this.clusterEntered[cluster] === this.stamp) return;
     this.clusterEntered[cluster] = this.stamp;
-    for (const host of this.model.clusters[cluster].hosts) {
+    for (const host of this.reasons.missingIn(cluster)) {
       this.enterIfDown(host, depth);
       if (this.reasons.isStalled(host)) this.enterStalledHost(host, depth);
     }

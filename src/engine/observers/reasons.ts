@@ -4,6 +4,7 @@
  * state of the mechanisms, so that the time up to a change can still be booked to what held before it.
  */
 
+import { Bits } from "../../kernel/bits.ts";
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Effect } from "../../model/effects.ts";
@@ -95,6 +96,8 @@ export class Reasons implements Partial<Events> {
   private readonly firstPhase: Uint8Array;
   /** By cluster: hosts that are up and have their storage. */
   private readonly serving: Int32Array;
+  /** The other hosts, where there are instances. */
+  private readonly missing: Bits;
 
   private readonly holders: Holders;
   private readonly model: Model;
@@ -150,6 +153,8 @@ export class Reasons implements Partial<Events> {
     this.isManagement = new Uint8Array(model.services.length);
     for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
     this.serving = arrays.int32(model.clusters.length);
+    this.missing = new Bits(model.hosts.length, (length) => arrays.int32(length));
+    for (let host = 0; host < model.hosts.length; host++) this.missing.set(host, state.isBare[host] === 0);
   }
 
   processFailed(process: number): void {
@@ -414,6 +419,11 @@ export class Reasons implements Partial<Events> {
     return this.serving[cluster] > 0;
   }
 
+  /** The hosts of a cluster with instances that are down, or without their storage. */
+  missingIn(cluster: number): number[] {
+    return this.missing.among(this.model.clusters[cluster].hosts);
+  }
+
   /** Whether the host of a lost instance is on its way back, and would start it then. */
   mayResume(instance: number): boolean {
     const host = this.instanceHost[instance];
@@ -440,6 +450,7 @@ export class Reasons implements Partial<Events> {
     if (change === 0 || this.state.isBare[host] === 1) return;
     const { cluster } = this.model.hosts[host];
     this.serving[cluster] += change;
+    this.missing.set(host, change < 0);
     if (this.serving[cluster] === 0) this.changes.addAll();
   }
 

@@ -1,6 +1,6 @@
 /**
  * Finds the host with the best score that still has enough free capacity, without looking at all of them: a binary
- * tree over the hosts of one cluster whose nodes hold the most free CPU, the most free memory and the best score
+ * tree over some hosts whose nodes hold the most free CPU, the most free memory and the best score
  * below them. An update costs log2(hosts) steps; a search visits few nodes, since it goes for the better half first
  * and leaves out any half that has too little or cannot beat what was found.
  */
@@ -26,27 +26,37 @@ function leastFor(reservation: number): number {
   return reservation - ROUNDING - ROUNDING_SHARE * reservation;
 }
 
+/** In place of all that a host has free, and of its score: it takes nothing. */
+export const OUT = Number.NEGATIVE_INFINITY;
+
+export type Accepts = (host: number) => boolean;
+
 /** What a host with so many cores and bytes free is worth: more if it has more of either. */
 export type Weigh = (cpu: number, memory: number) => number;
 
 export class CapacityIndex {
-  private readonly leaves: number;
-  private readonly cpu: Float64Array;
-  private readonly memory: Float64Array;
-  private readonly score: Float64Array;
-  // The search under way.
-  private bestPosition = NONE;
-  private bestScore = 0;
-  private weigh: Weigh | undefined;
+  /** Ascending; a host's position is its place here. */
+  readonly hosts: Int32Array;
+  /** Node 1 is the root, node `leaves` the first host. */
+  readonly leaves: number;
+  readonly cpu: Float64Array;
+  readonly memory: Float64Array;
+  readonly score: Float64Array;
 
-  constructor(arrays: StateArrays, hosts: number) {
-    this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts) - 1));
-    this.cpu = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
-    this.memory = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
-    this.score = arrays.float64(2 * this.leaves).fill(Number.NEGATIVE_INFINITY);
+  constructor(arrays: StateArrays, hosts: readonly number[]) {
+    this.hosts = Int32Array.from(hosts);
+    this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts.length) - 1));
+    this.cpu = arrays.float64(2 * this.leaves).fill(OUT);
+    this.memory = arrays.float64(2 * this.leaves).fill(OUT);
+    this.score = arrays.float64(2 * this.leaves).fill(OUT);
   }
 
-  /** Sets what host number `position` of the cluster has free; -Infinity takes it out. */
+  /** Whether all its hosts are out. */
+  get isEmpty(): boolean {
+    return this.score[1] === OUT;
+  }
+
+  /** Sets what the host at a position has free, and its score; OUT takes it out. */
   update(position: number, cpu: number, memory: number, score: number): void {
     const leaf = this.leaves + position;
     setLeaf(this.cpu, leaf, cpu);
@@ -54,58 +64,100 @@ export class CapacityIndex {
     setLeaf(this.score, leaf, score);
   }
 
+  /** The first host below a node, if there is any. */
+  firstBelow(node: number): number {
+    return this.hosts[(node << (Math.clz32(node) - Math.clz32(this.leaves))) - this.leaves];
+  }
+}
+
+/** Indexes over sets of hosts that may overlap, kept up to date together. */
+export class CapacityIndexes {
+  private readonly arrays: StateArrays;
+  private readonly known = new Map<string, CapacityIndex>();
+  /** By host: the first of its entries. By entry: an index, the host's position there, and its next entry or -1. */
+  private readonly first: Int32Array;
+  private readonly index: CapacityIndex[] = [];
+  private readonly position: number[] = [];
+  private readonly next: number[] = [];
+
+  constructor(arrays: StateArrays, hosts: number) {
+    this.arrays = arrays;
+    this.first = new Int32Array(hosts).fill(NONE);
+  }
+
+  /** That of some hosts in ascending order; to be asked for before the first update. */
+  of(hosts: readonly number[]): CapacityIndex {
+    const key = hosts.join();
+    const known = this.known.get(key);
+    if (known !== undefined) return known;
+    const index = new CapacityIndex(this.arrays, hosts);
+    this.known.set(key, index);
+    for (const [position, host] of hosts.entries()) {
+      this.index.push(index);
+      this.position.push(position);
+      this.first[host] = this.next.push(this.first[host]) - 1;
+    }
+    return index;
+  }
+
+  /** Sets what a host has free, cores and bytes, and its score; OUT takes it out. */
+  update(host: number, cpu: number, memory: number, score: number): void {
+    for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])
+      this.index[entry].update(this.position[entry], cpu, memory, score);
+  }
+}
+
+export class HostSearch {
+  // The search under way.
+  private cpu = 0;
+  private memory = 0;
+  private accepts: Accepts = () => true;
+  private weigh: Weigh | undefined = undefined;
+  private host = NONE;
+  private score = OUT;
+
   /**
-   * The best-scored position with at least `cpu` cores and `memory` bytes free for which `accepts` holds; of equals the
-   * first. -1 when there is none. With `weigh` the score is what that says.
+   * Of the hosts in some indexes with at least `cpu` cores and `memory` bytes free for which `accepts` holds, that with the best score; of
+   * equals the first; -1 when there is none. With `weigh` the score is what that says. It must be more than `least`.
    */
-  best(cpu: number, memory: number, accepts: (position: number) => boolean, weigh?: Weigh): number {
+  best(
+    indexes: readonly CapacityIndex[],
+    cpu: number,
+    memory: number,
+    accepts: Accepts,
+    weigh?: Weigh,
+    least = OUT,
+  ): number {
+    this.cpu = leastFor(cpu);
+    this.memory = leastFor(memory);
+    this.accepts = accepts;
     this.weigh = weigh;
-    this.bestPosition = NONE;
-    this.bestScore = Number.NEGATIVE_INFINITY;
-    this.search(1, leastFor(cpu), leastFor(memory), accepts);
-    return this.bestPosition;
-  }
-
-  /** Free at a position, cores and bytes. */
-  cpuAt(position: number): number {
-    return this.cpu[this.leaves + position];
-  }
-
-  memoryAt(position: number): number {
-    return this.memory[this.leaves + position];
+    this.host = NONE;
+    this.score = least;
+    for (let i = 0; i < indexes.length; i++) this.search(indexes[i], 1);
+    return this.host;
   }
 
   /** The best score below a node, or more. */
-  private scoreOf(node: number): number {
-    return this.weigh === undefined ? this.score[node] : this.weigh(this.cpu[node], this.memory[node]);
+  private scoreOf(index: CapacityIndex, node: number): number {
+    return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
-  private search(node: number, cpu: number, memory: number, accepts: (position: number) => boolean): void {
-    if (this.cpu[node] < cpu || this.memory[node] < memory) return;
-    const score = this.scoreOf(node);
-    if (
-      score < this.bestScore ||
-      (score === this.bestScore && this.bestPosition >= 0 && !this.isBefore(node))
-    )
-      return;
-    if (node >= this.leaves) {
-      const position = node - this.leaves;
-      if (this.score[node] === Number.NEGATIVE_INFINITY || !accepts(position)) return;
-      this.bestPosition = position;
-      this.bestScore = score;
+  private search(index: CapacityIndex, node: number): void {
+    if (index.score[node] === OUT || index.cpu[node] < this.cpu || index.memory[node] < this.memory) return;
+    const score = this.scoreOf(index, node);
+    if (score < this.score || (score === this.score && index.firstBelow(node) >= this.host)) return;
+    if (node >= index.leaves) {
+      const host = index.hosts[node - index.leaves];
+      if (!this.accepts(host)) return;
+      this.host = host;
+      this.score = score;
       return;
     }
     const left = 2 * node;
-    const rightFirst = this.scoreOf(left + 1) > this.scoreOf(left);
-    this.search(rightFirst ? left + 1 : left, cpu, memory, accepts);
-    this.search(rightFirst ? left : left + 1, cpu, memory, accepts);
-  }
-
-  /** Whether the first leaf below `node` comes before the best one so far. */
-  private isBefore(node: number): boolean {
-    let first = node;
-    while (first < this.leaves) first *= 2;
-    return first - this.leaves < this.bestPosition;
+    const rightFirst = this.scoreOf(index, left + 1) > this.scoreOf(index, left);
+    this.search(index, rightFirst ? left + 1 : left);
+    this.search(index, rightFirst ? left : left + 1);
   }
 }
 

@@ -4,6 +4,7 @@
  * committed always equals the sum of what is on it (see invariants.ts).
  */
 
+import { Bits } from "../../kernel/bits.ts";
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import { Piles } from "../../kernel/piles.ts";
@@ -11,8 +12,9 @@ import { ShortLists } from "../../kernel/short-lists.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { CapacityIndex } from "./capacity-index.ts";
+import { OUT } from "./capacity-index.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
+import { Room } from "./room.ts";
 import { Rules } from "./rules.ts";
 import { Totals } from "./totals.ts";
 
@@ -46,8 +48,8 @@ export class ClusterState {
   readonly isBare: Uint8Array;
   /** How many want the host emptied, for maintenance or because of a warning: nothing new is placed there. */
   readonly draining: Uint8Array;
-  /** 1 while a host is avoided because of a warning: nothing new is placed there as long as there is anything else. */
-  readonly quarantined: Uint8Array;
+  /** Hosts that are avoided because of a warning: nothing new is placed there as long as there is anything else. */
+  readonly quarantined: Bits;
   /** Failures of the host that are announced and have not struck yet. */
   readonly announced: Uint8Array;
   /** 1 when all networks of the host are gone. */
@@ -105,10 +107,12 @@ export class ClusterState {
   readonly changedHosts: Piles;
   /** To be told of each such change. */
   clusterChanged = (_cluster: number): void => {};
+  /** And of each change of `draining`. */
+  drainingChanged = (_host: number): void => {};
 
   /** By cluster: 1 while the service that manages it is down. */
   readonly unmanaged: Uint8Array;
-  readonly capacity: readonly CapacityIndex[];
+  readonly room: Room;
   readonly totals: Totals;
   readonly rules: Rules;
   /** As the model has it, in fewer steps. */
@@ -133,7 +137,7 @@ export class ClusterState {
     this.backups = arrays.int32(1).fill(model.domains.some(({ level }) => level === "backup") ? 0 : 1);
     this.isBare = Uint8Array.from(model.hosts, ({ cluster }) => (isBare[cluster] ? 1 : 0));
     this.draining = arrays.uint8(hosts);
-    this.quarantined = arrays.uint8(hosts);
+    this.quarantined = new Bits(hosts, (length) => arrays.int32(length));
     this.announced = arrays.uint8(hosts);
     this.cutOff = arrays.uint8(hosts);
     this.isolated = arrays.uint8(hosts);
@@ -166,7 +170,7 @@ export class ClusterState {
     this.rules = new Rules(model, arrays);
     this.groups = model.instances.map(({ group }) => model.groups[group]);
     this.unmanaged = arrays.uint8(model.clusters.length);
-    this.capacity = model.clusters.map((cluster) => new CapacityIndex(arrays, cluster.hosts.length));
+    this.room = new Room(model, arrays, this.rules);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
@@ -195,7 +199,7 @@ export class ClusterState {
 
   /** A host is avoided from now on, or no more. */
   setQuarantined(host: number, isQuarantined: boolean): void {
-    this.quarantined[host] = isQuarantined ? 1 : 0;
+    this.quarantined.set(host, isQuarantined);
     this.hostChanged(host);
   }
 
@@ -254,7 +258,7 @@ export class ClusterState {
   isOpen(host: number): boolean {
     return (
       this.draining[host] === 0 &&
-      this.quarantined[host] === 0 &&
+      !this.quarantined.has(host) &&
       this.isAgentDead[host] === 0 &&
       this.isServing(host)
     );
@@ -293,12 +297,14 @@ export class ClusterState {
   /** One more wants the host emptied. */
   beginDraining(host: number): void {
     this.draining[host]++;
+    this.drainingChanged(host);
     this.hostChanged(host);
   }
 
   /** One less wants the host emptied. */
   endDraining(host: number): void {
     this.draining[host]--;
+    this.drainingChanged(host);
     this.hostChanged(host);
   }
 
@@ -348,7 +354,7 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** Position of a host in its cluster's capacity index; the inverse of `model.clusters[c].hosts`. */
+  /** Position of a host in its cluster; the inverse of `model.clusters[c].hosts`. */
   positionOf(host: number): number {
     return this.positionOfHost[host];
   }
@@ -387,22 +393,18 @@ export class ClusterState {
     this.clusterChanged(cluster);
   }
 
-  /** Tells the capacity index what a host has free now. */
+  /** Tells the capacity indexes what a host has free now. */
   private updateCapacity(host: number): void {
     const { cluster, cores, memory } = this.model.hosts[host];
     this.tell(cluster, host);
-    const index = this.capacity[cluster];
-    const position = this.positionOfHost[host];
-    if (this.isOpen(host)) {
-      index.update(
-        position,
+    if (!this.isOpen(host)) this.room.indexes.update(host, OUT, OUT, OUT);
+    else
+      this.room.indexes.update(
+        host,
         cores - this.reservedCpu[host],
         memory - this.reservedMemory[host],
         this.freeShare(host),
       );
-    } else {
-      index.update(position, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY);
-    }
   }
 
   /** Puts an instance on the list of a host. */

@@ -3,13 +3,14 @@ import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
-/** In place of a count: the place is not there yet. */
-const CLOSED = -1;
+/** So few things among many more places are sought sooner than a count for each place is paid for. */
+const FEW = 32;
 
-/** Of one tally: how many places there can be, and how many things at one of them. */
+/** Of one tally: how many places there can be, and how many things in all, one more than there ever are; whether anybody asks for the fewest. */
 export interface TallySize {
   readonly places: number;
   readonly things: number;
+  readonly hasFewest: boolean;
 }
 
 export class Tallies {
@@ -21,31 +22,33 @@ export class Tallies {
   private readonly journal: Journal;
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
+  /** By tally: 1 if it has a pair for each thing instead of a count for each place: a count, and the place it is of unless it is 0. */
+  private readonly isSparse: Uint8Array;
 
   constructor(arrays: StateArrays, sizes: readonly TallySize[]) {
     this.fewest = arrays.int32(sizes.length);
     this.most = arrays.int32(sizes.length);
     this.firstPlace = new Int32Array(sizes.length);
     this.firstLevel = new Int32Array(sizes.length);
-    this.journal = arrays.journal(sizes.reduce((sum, { places, things }) => sum + places + things + 1, 0));
-    this.counts = this.journal.int32();
-    let first = 0;
+    this.isSparse = Uint8Array.from(sizes, ({ places, things, hasFewest }) =>
+      !hasFewest && things <= FEW && places > 8 * FEW ? 1 : 0,
+    );
+    let end = 0;
     sizes.forEach(({ places, things }, tally) => {
-      this.firstPlace[tally] = first;
-      this.firstLevel[tally] = first + places;
-      this.counts.fill(CLOSED, first, first + places);
-      first += places + things + 1;
+      this.firstPlace[tally] = end;
+      this.firstLevel[tally] = end + (this.isSparse[tally] === 1 ? 2 * things : places);
+      end = this.firstLevel[tally] + things + 1;
     });
+    this.journal = arrays.journal(end);
+    this.counts = this.journal.int32();
   }
 
   at(tally: number, place: number): number {
-    return Math.max(0, this.counts[this.firstPlace[tally] + place]);
+    return this.counts[this.indexOf(tally, place)];
   }
 
-  /** A place counts from now on, if it did not; nothing can be there before. */
-  open(tally: number, place: number): void {
-    if (this.counts[this.firstPlace[tally] + place] !== CLOSED) return;
-    this.add(this.firstPlace[tally] + place, 1);
+  /** One more place counts for the fewest from now on; nothing can have been there before. */
+  open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
     this.fewest[tally] = 0;
   }
@@ -59,7 +62,9 @@ export class Tallies {
 
   private change(tally: number, place: number, change: 1 | -1): void {
     const { fewest, most } = this;
-    const now = this.add(this.firstPlace[tally] + place, change);
+    const index = this.indexOf(tally, place);
+    if (this.isSparse[tally] === 1) this.add(index + 1, place - this.counts[index + 1]);
+    const now = this.add(index, change);
     const before = now - change;
     const wasLast = this.add(this.firstLevel[tally] + before, -1) === 0;
     this.add(this.firstLevel[tally] + now, 1);
@@ -67,7 +72,18 @@ export class Tallies {
     if (now > most[tally] || (wasLast && before === most[tally])) most[tally] = now;
   }
 
-  private add(index: number, change: 1 | -1): number {
+  /** Where the count of a place is, or is to be. */
+  private indexOf(tally: number, place: number): number {
+    if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;
+    let free = NONE;
+    for (let index = this.firstPlace[tally]; index < this.firstLevel[tally]; index += 2) {
+      if (this.counts[index] === 0) free = index;
+      else if (this.counts[index + 1] === place) return index;
+    }
+    return free;
+  }
+
+  private add(index: number, change: number): number {
     this.journal.changing(index);
     this.counts[index] += change;
     return this.counts[index];

@@ -15,8 +15,10 @@ interface HostState {
 
 export class Totals {
   private readonly model: Model;
-  /** By group or cluster, then phase: instances. */
-  private readonly byGroup: Int32Array;
+  /** By group: which claim it has; those of a cluster that reserve the same have one. */
+  readonly claimOf: Int32Array;
+  /** By claim or cluster, then phase: instances. */
+  private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;
   /** By cluster: cores and bytes of the hosts in service. */
   readonly cores: Float64Array;
@@ -36,14 +38,17 @@ export class Totals {
 
   constructor(model: Model, arrays: StateArrays) {
     this.model = model;
-    this.byGroup = arrays.int32(PHASES * model.groups.length);
+    this.claimOf = numbered(
+      model.groups.map(
+        ({ cluster, reservedCpu, reservedMemory }) => `${cluster} ${reservedCpu} ${reservedMemory}`,
+      ),
+    );
+    this.byClaim = arrays.int32(PHASES * new Set(this.claimOf).size);
     this.byCluster = arrays.int32(PHASES * model.clusters.length);
     this.cores = arrays.float64(model.clusters.length);
     this.memory = arrays.float64(model.clusters.length);
-    const sizes = model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`);
-    const numbers = new Map([...new Set(sizes)].map((size, number) => [size, number]));
-    this.sizeOf = Int32Array.from(sizes, (size) => numbers.get(size) ?? 0);
-    this.ofSize = arrays.int32(numbers.size);
+    this.sizeOf = numbered(model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`));
+    this.ofSize = arrays.int32(new Set(this.sizeOf).size);
     this.joined = arrays.int32(model.clusters.length);
     this.inTouch = arrays.int32(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
@@ -54,9 +59,9 @@ export class Totals {
     for (const { group } of model.instances) this.count(group, 0, 1);
   }
 
-  /** How many instances of a group are in a phase. */
-  ofGroup(group: number, phase: number): number {
-    return this.byGroup[PHASES * group + phase];
+  /** How many instances with a claim are in a phase. */
+  ofClaim(claim: number, phase: number): number {
+    return this.byClaim[PHASES * claim + phase];
   }
 
   /** How many instances of a cluster are in a phase. */
@@ -71,7 +76,7 @@ export class Totals {
   }
 
   private count(group: number, phase: number, change: 1 | -1): void {
-    this.byGroup[PHASES * group + phase] += change;
+    this.byClaim[PHASES * this.claimOf[group] + phase] += change;
     this.byCluster[PHASES * this.model.groups[group].cluster + phase] += change;
   }
 
@@ -92,6 +97,12 @@ export class Totals {
     this.ofSize[this.sizeOf[host]] += more;
     this.closed[cluster] += set(this.isClosed, host, isClosed);
   }
+}
+
+/** The same number for the same key, from 0. */
+function numbered(keys: readonly string[]): Int32Array {
+  const numbers = new Map([...new Set(keys)].map((key, number) => [key, number]));
+  return Int32Array.from(keys, (key) => numbers.get(key) ?? 0);
 }
 
 /** Sets a flag, and says how many more are set now: 1, 0 or -1. */

@@ -33,9 +33,12 @@ export function compileRules(
     rule: Omit<Rule, "name" | "instances" | "allowed">,
     allowed: Uint8Array = new Uint8Array(0),
   ) => rules.push({ name: `${scope.cluster}/${name}-${word}`, instances, allowed, ...rule });
-  const allowed = allowedHosts(compilation, scope, given);
+  const only = JSON.stringify(given.in?.only?.map((place) => place.name));
+  const allowed = shared(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, given));
+  const placesOver = (over: string, at: Path) =>
+    shared(compilation, scope, `over ${over}`, () => placesOf(compilation, scope.hosts, over, at));
   if (apart !== undefined) {
-    const places = placesOf(compilation, scope.hosts, apart, [...path, "apart"]);
+    const places = placesOver(apart, [...path, "apart"]);
     if (places.places > 0 && instances.length > places.places)
       compilation.report(
         [...path, "apart"],
@@ -44,20 +47,40 @@ export function compileRules(
     add("apart", { kind: "separate", must: true, ...places });
   }
   if (spread !== undefined) {
-    const places = placesOf(compilation, scope.hosts, spread.over, [...path, "spread"]);
+    const places = placesOver(spread.over, [...path, "spread"]);
     const must = spread.strict ?? false;
-    // Places where none may be would always be empty, so they are none (Kubernetes: nodeAffinityPolicy Honor).
-    const placeOfHost = places.placeOfHost.map((place, host) => (allowed?.[host] === 0 ? NOWHERE : place));
-    const open = new Set(placeOfHost.filter((place) => place !== NOWHERE));
+    const { placeOfHost, open } = shared(compilation, scope, `in ${only} over ${spread.over}`, () =>
+      openPlaces(places, allowed),
+    );
     // Of more instances than places some share one: then as evenly as it goes.
-    const skew = spread.skew ?? (instances.length > open.size ? 1 : undefined);
+    const skew = spread.skew ?? (instances.length > open ? 1 : undefined);
     if (skew === undefined) add("spread", { kind: "separate", must, ...places });
     else add("spread", { kind: "spread", must, ...places, placeOfHost, maxSkew: skew });
   }
   if (allowed !== undefined) {
-    add("in", { kind: "pin", must: true, ...placesOf(compilation, scope.hosts, "host", path) }, allowed);
+    add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
   }
+  // What is written for each rule and host costs a tenth of other ties.
+  compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
+}
+
+const SHARED = new WeakMap<RuleScope, Map<string, unknown>>();
+
+/** Thousands of groups may say the same of thousands of hosts: that is worked out once, unless it is wrong. */
+function shared<T>({ findings }: Compilation, scope: RuleScope, key: string, workOut: () => T): T {
+  const known = SHARED.get(scope) ?? new Map<string, unknown>();
+  SHARED.set(scope, known);
+  if (known.has(key)) return known.get(key) as T;
+  const value = workOut();
+  if (findings.length === 0) known.set(key, value);
+  return value;
+}
+
+/** Places where none may be would always be empty, so they are none (Kubernetes: nodeAffinityPolicy Honor). */
+function openPlaces(places: HostPlaces, allowed: Uint8Array | undefined) {
+  const placeOfHost = places.placeOfHost.map((place, host) => (allowed?.[host] === 0 ? NOWHERE : place));
+  return { placeOfHost, open: new Set(placeOfHost.filter((place) => place !== NOWHERE)).size };
 }
 
 interface HostPlaces {
@@ -72,9 +95,7 @@ export function placesOf(
   over: string,
   path: Path,
 ): HostPlaces {
-  const { domainsOfHost, limits } = compilation;
-  // Numbers in a row, which cost a tenth of other ties.
-  limits.take("ties", domainsOfHost.length / 10, path);
+  const { domainsOfHost } = compilation;
   const isMeant = isCalled(compilation, over);
   const at = hosts.map((host) => (over === "host" ? host : [...domainsOfHost[host]].find(isMeant)));
   const numbers = new Map([...new Set(at)].filter((one) => one !== undefined).map((one, i) => [one, i]));
@@ -140,9 +161,9 @@ export function hostsAt(
   const inCluster = names.has(full, ["host"]) ? { ...place, name: full } : place;
   const found = names.find(inCluster, ["host", "domain"], "host, group of hosts or domain");
   if (found === undefined) return undefined;
-  const meant = new Set(hostsOf(compilation, found));
+  const isOwn = (host: number) => host >= hosts[0] && host < hosts[0] + hosts.length;
   return {
-    hosts: hosts.filter((host) => meant.has(host)),
+    hosts: [...new Set(hostsOf(compilation, found))].filter(isOwn).sort((a, b) => a - b),
     domains: found.kind === "host" ? [] : found.indices,
   };
 }

@@ -1,10 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { CapacityIndex, fitsInto } from "../../../src/engine/state/capacity-index.ts";
+import {
+  type Accepts,
+  CapacityIndex,
+  fitsInto,
+  HostSearch,
+  OUT,
+} from "../../../src/engine/state/capacity-index.ts";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 
 const ALL = () => true;
-const OUT = Number.NEGATIVE_INFINITY;
+const upTo = (count: number) => Array.from({ length: count }, (_, host) => host);
+const best = (index: CapacityIndex, cpu: number, memory: number, accepts: Accepts) =>
+  new HostSearch().best([index], cpu, memory, accepts);
 
 interface Free {
   readonly cpu: number;
@@ -50,7 +58,7 @@ describe("the capacity index", () => {
           ),
         ),
         ([initial, updates, wishes]) => {
-          const index = new CapacityIndex(new StateArrays(), initial.length);
+          const index = new CapacityIndex(new StateArrays(), upTo(initial.length));
           const known = [...initial];
           initial.forEach(({ cpu, memory, score }, position) => {
             index.update(position, cpu, memory, score);
@@ -59,8 +67,8 @@ describe("the capacity index", () => {
             for (const { cpu, memory, mask } of wishes) {
               // An arbitrary third of the hosts is refused.
               const accepts = (position: number) => ((position * 7 + mask) >>> 0) % 3 !== 0;
-              expect(index.best(cpu, memory, ALL)).toBe(scan(known, cpu, memory, ALL));
-              expect(index.best(cpu, memory, accepts)).toBe(scan(known, cpu, memory, accepts));
+              expect(best(index, cpu, memory, ALL)).toBe(scan(known, cpu, memory, ALL));
+              expect(best(index, cpu, memory, accepts)).toBe(scan(known, cpu, memory, accepts));
             }
           };
           check();
@@ -76,37 +84,37 @@ describe("the capacity index", () => {
   });
 
   it("gives ties to the first", () => {
-    const index = new CapacityIndex(new StateArrays(), 7);
+    const index = new CapacityIndex(new StateArrays(), upTo(7));
     for (let position = 0; position < 7; position++) index.update(position, 1, 1, 0.5);
-    expect(index.best(1, 1, ALL)).toBe(0);
-    expect(index.best(1, 1, (position) => position >= 3)).toBe(3);
+    expect(best(index, 1, 1, ALL)).toBe(0);
+    expect(best(index, 1, 1, (position) => position >= 3)).toBe(3);
     index.update(5, 1, 1, 0.75);
-    expect(index.best(1, 1, ALL)).toBe(5);
-    expect(index.best(1, 1, (position) => position !== 5)).toBe(0);
+    expect(best(index, 1, 1, ALL)).toBe(5);
+    expect(best(index, 1, 1, (position) => position !== 5)).toBe(0);
   });
 
   it("has nothing to offer before the first update, and not when all are full or out", () => {
-    const index = new CapacityIndex(new StateArrays(), 3);
-    expect(index.best(0, 0, ALL)).toBe(-1);
+    const index = new CapacityIndex(new StateArrays(), upTo(3));
+    expect(best(index, 0, 0, ALL)).toBe(-1);
     index.update(1, 4, 0, 0.5);
-    expect(index.best(4, 1, ALL)).toBe(-1);
-    expect(index.best(4, 0, ALL)).toBe(1);
+    expect(best(index, 4, 1, ALL)).toBe(-1);
+    expect(best(index, 4, 0, ALL)).toBe(1);
     index.update(1, OUT, OUT, OUT);
-    expect(index.best(0, 0, ALL)).toBe(-1);
+    expect(best(index, 0, 0, ALL)).toBe(-1);
   });
 
   it("takes hosts that are overcommitted by size, with a score below zero", () => {
-    const index = new CapacityIndex(new StateArrays(), 2);
+    const index = new CapacityIndex(new StateArrays(), upTo(2));
     index.update(0, 4, 4, -3);
     index.update(1, 4, 4, -2);
-    expect(index.best(1, 1, ALL)).toBe(1);
+    expect(best(index, 1, 1, ALL)).toBe(1);
   });
 
   it("asks whether a host is acceptable of few: only while it can still win", () => {
-    const index = new CapacityIndex(new StateArrays(), 1024);
+    const index = new CapacityIndex(new StateArrays(), upTo(1024));
     for (let position = 0; position < 1024; position++) index.update(position, 1, 1, (position * 37) % 1024);
     let asked = 0;
-    index.best(1, 1, () => {
+    best(index, 1, 1, () => {
       asked++;
       return true;
     });
@@ -115,13 +123,13 @@ describe("the capacity index", () => {
 
   it("is part of the state: restored with it", () => {
     const arrays = new StateArrays();
-    const index = new CapacityIndex(arrays, 4);
+    const index = new CapacityIndex(arrays, upTo(4));
     index.update(2, 1, 1, 1);
     const snapshot = arrays.snapshot();
     index.update(2, OUT, OUT, OUT);
     index.update(0, 1, 1, 1);
     arrays.restore(snapshot);
-    expect(index.best(1, 1, ALL)).toBe(2);
+    expect(best(index, 1, 1, ALL)).toBe(2);
   });
 });
 

@@ -36,6 +36,7 @@ export class Failures {
   private readonly subject: Int32Array;
   /** As a part. */
   private readonly owner: Int32Array;
+  private readonly ofPart: Lists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
   private readonly diskStream: Int32Array;
@@ -66,6 +67,7 @@ export class Failures {
     );
     this.subject = Int32Array.from(model.processes, ({ subject }) => subject);
     this.owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
+    this.ofPart = listsBy(context.parts.count, this.owner);
     this.isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string, isUsed: (process: FailureProcess) => boolean) =>
       Int32Array.from(model.processes, (one) =>
@@ -94,9 +96,8 @@ export class Failures {
 
   /** A host is there from now on; so its clocks begin. */
   hostJoined(host: number): void {
-    for (let process = 0; process < this.failed.length; process++) {
-      if (this.isOfHost[process] === 1 && this.subject[process] === host) this.scheduleFailure(process);
-    }
+    const { start, items } = this.ofPart;
+    for (let i = start[host]; i < start[host + 1]; i++) this.scheduleFailure(items[i]);
   }
 
   /** A host or domain has its power back: everything that may fail then draws, whatever becomes of it. */

@@ -3,7 +3,7 @@
  * all that is powered on after the loss of the hosts it is to tolerate. It never limits restarts after a failure.
  * Hosts count while they are up and stay so: not in maintenance, and not being emptied for it.
  *
- * An answer costs a look at each group of instances and at the hosts to be tolerated; with slots one at each size of host.
+ * An answer costs a look at each size of reservation and at the hosts to be tolerated; with slots one at each size of host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
@@ -18,6 +18,7 @@ export class AdmissionControl {
   /** By group, what an instance counts: its reservation, or the policy's least for one without. */
   private readonly cpu: Float64Array;
   private readonly memory: Float64Array;
+  /** By cluster: one group for each claim. */
   private readonly groups: readonly (readonly number[])[];
   /** Hosts of each cluster from the largest to the smallest. */
   private readonly byCores: readonly (readonly number[])[];
@@ -35,16 +36,16 @@ export class AdmissionControl {
     this.memory = Float64Array.from(model.groups, ({ reservedMemory, cluster }) =>
       countedOr(reservedMemory, model.clusters[cluster].admission.slotMemory),
     );
-    this.groups = model.clusters.map((_, cluster) =>
-      model.groups.flatMap((group, index) => (group.cluster === cluster ? [index] : [])),
-    );
+    const { claimOf, sizeOf } = context.state.totals;
+    const groups = model.clusters.map(() => new Map<number, number>());
+    for (const [group, { cluster }] of model.groups.entries()) groups[cluster].set(claimOf[group], group);
+    this.groups = groups.map((own) => [...own.values()]);
     this.byCores = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].cores - model.hosts[a].cores),
     );
     this.byMemory = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].memory - model.hosts[a].memory),
     );
-    const { sizeOf } = context.state.totals;
     this.samples = model.clusters.map(({ hosts }) => [
       ...new Map(hosts.map((host) => [sizeOf[host], host])).values(),
     ]);
@@ -142,11 +143,16 @@ export class AdmissionControl {
     return left;
   }
 
-  /** Instances of a group that are powered on, with an extra one of it that is not yet. */
+  /** Instances with the claim of a group that are powered on, with an extra one that is not yet. */
   private countOn(group: number, extra: number): number {
     const { model, state } = this.context;
-    const on = state.totals.ofGroup(group, STARTING) + state.totals.ofGroup(group, RUNNING);
-    const isExtra = extra !== NONE && model.instances[extra].group === group && state.phase[extra] < STARTING;
+    const { totals } = state;
+    const claim = totals.claimOf[group];
+    const on = totals.ofClaim(claim, STARTING) + totals.ofClaim(claim, RUNNING);
+    const isExtra =
+      extra !== NONE &&
+      totals.claimOf[model.instances[extra].group] === claim &&
+      state.phase[extra] < STARTING;
     return isExtra ? on + 1 : on;
   }
 

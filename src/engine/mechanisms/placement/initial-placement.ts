@@ -32,8 +32,16 @@ export function placeAll(
 
 function firstHost({ model }: Context, placement: Placement, instance: number): number {
   const { beginsOn } = model.instances[instance];
-  const told = beginsOn ? placement.choose(instance, ORDINARY, (host) => beginsOn.includes(host)) : NONE;
+  const told = beginsOn === undefined ? NONE : bestOf(placement, instance, beginsOn);
   return told >= 0 ? told : placement.choose(instance, ORDINARY, ANY_HOST);
+}
+
+/** An import names one host for each instance: that takes no search. */
+function bestOf(placement: Placement, instance: number, hosts: readonly number[]): number {
+  if (hosts.length !== 1) return placement.choose(instance, ORDINARY, (host) => hosts.includes(host));
+  return placement.fits(instance, hosts[0]) && placement.obeysRules(instance, hosts[0], "must")
+    ? hosts[0]
+    : NONE;
 }
 
 /** Hosts that are instances which found no place begin down. */

@@ -8,7 +8,8 @@
 
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import { fitsInto } from "../../state/capacity-index.ts";
+import { type Accepts, fitsInto, HostSearch } from "../../state/capacity-index.ts";
+import type { Indexes, Kept } from "../../state/room.ts";
 import type { Context } from "../context.ts";
 import { failoverHosts } from "./failover-hosts.ts";
 import { Weighers } from "./weighers.ts";
@@ -18,6 +19,8 @@ export interface PlacementWish {
   readonly bendRules: boolean;
   /** Hosts kept free for failover may be used, and those in quarantine when nothing else will do. */
   readonly useFailoverHosts: boolean;
+  /** Should rules count as must rules. */
+  readonly insist?: boolean;
 }
 
 /** All but a restart after a failure: rules hold, and hosts kept free for failover stay free. */
@@ -29,14 +32,16 @@ export class Placement {
   private readonly hasShould: Uint8Array;
   private readonly isFailoverHost: Uint8Array;
   private readonly weighers: Weighers;
-  private readonly accepts = (position: number) => this.qualifies(this.hosts[position]);
+  private readonly search = new HostSearch();
+  private readonly accepts: Accepts = (host) => this.qualifies(host);
+  private readonly isKept: Kept = ({ kind, must }) =>
+    (must || this.keepShould) && !(this.wish.bendRules && kind !== "pin");
 
   // The search under way; set by `choose`.
   private instance = NONE;
-  private hosts: readonly number[] = [];
   private keepShould = true;
   private wish = ORDINARY;
-  private admits: (host: number) => boolean = () => true;
+  private admits: Accepts = () => true;
 
   constructor(context: Context) {
     this.context = context;
@@ -50,16 +55,14 @@ export class Placement {
   }
 
   /** The best host for an instance among those `admits` lets through, or -1. */
-  choose(instance: number, wish: PlacementWish, admits: (host: number) => boolean): number {
+  choose(instance: number, wish: PlacementWish, admits: Accepts): number {
     const { model, state } = this.context;
     const group = state.groupOf(instance);
-    const { hosts, placement, proactive } = model.clusters[group.cluster];
+    const { placement, proactive } = model.clusters[group.cluster];
     this.instance = instance;
-    this.hosts = hosts;
     this.wish = wish;
     this.admits = admits;
-    const isByWeight = placement.strategy === "weighers";
-    const host = isByWeight ? this.heaviest(group) : this.mostFree(group);
+    const host = placement.strategy === "weighers" ? this.heaviest(group) : this.mostFree(group);
     const isLastResort = host < 0 && wish.useFailoverHosts && proactive.mode !== "off";
     return isLastResort ? this.quarantined(group) : host;
   }
@@ -94,41 +97,37 @@ export class Placement {
 
   /** The open host with the largest free share that qualifies, under the should rules if there is one. */
   private mostFree(group: InstanceGroup): number {
-    const index = this.context.state.capacity[group.cluster];
+    const { reservedCpu, reservedMemory } = group;
     this.keepShould = true;
-    let position = index.best(group.reservedCpu, group.reservedMemory, this.accepts);
-    if (position === NONE && this.hasShould[this.instance] === 1) {
-      this.keepShould = false;
-      position = index.best(group.reservedCpu, group.reservedMemory, this.accepts);
-    }
-    return position === NONE ? NONE : this.hosts[position];
+    const host = this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.accepts);
+    if (host !== NONE || this.hasShould[this.instance] === 0 || this.wish.insist) return host;
+    this.keepShould = false;
+    return this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.accepts);
   }
 
   /** The open host with the largest sum of weights among all that qualify; should rules keep none out. */
   private heaviest(group: InstanceGroup): number {
-    const { state } = this.context;
-    this.keepShould = false;
-    const position = this.weighers.bestIn(state.capacity[group.cluster], this.instance, this.accepts);
-    if (position !== NONE) return this.hosts[position];
-    if (this.hasShould[this.instance] === 0) return NONE;
-    this.weighers.begin();
-    for (const host of this.hosts) {
-      if (state.isOpen(host) && this.hasRoom(group, host) && this.qualifies(host)) this.weighers.add(host);
-    }
-    return this.weighers.best(this.instance);
+    this.keepShould = this.wish.insist ?? false;
+    return this.weighers.best(this.instance, this.indexesFor(group), this.accepts);
   }
 
   /** The host in quarantine with the largest free share that qualifies. */
   private quarantined(group: InstanceGroup): number {
-    const { state } = this.context;
+    const { model, state } = this.context;
     this.keepShould = false;
     let best = NONE;
-    for (const host of this.hosts) {
-      if (state.quarantined[host] === 0 || state.draining[host] > 0 || !state.isServing(host)) continue;
+    for (const host of state.quarantined.among(model.clusters[group.cluster].hosts)) {
+      if (state.draining[host] > 0 || !state.isServing(host)) continue;
       if (best >= 0 && state.freeShare(host) <= state.freeShare(best)) continue;
       if (this.hasRoom(group, host) && this.qualifies(host)) best = host;
     }
     return best;
+  }
+
+  /** Where the search under way has to look. */
+  private indexesFor({ cluster }: InstanceGroup): Indexes {
+    const { room } = this.context.state;
+    return room.confining(this.instance, this.isKept) ?? room.whole[cluster];
   }
 
   /** Whether the host as a whole has enough free. */
@@ -152,9 +151,7 @@ export class Placement {
     if (!this.admits(host)) return false;
     const { start, items } = state.rules.of;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
-      const { kind, must } = model.rules[items[i]];
-      if (this.wish.bendRules && kind !== "pin") continue;
-      if ((must || this.keepShould) && !state.rules.allows(i, host)) return false;
+      if (this.isKept(model.rules[items[i]]) && !state.rules.allows(i, host)) return false;
     }
     return true;
   }

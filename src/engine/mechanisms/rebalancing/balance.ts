@@ -4,6 +4,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
+import { hostsIn, type Kept } from "../../state/room.ts";
 import { type ClusterState, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
@@ -13,6 +14,11 @@ import { ABSENT, Loads } from "./loads.ts";
 
 /** Parts of a host that claims are counted in, so that rounding in their sums decides no tie. */
 const PARTS = 1e10;
+
+/** Where rules leave an instance this part of the hosts or less, at a few places, it is quicker to sort those than to seek them among all. */
+const NARROW = 1 / 8;
+const FEW_PLACES = 16;
+const NO_TARGETS = new Int32Array(0);
 
 /** A strategy of rebalancing, for one cluster. */
 export interface Moves {
@@ -48,6 +54,7 @@ export class Balance {
   private readonly isByClaims: boolean;
   /** The step of demand that was measured last. */
   private readonly step: Int32Array;
+  private readonly isKept: Kept = ({ must }) => must || this.policy.repairsRules;
 
   constructor({ model, engine, state }: Context, uses: Uses, cluster: number) {
     const { hosts, rebalancing } = model.clusters[cluster];
@@ -147,6 +154,24 @@ export class Balance {
       state.groupOf(instance).migratable &&
       !this.uses.migrations.isMigrating(instance)
     );
+  }
+
+  /** Positions by rising load, among which are all that are loaded less than `limit` and may take an instance. */
+  targetsFor(instance: number, limit: number): Int32Array {
+    const { state, loads } = this;
+    const allowed = state.room.confining(instance, this.isKept, FEW_PLACES);
+    if (allowed === undefined || hostsIn(allowed) > NARROW * this.hosts.length) return loads.order();
+    const { load } = loads;
+    const positions: number[] = [];
+    for (const { hosts } of allowed) {
+      for (let i = 0; i < hosts.length; i++) {
+        const position = state.positionOf(hosts[i]);
+        if (load[position] < limit) positions.push(position);
+      }
+    }
+    return positions.length === 0
+      ? NO_TARGETS
+      : Int32Array.from(positions.sort((a, b) => load[a] - load[b] || a - b));
   }
 
   /** Whether a position may take an instance under its must rules; under its should rules too where they are repaired. */

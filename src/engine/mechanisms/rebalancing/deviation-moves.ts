@@ -8,7 +8,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, Moves } from "./balance.ts";
-import { ROUNDING } from "./loads.ts";
+import { ABSENT, ROUNDING } from "./loads.ts";
 
 /** A deviation is larger than the policy's by more than this, or not larger. */
 const EDGE = 1e-9;
@@ -31,7 +31,7 @@ export class DeviationMoves implements Moves {
     for (let rank = loads.count - 1; rank >= 0 && this.mayBeBetter(order[rank], order[0]); rank--) {
       const from = order[rank];
       for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
-        if (this.balance.isMovable(instance)) this.tryMove(instance, from, order);
+        this.tryMove(instance, from, order[0]);
       }
     }
     return this.best < 0;
@@ -46,12 +46,14 @@ export class DeviationMoves implements Moves {
   }
 
   /** Takes note of a move that lowers the deviation more than what was found so far. */
-  private tryMove(instance: number, from: number, order: Int32Array): void {
+  private tryMove(instance: number, from: number, lowest: number): void {
     const { loads, hosts } = this.balance;
     const demand = this.balance.demandOf(instance);
-    for (let rank = 0; rank < loads.count; rank++) {
-      const to = order[rank];
-      if (loads.leastChangeOfSpread(from, to, demand) >= this.best - ROUNDING) return;
+    if (loads.leastChangeOfSpread(from, lowest, demand) >= this.best - ROUNDING) return;
+    if (!this.balance.isMovable(instance)) return;
+    for (const to of this.balance.targetsFor(instance, ABSENT)) {
+      if (loads.load[to] === ABSENT || loads.leastChangeOfSpread(from, to, demand) >= this.best - ROUNDING)
+        return;
       const change = loads.changeOfSpread(from, to, demand);
       if (to === from || change >= this.best - ROUNDING || !this.balance.mayTake(instance, to)) continue;
       this.best = change;

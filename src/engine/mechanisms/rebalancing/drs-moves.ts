@@ -67,7 +67,7 @@ export class DrsMoves implements Moves {
       const gap = demand * perCore + this.leastCost / demand;
       if (gap < least) least = gap;
       if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - ROUNDING) continue;
-      const to = balance.isMovable(instance) ? this.targetFor(instance, order, loads.load[from] - gap) : NONE;
+      const to = balance.isMovable(instance) ? this.targetFor(instance, loads.load[from] - gap) : NONE;
       if (to === NONE) continue;
       const change = loads.changeOfSpread(from, to, demand);
       if (change >= best - ROUNDING || !this.isWorthIt(instance, from, to)) continue;
@@ -80,9 +80,10 @@ export class DrsMoves implements Moves {
   }
 
   /** Position of the least loaded host below `limit` that may take an instance, or -1. */
-  private targetFor(instance: number, order: Int32Array, limit: number): number {
+  private targetFor(instance: number, limit: number): number {
     const { load } = this.balance.loads;
-    for (let rank = 0; load[order[rank]] < limit; rank++) {
+    const order = this.balance.targetsFor(instance, limit);
+    for (let rank = 0; rank < order.length && load[order[rank]] < limit; rank++) {
       if (this.balance.mayTake(instance, order[rank])) return order[rank];
     }
     return NONE;

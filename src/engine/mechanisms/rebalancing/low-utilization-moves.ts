@@ -67,8 +67,8 @@ export class LowUtilizationMoves implements Moves {
 
   /** Position of the least loaded of the idle hosts that may take the instance, or -1. */
   private targetFor(instance: number): number {
-    const { loads } = this.balance;
-    for (const to of loads.order()) {
+    const { loads, policy } = this.balance;
+    for (const to of this.balance.targetsFor(instance, policy.below + 2 * ROUNDING)) {
       if (!this.isIdle(to)) break;
       if (!this.givers.has(to) && this.mayTake(instance, to)) return to;
     }

@@ -54,7 +54,7 @@ export class OverloadMoves implements Moves {
   /** Position of the least loaded host that may take the instance and stays below `above` with it, or -1. */
   private targetFor(instance: number, demand: number, above: number): number {
     const { loads } = this.balance;
-    for (const to of loads.order()) {
+    for (const to of this.balance.targetsFor(instance, above)) {
       if (loads.load[to] + demand / loads.mostCores >= above) break;
       if (loads.load[to] + demand / loads.cores[to] < above && this.balance.mayTake(instance, to)) return to;
     }

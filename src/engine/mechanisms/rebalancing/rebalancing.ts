@@ -3,6 +3,7 @@
  * first moves instances that break placement rules, if the platform does so, and then makes the moves its strategy
  * finds, so many a look.
  */
+import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
 import { engineCause } from "../../../model/parts.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
@@ -89,21 +90,31 @@ export class Rebalancing {
     if (wereKept && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
   }
 
-  /** True when there was nothing to repair. */
+  /** Must rules first. True when there was nothing to repair. */
   private repairRules(cluster: number): boolean {
-    let wereKept = true;
     const { model, state } = this.context;
-    for (const rule of this.rules.rulesOf(cluster)) {
-      if (state.rules.willBeKept(rule)) continue;
-      wereKept = false;
-      for (const instance of model.rules[rule].instances) {
-        if (this.movesLeft <= 0) break;
-        if (this.migrations.isMigrating(instance) || !this.rules.isBroken(rule, instance)) continue;
-        const host = this.rules.hostObeying(rule, instance);
-        if (host >= 0) this.request(cluster, instance, host, RULE);
+    const { broken } = state.rules;
+    if (broken.count === 0) return true;
+    let wereKept = true;
+    for (const must of [true, false]) {
+      for (let rule = broken.next(0); rule !== NONE; rule = broken.next(rule + 1)) {
+        const own = model.rules[rule];
+        if (own.must !== must || state.clusterOf(own.instances[0]) !== cluster) continue;
+        wereKept = false;
+        this.repair(cluster, rule);
       }
     }
     return wereKept;
+  }
+
+  private repair(cluster: number, rule: number): void {
+    const { model, state } = this.context;
+    for (const instance of model.rules[rule].instances) {
+      if (this.movesLeft <= 0 || !state.rules.broken.has(rule)) return;
+      if (!this.rules.isBroken(rule, instance) || this.migrations.isMigrating(instance)) continue;
+      const host = this.rules.hostObeying(rule, instance);
+      if (host >= 0) this.request(cluster, instance, host, RULE);
+    }
   }
 
   private balance(balance: Balance, moves: Moves): void {

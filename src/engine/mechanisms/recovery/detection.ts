@@ -11,6 +11,7 @@
  * while (late-hosts.ts). No verdict is given while too few hosts are healthy: then it is probably not the hosts that are ill.
  */
 
+import { Bits } from "../../../kernel/bits.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
@@ -32,9 +33,7 @@ export class Detection {
   private readonly primary: Int32Array;
   private readonly blindnessEnds: Float64Array;
   /** By host: 1 from its silence to the verdict; what its clocks take in all and after fencing; when they run out. */
-  private readonly isUnnoticed: Uint8Array;
-  /** By cluster: how many are. */
-  private readonly unnoticed: Int32Array;
+  private readonly unnoticed: Bits;
   /** By host: 1 from the loss of what it ran to the verdict, though it may be up and seen again. */
   private readonly hasLost: Uint8Array;
   private readonly clocks: Float64Array;
@@ -57,8 +56,7 @@ export class Detection {
     );
     this.primary = engine.arrays.int32(clusters);
     this.blindnessEnds = engine.arrays.float64(clusters);
-    this.unnoticed = engine.arrays.int32(model.clusters.length);
-    this.isUnnoticed = engine.arrays.uint8(hosts);
+    this.unnoticed = new Bits(hosts, (length) => engine.arrays.int32(length));
     this.hasLost = engine.arrays.uint8(hosts);
     this.clocks = engine.arrays.float64(hosts);
     this.afterFencing = engine.arrays.float64(hosts);
@@ -186,7 +184,7 @@ export class Detection {
     const isForNobody = recovery.by === "nobody" && !isTolerated;
     // Without anybody who watches, people see it by themselves.
     if (isForNobody || (recovery.detection === "none" && recovery.by !== "operator")) return;
-    if (this.isUnnoticed[host] === 1 && recovery.whenSilent === "fence") return;
+    if (this.unnoticed.has(host) && recovery.whenSilent === "fence") return;
     const verdict = this.after(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
     const fencing = this.after(host, recovery.fencing);
     this.await(host, verdict + fencing, this.after(host, recovery.preparation));
@@ -195,7 +193,7 @@ export class Detection {
   /** The host is seen again before anything was decided. */
   private forget(host: number): void {
     const { queue } = this.context.engine;
-    this.setUnnoticed(host, 0);
+    this.unnoticed.set(host, false);
     this.hasLost[host] = 0;
     queue.cancel(this.fenceTimer + host);
     queue.cancel(this.verdictTimer + host);
@@ -212,9 +210,7 @@ export class Detection {
         ? Number.POSITIVE_INFINITY
         : engine.queue.now + this.after(lost, recovery.primaryLostAfter);
     engine.queue.schedule(this.watchTimer + cluster, this.blindnessEnds[cluster]);
-    for (const host of hosts) {
-      if (this.isUnnoticed[host] === 1) this.scheduleVerdict(host);
-    }
+    for (const host of this.unnoticed.among(hosts)) this.scheduleVerdict(host);
     events.primaryElected(cluster);
   }
 
@@ -235,7 +231,7 @@ export class Detection {
     const { queue } = this.context.engine;
     const { cluster } = this.context.model.hosts[host];
     const { recovery } = this.clusterOf(host);
-    this.setUnnoticed(host, 1);
+    this.unnoticed.set(host, true);
     this.clocks[host] = untilOff + preparation;
     this.afterFencing[host] = preparation;
     const start = recovery.detection === "management" ? this.clockStart(cluster) : queue.now;
@@ -252,8 +248,7 @@ export class Detection {
 
   /** The clocks of all silent hosts of a cluster begin when management watches. */
   private beginAnew(cluster: number): void {
-    for (const host of this.context.model.clusters[cluster].hosts) {
-      if (this.isUnnoticed[host] === 0) continue;
+    for (const host of this.unnoticed.among(this.context.model.clusters[cluster].hosts)) {
       this.due[host] = this.clockStart(cluster) + this.clocks[host];
       this.scheduleVerdict(host);
     }
@@ -291,7 +286,7 @@ export class Detection {
     const { state, events } = this.context;
     const { whenSilent } = this.clusterOf(host).recovery;
     if (whenSilent === "fence") this.fence(host);
-    this.setUnnoticed(host, 0);
+    this.unnoticed.set(host, false);
     this.hasLost[host] = 0;
     if (whenSilent === "evict" && state.hostPhase[host] === HOST_UP) events.hostGivenUp(host);
     else events.hostDeclaredDead(host);
@@ -300,9 +295,9 @@ export class Detection {
   /** Verdicts that were not given because too few hosts were healthy. */
   private reconsider(cluster: number): void {
     const { model, engine } = this.context;
-    if (model.clusters[cluster].recovery.minHealthy === 0 || this.unnoticed[cluster] === 0) return;
-    for (const host of model.clusters[cluster].hosts) {
-      if (this.isUnnoticed[host] === 0 || this.due[host] > engine.queue.now) continue;
+    if (model.clusters[cluster].recovery.minHealthy === 0) return;
+    for (const host of this.unnoticed.among(model.clusters[cluster].hosts)) {
+      if (this.due[host] > engine.queue.now) continue;
       this.due[host] = engine.queue.now;
       this.scheduleVerdict(host);
     }
@@ -313,11 +308,6 @@ export class Detection {
     const { cluster } = model.hosts[host];
     const { inTouch, joined } = state.totals;
     return inTouch[cluster] >= model.clusters[cluster].recovery.minHealthy * joined[cluster] - ROUNDING;
-  }
-
-  private setUnnoticed(host: number, is: 0 | 1): void {
-    this.unnoticed[this.context.model.hosts[host].cluster] += is - this.isUnnoticed[host];
-    this.isUnnoticed[host] = is;
   }
 
   private clusterOf(host: number): Cluster {

@@ -36,6 +36,9 @@ export interface DataSets {
   readonly hostAtFirst: Int32Array;
 }
 
+/** In a cluster with more hosts a volume chooses among so many, drawn by lot: that fills them as evenly but for a piece or so. */
+const DRAWN = 256;
+
 interface DataSet {
   readonly name: string;
   readonly storeIndex: number;
@@ -90,24 +93,28 @@ function placesForVolume(
   bytes: number,
   bytesOn: Float64Array,
 ): number[] {
-  const { placeOfHost, places, replicas, witnessAt } = store;
+  const { placeOfHost, replicas, witnessAt } = store;
   const { copies, all: pieces } = piecesOf(store);
-  const isTaken = new Uint8Array(places);
   const hosts: number[] = [];
   const lot = lotsOf(name);
-  while (hosts.length < (witnessAt === undefined ? pieces : copies)) {
+  const isBefore = (a: number, b: number) =>
+    ((all[a].joins ?? 0) - (all[b].joins ?? 0) || bytesOn[a] - bytesOn[b] || lot(a) - lot(b)) < 0;
+  const bestOf = (some: readonly number[]) => {
     let best = NONE;
-    for (const host of clusters[store.cluster].hosts) {
-      const place = placeOfHost[host];
-      if (place < 0 || isTaken[place] === 1) continue;
-      const isBetter =
-        best < 0 ||
-        ((all[host].joins ?? 0) - (all[best].joins ?? 0) ||
-          bytesOn[host] - bytesOn[best] ||
-          lot(host) - lot(best)) < 0;
-      if (isBetter) best = host;
+    for (const host of some) {
+      if (placeOfHost[host] < 0 || (best !== NONE && !isBefore(host, best))) continue;
+      if (!hosts.some((other) => placeOfHost[other] === placeOfHost[host])) best = host;
     }
-    isTaken[placeOfHost[best]] = 1;
+    return best;
+  };
+  const members = clusters[store.cluster].hosts;
+  const drawn =
+    members.length <= DRAWN
+      ? members
+      : Array.from({ length: DRAWN }, (_, i) => members[lot(all.length + i) % members.length]);
+  while (hosts.length < (witnessAt === undefined ? pieces : copies)) {
+    let best = bestOf(drawn);
+    if (best === NONE || all[best].joins !== undefined) best = bestOf(members);
     bytesOn[best] += hosts.length < replicas ? bytes : 0;
     hosts.push(best);
   }

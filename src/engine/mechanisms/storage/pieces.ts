@@ -1,11 +1,13 @@
 /**
  * Where the pieces of data sets are, whether they hold what was written, and what follows for their data set. Counting is
- * done anew each time, over the pieces of one data set: a few of a volume, as many as there are hosts where it is spread.
+ * done anew each time, over the few pieces that are doubtful.
  */
+import { Bits } from "../../../kernel/bits.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { ClusterState } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { DataSets } from "./data-sets.ts";
+import { Emptiest } from "./emptiest.ts";
 
 /** What a piece holds: all that was written; all but what was written without it; nothing. */
 export const CURRENT = 0;
@@ -14,11 +16,16 @@ export const EMPTY = 2;
 /** Of a spread data set: the other hosts hold what it held, so that nothing is missing. */
 export const ABSENT = 3;
 
+type Test = (piece: number) => boolean;
+const ANY: Test = () => true;
+
 export class Pieces {
   readonly sets: DataSets;
   /** By piece. */
   readonly state: Uint8Array;
   readonly hostOf: Int32Array;
+  /** Those that are not current, or whose host cannot be reached or is being emptied. */
+  readonly doubtful: Bits;
   /** By host: whether its pieces can be reached; bytes on it, those being rebuilt on it included; its list of pieces. */
   readonly isReachable: Uint8Array;
   readonly bytesOn: Float64Array;
@@ -26,6 +33,9 @@ export class Pieces {
   readonly nextOn: Int32Array;
   private readonly previousOn: Int32Array;
   private readonly cluster: ClusterState;
+  private readonly emptiest: Emptiest;
+  private readonly isMissing: Test = (piece) => !this.serves(piece);
+  private readonly isBehind: Test = (piece) => this.state[piece] !== CURRENT;
 
   constructor({ model, state, engine: { arrays } }: Context, sets: DataSets) {
     const hasJoined = (host: number) => host >= model.hosts.length || state.hasJoined(host);
@@ -36,6 +46,8 @@ export class Pieces {
     const hosts = model.hosts.length + model.domains.length;
     this.state = arrays.uint8(pieces);
     this.hostOf = arrays.int32(pieces);
+    this.doubtful = new Bits(pieces, (length) => arrays.int32(length));
+    this.emptiest = new Emptiest(model, arrays);
     this.isReachable = arrays.uint8(hosts);
     for (let host = 0; host < hosts; host++) this.isReachable[host] = hasJoined(host) ? 1 : 0;
     this.bytesOn = arrays.float64(hosts);
@@ -45,8 +57,26 @@ export class Pieces {
     for (let piece = pieces - 1; piece >= 0; piece--) {
       const host = sets.hostAtFirst[piece];
       this.link(piece, host);
-      if (!hasJoined(host)) this.state[piece] = sets.isSpread[sets.setOf[piece]] === 1 ? ABSENT : EMPTY;
+      if (!hasJoined(host)) this.setState(piece, sets.isSpread[sets.setOf[piece]] === 1 ? ABSENT : EMPTY);
     }
+    for (let host = 0; host < hosts; host++) this.offer(host);
+    state.drainingChanged = (host) => this.hostChanged(host);
+  }
+
+  setState(piece: number, state: number): void {
+    this.state[piece] = state;
+    this.pieceChanged(piece);
+  }
+
+  setReachable(host: number, isReachable: boolean): void {
+    this.isReachable[host] = isReachable ? 1 : 0;
+    this.hostChanged(host);
+    this.offer(host);
+  }
+
+  /** The first doubtful piece of a data set from one on, or -1. */
+  nextDoubtful(set: number, from = this.sets.firstPiece[set]): number {
+    return this.doubtful.next(from, this.sets.firstPiece[set + 1]);
   }
 
   /** Bytes to copy for a piece. The pieces of a spread data set hold equal parts of it. */
@@ -54,11 +84,10 @@ export class Pieces {
     const { setOf, isSpread, bytes, firstPiece, firstWitness } = this.sets;
     const set = setOf[piece];
     if (isSpread[set] === 0) return piece < firstWitness[set] ? bytes[set] : 0;
-    let holders = 0;
-    for (let other = firstPiece[set]; other < firstPiece[set + 1]; other++) {
-      if (this.state[other] !== ABSENT) holders++;
-    }
-    return bytes[set] / holders;
+    const absent = this.doubtful
+      .between(firstPiece[set], firstPiece[set + 1])
+      .filter((other) => this.state[other] === ABSENT);
+    return bytes[set] / (firstPiece[set + 1] - firstPiece[set] - absent.length);
   }
 
   /** Whether a piece is current and can be reached. */
@@ -75,18 +104,22 @@ export class Pieces {
     return false;
   }
 
-  /** Whether a data set is available, or would be without a host and those that are being emptied. */
-  isUp(set: number, without = NONE): boolean {
-    const { firstPiece, tolerance } = this.sets;
-    return (
-      this.slotsMissing(set, firstPiece[set + 1], without) <= tolerance[set] && this.hasSource(set, without)
-    );
+  /** Whether a data set is available. */
+  isUp(set: number): boolean {
+    return this.isUpDespite(set, this.isMissing);
+  }
+
+  /** Whether it would be without one more of its pieces, and without those on hosts that are being emptied. */
+  isUpWithout(piece: number): boolean {
+    this.doubtful.set(piece, true);
+    const isUp = this.isUpDespite(this.sets.setOf[piece], ANY);
+    this.pieceChanged(piece);
+    return isUp;
   }
 
   /** Whether everything in a data set can be read from some piece. */
-  hasSource(set: number, without = NONE): boolean {
-    const { firstWitness, copies } = this.sets;
-    return this.slotsMissing(set, firstWitness[set], without) < copies[set];
+  hasSource(set: number): boolean {
+    return this.slotsWith(set, this.sets.firstWitness[set], this.isMissing) < this.sets.copies[set];
   }
 
   /**
@@ -96,27 +129,18 @@ export class Pieces {
   isWhole(set: number, beside: number): boolean {
     const { firstPiece, firstWitness, isSpread, store } = this.sets;
     const { placeOfHost } = store[set];
-    for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
+    for (const piece of this.doubtful.between(firstPiece[set], firstWitness[set])) {
       const host = this.hostOf[piece];
       if (this.state[piece] === ABSENT || !this.cluster.hasJoined(host)) continue;
       if (isSpread[set] === 1 && placeOfHost[host] === placeOfHost[beside]) continue;
-      if (!this.serves(piece) || this.cluster.draining[host] > 0) return false;
+      return false;
     }
     return true;
   }
 
   /** Whether something in a data set is current nowhere any more, reachable or not. */
   isLost(set: number): boolean {
-    const { firstPiece, firstWitness, slotOf, copies } = this.sets;
-    let slots = 0;
-    let last = NONE;
-    for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
-      const state = this.state[piece];
-      if (state === CURRENT || state === ABSENT || slotOf[piece] === last) continue;
-      last = slotOf[piece];
-      slots++;
-    }
-    return slots >= copies[set];
+    return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.copies[set];
   }
 
   /** Whether the pieces that serve could hold all copies of a data set. */
@@ -127,9 +151,9 @@ export class Pieces {
     for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
       if (!this.serves(piece) || slotOf[piece] === last) continue;
       last = slotOf[piece];
-      slots++;
+      if (++slots >= leastServing[set]) return true;
     }
-    return slots >= leastServing[set];
+    return false;
   }
 
   /**
@@ -138,26 +162,25 @@ export class Pieces {
    * `reserved` (-1: none) will not. A witness that has its place stays there.
    */
   hostFor(piece: number, reserved: number, load: Int32Array, most: number): number {
-    const { setOf, store, firstWitness } = this.sets;
-    const { placeOfHost, witnessAt, cluster } = store[setOf[piece]];
+    const { setOf, store, storeIndex, firstWitness } = this.sets;
+    const { placeOfHost, witnessAt } = store[setOf[piece]];
     if (witnessAt !== undefined && piece >= firstWitness[setOf[piece]]) {
       const host = this.hostOf[piece];
       return this.isReachable[host] === 1 ? host : NONE;
     }
     const reservedPlace = reserved === NONE ? NONE : placeOfHost[reserved];
-    let best = NONE;
-    for (const host of this.cluster.model.clusters[cluster].hosts) {
-      const place = placeOfHost[host];
-      if (place === NONE || this.isReachable[host] === 0 || load[host] >= most) continue;
-      if (best !== NONE && this.bytesOn[host] >= this.bytesOn[best]) continue;
-      if (place !== reservedPlace && !this.isTaken(piece, placeOfHost, place)) best = host;
-    }
-    return best;
+    return this.emptiest.best(
+      storeIndex[setOf[piece]],
+      (place) => place !== reservedPlace && !this.isTaken(piece, placeOfHost, place),
+      (host) => load[host] < most,
+    );
   }
 
   /** Counts the bytes of a piece at a host it is to be on (1), or no longer (-1). Spread pieces stay where they are. */
   book(piece: number, host: number, sign: 1 | -1): void {
-    if (this.sets.isSpread[this.sets.setOf[piece]] === 0) this.bytesOn[host] += sign * this.bytesOf(piece);
+    if (this.sets.isSpread[this.sets.setOf[piece]] === 1) return;
+    this.bytesOn[host] += sign * this.bytesOf(piece);
+    this.offer(host);
   }
 
   /** Puts a piece on another host. */
@@ -184,25 +207,47 @@ export class Pieces {
     if (first !== NONE) this.previousOn[first] = piece;
     this.firstOn[host] = piece;
     this.book(piece, host, 1);
+    this.pieceChanged(piece);
   }
 
-  /** Slots up to, not including, the piece `end` that miss a piece that serves. */
-  private slotsMissing(set: number, end: number, without: number): number {
+  private offer(host: number): void {
+    this.emptiest.update(host, this.isReachable[host] === 1 ? this.bytesOn[host] : Infinity);
+  }
+
+  private hostChanged(host: number): void {
+    for (let piece = this.firstOn[host]; piece !== NONE; piece = this.nextOn[piece]) this.pieceChanged(piece);
+  }
+
+  private pieceChanged(piece: number): void {
+    const { draining } = this.cluster;
+    const host = this.hostOf[piece];
+    this.doubtful.set(piece, !this.serves(piece) || (host < draining.length && draining[host] > 0));
+  }
+
+  private isUpDespite(set: number, isGone: Test): boolean {
+    const { firstPiece, firstWitness, tolerance, copies } = this.sets;
+    return (
+      this.slotsWith(set, firstPiece[set + 1], isGone) <= tolerance[set] &&
+      this.slotsWith(set, firstWitness[set], isGone) < copies[set]
+    );
+  }
+
+  /** Slots up to, not including, the piece `end` with a doubtful piece that is gone, and that the others have not made up for. */
+  private slotsWith(set: number, end: number, isGone: Test): number {
+    const { doubtful } = this;
     const { firstPiece, slotOf } = this.sets;
     let slots = 0;
     let last = NONE;
-    for (let piece = firstPiece[set]; piece < end; piece++) {
-      if (this.state[piece] === ABSENT || slotOf[piece] === last) continue;
-      if (this.serves(piece) && !this.isGoing(this.hostOf[piece], without)) continue;
+    for (
+      let piece = doubtful.next(firstPiece[set], end);
+      piece !== NONE;
+      piece = doubtful.next(piece + 1, end)
+    ) {
+      if (this.state[piece] === ABSENT || slotOf[piece] === last || !isGone(piece)) continue;
       last = slotOf[piece];
       slots++;
     }
     return slots;
-  }
-
-  /** Whether a host is the one to do without, or on its way out already while one is to be done without. */
-  private isGoing(host: number, without: number): boolean {
-    return without !== NONE && (host === without || this.cluster.draining[host] > 0);
   }
 
   private isTaken(piece: number, placeOfHost: Int32Array, place: number): boolean {

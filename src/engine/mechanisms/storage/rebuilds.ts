@@ -6,10 +6,10 @@
  */
 import { Bits } from "../../../kernel/bits.ts";
 import { NONE } from "../../../kernel/none.ts";
+import { Queues } from "../../../kernel/queues.ts";
 import type { Context } from "../context.ts";
 import type { Links } from "../links.ts";
 import type { DataSets } from "./data-sets.ts";
-import { HostQueues } from "./host-queues.ts";
 import { ABSENT, CURRENT, type Pieces } from "./pieces.ts";
 import { RebuildCopies } from "./rebuild-copies.ts";
 
@@ -18,7 +18,7 @@ export class Rebuilds {
   private readonly sets: DataSets;
   private readonly pieces: Pieces;
   private readonly copies: RebuildCopies;
-  private readonly queues: HostQueues;
+  private readonly queues: Queues;
   private readonly rebuilt: (set: number) => void;
   /** By piece: incident it was lost in; and those that are to be rebuilt. */
   private readonly incident: Int32Array;
@@ -45,7 +45,7 @@ export class Rebuilds {
     const { model, engine } = context;
     const { arrays } = engine;
     this.copies = new RebuildCopies(context, links, sets, (set) => this.copied(set));
-    this.queues = new HostQueues(arrays, model.hosts.length, sets.count);
+    this.queues = new Queues(arrays, model.hosts.length, sets.count);
     this.due = new Bits(sets.setOf.length, (length) => arrays.int32(length));
     this.piece = arrays.int32(sets.count).fill(NONE);
     this.target = arrays.int32(sets.count).fill(NONE);
@@ -83,7 +83,7 @@ export class Rebuilds {
       if (host === NONE) continue;
       this.withdraw(piece);
       this.pieces.move(piece, host);
-      this.pieces.state[piece] = CURRENT;
+      this.pieces.setState(piece, CURRENT);
       this.context.events.pieceRebuilt(storeIndex[set]);
     }
   }
@@ -101,7 +101,7 @@ export class Rebuilds {
 
   /** Begins what is queued as far as its hosts may take one more. */
   beginQueued(): void {
-    const { first, hosts } = this.queues;
+    const { first, owners: hosts } = this.queues;
     for (let host = hosts.next(0); host !== NONE; host = hosts.next(host + 1)) {
       while (first[host] !== NONE && this.beginAt(host, first[host])) {}
     }
@@ -168,8 +168,12 @@ export class Rebuilds {
   private choosePiece(set: number): boolean {
     const { firstPiece, firstWitness, isSpread } = this.sets;
     const { hostOf, isReachable } = this.pieces;
-    for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
-      if (!this.due.has(piece)) continue;
+    const end = firstWitness[set];
+    for (
+      let piece = this.due.next(firstPiece[set], end);
+      piece !== NONE;
+      piece = this.due.next(piece + 1, end)
+    ) {
       const isHome = isSpread[set] === 1 && isReachable[hostOf[piece]] === 1;
       const hasPlace =
         isHome || (isSpread[set] === 1 ? this.pieces.couldHoldAll(set) : this.newHostFor(piece) !== NONE);
@@ -235,12 +239,11 @@ export class Rebuilds {
   }
 
   private copied(set: number): void {
-    const { state } = this.pieces;
     const piece = this.piece[set];
     const target = this.target[set];
     this.withdraw(piece);
     if (target !== NONE) this.pieces.move(piece, target);
-    state[piece] = target === NONE ? ABSENT : CURRENT;
+    this.pieces.setState(piece, target === NONE ? ABSENT : CURRENT);
     this.context.events.pieceRebuilt(this.sets.storeIndex[set]);
     this.rebuilt(set);
   }

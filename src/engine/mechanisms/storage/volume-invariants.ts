@@ -29,6 +29,13 @@ export function checkVolumes(context: Context, volumes: Volumes): void {
     }
   }
   checkLists(pieces);
+  pieces.hostOf.forEach((host, piece) => {
+    const isDoubtful = !pieces.serves(piece) || state.draining[host] > 0;
+    check(
+      pieces.doubtful.has(piece) === isDoubtful,
+      "a piece is doubtful and not known as such, or the other way round",
+    );
+  });
   for (let host = 0; host < model.hosts.length; host++) {
     const canBeReached = pieces.isReachable[host] === 1;
     check(canBeReached || rebuilds.countAt(host) === 0, `${model.hosts[host].name} takes part in a rebuild`);

@@ -43,9 +43,9 @@ export class Volumes {
   private readonly isUp: Uint8Array;
   private readonly resumesAt: Float64Array;
   private readonly lost: Bits;
-  /** By cluster: the data sets that maintenance waits for; where one was not whole last, as it most likely still is. */
-  private readonly awaitedSets: readonly number[][];
-  private readonly lastAwaited: Int32Array;
+  /** By cluster: all pieces that maintenance waits for are from the first on, and before the end. */
+  private readonly firstAwaited: Int32Array;
+  private readonly awaitedEnd: Int32Array;
 
   constructor(context: Context, links: Links) {
     this.context = context;
@@ -56,11 +56,14 @@ export class Volumes {
     const pieces = sets.setOf.length;
     this.sets = sets;
     this.setOfInstance = new Int32Array(model.instances.length).fill(NONE);
-    this.awaitedSets = model.clusters.map(() => []);
-    this.lastAwaited = new Int32Array(model.clusters.length);
+    this.firstAwaited = new Int32Array(model.clusters.length).fill(pieces);
+    this.awaitedEnd = new Int32Array(model.clusters.length);
     for (let set = 0; set < sets.count; set++) {
       const { maintenance, cluster } = sets.store[set];
-      if (maintenance === "when-whole") this.awaitedSets[cluster].push(set);
+      if (maintenance === "when-whole") {
+        this.awaitedEnd[cluster] = sets.firstPiece[set + 1];
+        this.firstAwaited[cluster] = Math.min(this.firstAwaited[cluster], sets.firstPiece[set]);
+      }
       const { start, items } = sets.instances;
       for (let i = start[set]; i < start[set + 1]; i++) this.setOfInstance[items[i]] = set;
     }
@@ -125,8 +128,8 @@ export class Volumes {
 
   /** All pieces of a host, or the votes of a domain, can be reached again, or no more. */
   private turnPieces(host: number, canBeReached: boolean): void {
-    const { isReachable, firstOn, nextOn } = this.pieces;
-    isReachable[host] = canBeReached ? 1 : 0;
+    const { firstOn, nextOn } = this.pieces;
+    this.pieces.setReachable(host, canBeReached);
     let piece = firstOn[host];
     while (piece !== NONE) {
       const next = nextOn[piece];
@@ -145,25 +148,30 @@ export class Volumes {
     for (let piece = firstOn[host]; piece !== NONE; piece = nextOn[piece]) {
       const set = this.sets.setOf[piece];
       if (this.sets.store[set].maintenance === "anytime" || !this.pieces.hasSource(set)) continue;
-      if (!this.pieces.isUp(set, host)) return false;
+      if (!this.pieces.isUpWithout(piece)) return false;
     }
     return true;
   }
 
   /** Whether every piece holds what was written. */
   get areWhole(): boolean {
-    return !this.pieces.state.includes(STALE) && !this.pieces.state.includes(EMPTY);
+    const { doubtful, state } = this.pieces;
+    return doubtful
+      .between(0, state.length)
+      .every((piece) => state[piece] !== STALE && state[piece] !== EMPTY);
   }
 
   /** Whether all copies are current that have to be before a round of maintenance goes on to this host. */
   areWholeFor(host: number): boolean {
     const { cluster } = this.context.model.hosts[host];
-    const sets = this.awaitedSets[cluster];
-    for (let i = 0; i < sets.length; i++) {
-      const at = (this.lastAwaited[cluster] + i) % sets.length;
-      if (this.pieces.isWhole(sets[at], host) || !this.pieces.hasSource(sets[at])) continue;
-      this.lastAwaited[cluster] = at;
-      return false;
+    const { doubtful } = this.pieces;
+    const { setOf, store, firstPiece } = this.sets;
+    const end = this.awaitedEnd[cluster];
+    for (let piece = doubtful.next(this.firstAwaited[cluster], end); piece !== NONE; ) {
+      const set = setOf[piece];
+      const isAwaited = store[set].maintenance === "when-whole" && store[set].cluster === cluster;
+      if (isAwaited && !this.pieces.isWhole(set, host) && this.pieces.hasSource(set)) return false;
+      piece = doubtful.next(firstPiece[set + 1], end);
     }
     return true;
   }
@@ -201,7 +209,7 @@ export class Volumes {
     const { state } = this.pieces;
     const set = this.sets.setOf[piece];
     if (this.lost.has(set) || state[piece] === EMPTY || state[piece] === ABSENT) return;
-    state[piece] = EMPTY;
+    this.pieces.setState(piece, EMPTY);
     this.incident[piece] = queue.incident;
     if (!this.rebuilds.isRequested(piece)) {
       queue.schedule(this.awaitTimer + piece, queue.now + this.sets.store[set].rebuildAfterDiskLoss);
@@ -218,7 +226,7 @@ export class Volumes {
   /** A piece that returned has been brought up to date, unless there was nothing left to do that from. */
   private resynced(piece: number): void {
     const set = this.sets.setOf[piece];
-    if (this.pieces.hasSource(set)) this.pieces.state[piece] = CURRENT;
+    if (this.pieces.hasSource(set)) this.pieces.setState(piece, CURRENT);
     this.piecesChanged(set);
   }
 
@@ -264,11 +272,14 @@ export class Volumes {
 
   /** I/O goes on: whatever is missing now misses what is written. */
   private resume(set: number): void {
-    const { firstPiece } = this.sets;
     const { state, hostOf, isReachable } = this.pieces;
     this.isPaused[set] = 0;
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
-      if (state[piece] === CURRENT && isReachable[hostOf[piece]] === 0) state[piece] = STALE;
+    for (
+      let piece = this.pieces.nextDoubtful(set);
+      piece !== NONE;
+      piece = this.pieces.nextDoubtful(set, piece + 1)
+    ) {
+      if (state[piece] === CURRENT && isReachable[hostOf[piece]] === 0) this.pieces.setState(piece, STALE);
     }
     this.tell(set);
   }
@@ -304,9 +315,13 @@ export class Volumes {
   /** Pieces that are back are brought up to date. */
   private resyncReturned(set: number): void {
     const { queue, streams } = this.context.engine;
-    const { firstPiece, store } = this.sets;
+    const { store } = this.sets;
     const { state, hostOf, isReachable } = this.pieces;
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
+    for (
+      let piece = this.pieces.nextDoubtful(set);
+      piece !== NONE;
+      piece = this.pieces.nextDoubtful(set, piece + 1)
+    ) {
       const isBehind = state[piece] === STALE || state[piece] === ABSENT;
       if (!isBehind || isReachable[hostOf[piece]] === 0) continue;
       if (queue.isPending(this.resyncTimer + piece)) continue;
@@ -328,7 +343,7 @@ export class Volumes {
     for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
       queue.cancel(this.awaitTimer + piece);
       queue.cancel(this.resyncTimer + piece);
-      this.pieces.state[piece] = EMPTY;
+      this.pieces.setState(piece, EMPTY);
     }
     if (this.isUp[set] === 1) this.turn(set, false);
     const duration = sample(store[set].restore, streams, this.restoreStream[set]);
@@ -344,12 +359,12 @@ export class Volumes {
     const { state, hostOf, isReachable } = this.pieces;
     const end = firstPiece[set + 1];
     for (let piece = firstPiece[set]; piece < end; piece++) {
-      if (isReachable[hostOf[piece]] === 1) state[piece] = CURRENT;
-      else if (isSpread[set] === 1) state[piece] = ABSENT;
+      if (isReachable[hostOf[piece]] === 1) this.pieces.setState(piece, CURRENT);
+      else if (isSpread[set] === 1) this.pieces.setState(piece, ABSENT);
       else this.restoreElsewhere(piece);
     }
     if (!this.pieces.couldHoldAll(set)) {
-      for (let piece = firstPiece[set]; piece < end; piece++) state[piece] = EMPTY;
+      for (let piece = firstPiece[set]; piece < end; piece++) this.pieces.setState(piece, EMPTY);
       return;
     }
     this.lost.set(set, false);
@@ -363,7 +378,7 @@ export class Volumes {
     const host = this.rebuilds.newHostFor(piece);
     if (host === NONE) return;
     this.pieces.move(piece, host);
-    this.pieces.state[piece] = CURRENT;
+    this.pieces.setState(piece, CURRENT);
   }
 
   /** Restores what could not be when it was time for it. */
@@ -396,12 +411,16 @@ export class Volumes {
   private tell(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
+    // Where there are several it is the same with all, and they are told in this order.
+    if (this.isTold(set, items[start[set]]) && this.isTold(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
-      const instance = items[i];
-      const isDown = this.serves(set, instance) ? 0 : 1;
-      if (state.volumeDown[instance] === isDown) continue;
-      state.volumeDown[instance] = isDown;
-      events.volumeChanged(instance);
+      if (this.isTold(set, items[i])) continue;
+      state.volumeDown[items[i]] ^= 1;
+      events.volumeChanged(items[i]);
     }
+  }
+
+  private isTold(set: number, instance: number): boolean {
+    return this.serves(set, instance) === (this.context.state.volumeDown[instance] === 0);
   }
 }

@@ -123,7 +123,7 @@ describe("a failure process with an effect", () => {
     }).run();
     const { quarantined } = history.simulation.context.state;
     expect(history.hostsOf("vm")).toEqual(["b-01", "b-01"]);
-    expect([...quarantined]).toEqual([0, 0]);
+    expect(quarantined.count).toBe(0);
   });
 });
 
