@@ -60,6 +60,7 @@ export function checkInvariants({
     if (nestedIn !== undefined && state.hostAvailable[host] === 1) {
       check(state.available[nestedIn] === 1, `${name} can be reached but is an instance that cannot`);
     }
+    check(state.countOn[host] === count[host], `the instances on ${name} are miscounted`);
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) count[host]--;
     check(count[host] === 0, `the list of instances on ${name} is wrong`);
   }

@@ -100,6 +100,8 @@ export class ClusterState {
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
   private readonly previousOn: Int32Array;
+  /** By host: how many are in its list. */
+  readonly countOn: Int32Array;
   /** By host: the instances that are being migrated to it, and how many are from it. */
   readonly arriving: ShortLists;
   readonly departing: Int32Array;
@@ -164,6 +166,7 @@ export class ClusterState {
     this.firstOn = arrays.int32(hosts).fill(NONE);
     this.nextOn = arrays.int32(instances).fill(NONE);
     this.previousOn = arrays.int32(instances).fill(NONE);
+    this.countOn = arrays.int32(hosts);
     this.arriving = new ShortLists(arrays, hosts, instances);
     this.departing = arrays.int32(hosts);
     this.changedHosts = new Piles(arrays, model.clusters.length, hosts);
@@ -415,6 +418,7 @@ export class ClusterState {
     this.previousOn[instance] = NONE;
     if (first !== NONE) this.previousOn[first] = instance;
     this.firstOn[host] = instance;
+    this.countOn[host]++;
   }
 
   /** Takes an instance off the list and the books of its host. */
@@ -424,6 +428,7 @@ export class ClusterState {
     if (previous === NONE) this.firstOn[host] = next;
     else this.nextOn[previous] = next;
     if (next !== NONE) this.previousOn[next] = previous;
+    this.countOn[host]--;
     this.hostOf[instance] = NONE;
     this.nextOn[instance] = NONE;
     this.previousOn[instance] = NONE;

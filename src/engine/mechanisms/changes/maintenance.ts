@@ -107,8 +107,10 @@ export class Maintenance {
 
   /** A running instance has left `source`, perhaps for a host that is being emptied too. */
   instanceMoved(instance: number, source: number): void {
-    this.wakeHost(source);
-    this.wakeHost(this.context.state.hostOf[instance]);
+    const { departing, countOn, hostOf } = this.context.state;
+    // While all others are on their way there is nothing to do but wait for the last.
+    if (departing[source] === 0 || departing[source] < countOn[source]) this.wakeHost(source);
+    this.wakeHost(hostOf[instance]);
   }
 
   /** An instance stays where it is; from a host being emptied it is tried again after the policy's time. */

@@ -40,9 +40,8 @@ export class Profiles {
   private readonly group: Int32Array;
   private readonly stream: Int32Array;
   private readonly place: Int32Array;
-  /** Of the instances being added up: where their day begins in `noise`, and in `usual`. */
+  /** Of the instances being added up: where their day begins in `noise`. */
   private readonly noiseAt: Int32Array;
-  private readonly usualAt: Int32Array;
 
   constructor(context: Context) {
     this.context = context;
@@ -69,7 +68,6 @@ export class Profiles {
     // It never changes after a mark.
     this.place = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
-    this.usualAt = new Int32Array(instances.length);
   }
 
   /** Draws the places for a replication. */
@@ -101,20 +99,29 @@ export class Profiles {
 
   /**
    * Sets such a line to what the first `count` of the instances ask for together in the day that begins with a step. Much of a quiet year
-   * is spent here: with the sums of six hours in registers it takes half as long as by `addRest`.
+   * is spent here. Instances of one group differ by their noise alone, which is added up first. `instances` is used up.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, line: number): void {
-    const noise = this.noise;
-    const usual = this.usual;
-    const noiseAt = this.noiseAt;
-    const usualAt = this.usualAt;
-    let plain = 0;
-    for (let i = 0; i < count; i++) {
-      const group = this.group[instances[i]];
-      if (this.isCapped[group] === 1) continue;
-      noiseAt[plain] = this.placeOf(instances[i], step);
-      usualAt[plain++] = STEPS * group;
+    const { group, noiseAt } = this;
+    for (let hour = 0; hour < STEPS; hour++) sums[line + hour] = 0;
+    for (let left = count; left > 0; ) {
+      const own = group[instances[0]];
+      let alike = 0;
+      let others = 0;
+      for (let i = 0; i < left; i++) {
+        const instance = instances[i];
+        if (group[instance] !== own) instances[others++] = instance;
+        else if (this.isCapped[own] === 1) this.addRest(instance, step, 1, sums, line);
+        else noiseAt[alike++] = this.placeOf(instance, step);
+      }
+      if (alike > 0) this.addAlike(own, alike, sums, line);
+      left = others;
     }
+  }
+
+  /** With the sums of six hours in registers it takes half as long. */
+  private addAlike(group: number, count: number, sums: Float64Array, line: number): void {
+    const { noise, usual, noiseAt } = this;
     for (let hour = 0; hour < STEPS; hour += 6) {
       let a = 0;
       let b = 0;
@@ -122,26 +129,23 @@ export class Profiles {
       let d = 0;
       let e = 0;
       let f = 0;
-      for (let i = 0; i < plain; i++) {
+      for (let i = 0; i < count; i++) {
         const n = (noiseAt[i] + hour) & SMALL;
-        const u = (usualAt[i] + hour) & SMALL;
-        a += usual[u] * noise[n];
-        b += usual[u + 1] * noise[n + 1];
-        c += usual[u + 2] * noise[n + 2];
-        d += usual[u + 3] * noise[n + 3];
-        e += usual[u + 4] * noise[n + 4];
-        f += usual[u + 5] * noise[n + 5];
+        a += noise[n];
+        b += noise[n + 1];
+        c += noise[n + 2];
+        d += noise[n + 3];
+        e += noise[n + 4];
+        f += noise[n + 5];
       }
-      const at = line + hour;
-      sums[at] = a;
-      sums[at + 1] = b;
-      sums[at + 2] = c;
-      sums[at + 3] = d;
-      sums[at + 4] = e;
-      sums[at + 5] = f;
-    }
-    for (let i = 0; plain < count && i < count; i++) {
-      if (this.isCapped[this.group[instances[i]]] === 1) this.addRest(instances[i], step, 1, sums, line);
+      const at = (line + hour) & SMALL;
+      const u = (STEPS * group + hour) & SMALL;
+      sums[at] += a * usual[u];
+      sums[at + 1] += b * usual[u + 1];
+      sums[at + 2] += c * usual[u + 2];
+      sums[at + 3] += d * usual[u + 3];
+      sums[at + 4] += e * usual[u + 4];
+      sums[at + 5] += f * usual[u + 5];
     }
   }
 

@@ -31,6 +31,8 @@ export class Transfers {
   /** When the piece will have been sent at the present rate, and when it must have been. */
   private readonly ends: Float64Array;
   private readonly limit: Float64Array;
+  /** By host: of the transfers from it the one that is due first. The others have no timer, as all change their rate at once. */
+  private readonly earliest: Int32Array;
 
   /** The transfers at each host as linked lists of their ends: 2 * transfer at the source, 2 * transfer + 1 at the target. */
   private readonly first: Int32Array;
@@ -48,7 +50,7 @@ export class Transfers {
     this.due = due;
     const { model, engine } = context;
     const { arrays } = engine;
-    this.timer = engine.timers.block(count, (transfer) => this.fired(transfer));
+    this.timer = engine.timers.block(model.hosts.length, (host) => this.fired(this.earliest[host]));
     this.sent = arrays.float64(count);
     this.repeated = arrays.int32(count);
     this.piece = arrays.float64(count);
@@ -63,6 +65,7 @@ export class Transfers {
     this.settledAt = arrays.float64(count);
     this.ends = arrays.float64(count);
     this.limit = arrays.float64(count);
+    this.earliest = arrays.int32(model.hosts.length);
     this.first = arrays.int32(model.hosts.length).fill(NONE);
     this.next = arrays.int32(2 * count).fill(NONE);
     links.subscribe((host) => this.share(host));
@@ -87,14 +90,16 @@ export class Transfers {
   /** Sends the next piece. */
   send(transfer: number, bytes: number, limit: number): void {
     this.set(transfer, bytes, limit);
-    this.schedule(transfer);
+    this.foresee(transfer);
+    this.schedule(this.source[transfer]);
   }
 
   /** Sends a piece again and again until the limit; when the rate changes, the one under way is the last. */
   repeat(transfer: number, bytes: number, limit: number): void {
     this.set(transfer, bytes, limit);
     this.repeats[transfer] = 1;
-    this.schedule(transfer);
+    this.foresee(transfer);
+    this.schedule(this.source[transfer]);
   }
 
   /** Sends nothing until a time, s, but keeps its part of the links. */
@@ -130,7 +135,6 @@ export class Transfers {
   /** Ends a transfer, done or not. */
   end(transfer: number): void {
     this.settle(transfer);
-    this.context.engine.queue.cancel(this.timer + transfer);
     this.unlink(this.source[transfer], 2 * transfer);
     this.unlink(this.target[transfer], 2 * transfer + 1);
     this.links.disconnect(this.source[transfer], this.target[transfer]);
@@ -175,8 +179,10 @@ export class Transfers {
       this.settle(transfer);
       this.rate[transfer] = rate;
       this.repeats[transfer] = 0;
-      this.schedule(transfer);
+      this.foresee(transfer);
+      if (this.source[transfer] !== host) this.schedule(this.source[transfer]);
     }
+    this.schedule(host);
   }
 
   private fairRate(transfer: number): number {
@@ -187,18 +193,29 @@ export class Transfers {
     );
   }
 
-  private schedule(transfer: number): void {
+  private foresee(transfer: number): void {
+    const { now } = this.context.engine.queue;
+    this.ends[transfer] =
+      this.repeats[transfer] === 1 ? Infinity : now + this.remaining[transfer] / this.rate[transfer];
+  }
+
+  /** Sets the timer of a host for the transfer from it that is due first; of equals for that which began first. */
+  private schedule(host: number): void {
     const { queue } = this.context.engine;
-    const isEndless = this.repeats[transfer] === 1;
-    this.ends[transfer] = isEndless ? Infinity : queue.now + this.remaining[transfer] / this.rate[transfer];
-    const at = Math.min(this.ends[transfer], this.limit[transfer]);
+    let at = Infinity;
+    for (let end = this.first[host]; end !== NONE; end = this.next[end]) {
+      const due = Math.min(this.ends[end >> 1], this.limit[end >> 1]);
+      if ((end & 1) === 1 || due > at) continue;
+      at = due;
+      this.earliest[host] = end >> 1;
+    }
     if (at === Infinity) {
-      queue.cancel(this.timer + transfer);
+      queue.cancel(this.timer + host);
       return;
     }
     const current = queue.incident;
-    queue.incident = this.incident[transfer];
-    queue.schedule(this.timer + transfer, at);
+    queue.incident = this.incident[this.earliest[host]];
+    queue.schedule(this.timer + host, at);
     queue.incident = current;
   }
 

@@ -39,7 +39,7 @@ test("a day of many instances is the sum of their hours to the last bit, all rou
   const sums = new Float64Array(24);
   let [wrong, capped] = [0, 0];
   for (let day = 0; day < RING + 24; day += 24) {
-    profiles.sumDay(instances, instances.length, day, sums, 0);
+    profiles.sumDay(instances.slice(), instances.length, day, sums, 0);
     sums.forEach((sum, hour) => {
       if (sum !== instances.reduce((all, one) => all + profiles.at(one, day + hour), 0)) wrong++;
       if (Math.abs(profiles.at(2, day + hour) - 0.7) < 1e-9) capped++;
