@@ -193,6 +193,9 @@ export function sample(d: Distribution, streams: Streams, stream: number): numbe
   switch (d.kind) {
     case FIXED:
       return d.a;
+    // As `valueAt` has it, which is too long to be inlined.
+    case EXPONENTIAL:
+      return -log(streams.uniform(stream)) * d.a;
     case GAMMA:
       return d.b * sampleGamma(d.a, streams, stream);
     case MIXTURE:

@@ -90,6 +90,7 @@ export class Blame {
     const culprits = new Culprits(context, reasons);
     this.terms = new Terms(model, parts, reasons, {
       culpritOf: (part) => culprits.of(part),
+      kinOf: (part) => culprits.kinOf(part),
       originOf: partOf,
       phaseOf: (part) => this.waiting.phaseOfPart(part),
     });

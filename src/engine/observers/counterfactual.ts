@@ -133,7 +133,9 @@ export class Counterfactual {
       if (lacking <= 0) continue;
       for (const part of this.excusedParts) lacking -= members.keptBy.get(part)?.count ?? 0;
       const { tangled } = members;
-      for (let i = 0; i < tangled.length && lacking > 0; i++) if (this.isUp(tangled[i])) lacking--;
+      for (let i = 0; i < tangled.length && lacking > 0; i++) {
+        if (this.isUp(members.parts[tangled[i].position])) lacking -= tangled[i].count;
+      }
       if (lacking > 0) return false;
     }
     return true;

@@ -20,6 +20,8 @@ export class Culprits {
   /** By host and domain (parts): the answer, and the moment it is of. That of a host which is up is about its storage. */
   private readonly answer: Int32Array;
   private readonly moment: Float64Array;
+  /** More than the number of any cluster or volume. */
+  private readonly awaitable: number;
 
   constructor({ model, parts, state }: Context, reasons: Reasons) {
     this.parts = parts;
@@ -29,6 +31,7 @@ export class Culprits {
       hosts.some((host) => model.hosts[host].nestedIn !== undefined),
     );
     this.isNested = Uint8Array.from(model.hosts, ({ cluster }) => (isNested[cluster] ? 1 : 0));
+    this.awaitable = model.clusters.length + model.stores.length + model.instances.length;
     this.answer = new Int32Array(parts.count);
     this.moment = new Float64Array(parts.count);
   }
@@ -38,6 +41,28 @@ export class Culprits {
     const { firstInstance, firstDomain } = this.parts;
     if (part < firstInstance) return this.isNested[part] === 1 ? TANGLED : this.known(part);
     return part < firstDomain ? this.ofInstance(part - firstInstance) : TANGLED;
+  }
+
+  /**
+   * Of a tangled part. Instances are of a kin when one incident took them down and they wait for the same: room or management in their
+   * cluster, or a volume that they have in common. Any other part has a negative number of its own.
+   */
+  kinOf(part: number): number {
+    const { reasons, parts } = this;
+    const instance = part - parts.firstInstance;
+    if (instance < 0 || part >= parts.firstDomain || reasons.isBroken(instance)) return ~part;
+    const phase = reasons.instancePhase[instance];
+    const incident = phase === NOTHING ? reasons.downIncident[part] : reasons.instanceIncident[instance];
+    const isByVolume = phase === NOTHING ? reasons.unavailableBy(instance) === BY_VOLUME : phase === STORAGE;
+    const isByCluster =
+      phase === CAPACITY || (reasons.waitsForManagement(instance) && !reasons.waitsForItsHost(instance));
+    const awaited = isByVolume
+      ? reasons.volumeOf(instance)
+      : isByCluster
+        ? this.state.clusterOf(instance)
+        : NONE;
+    if (incident === NONE || awaited === NONE) return ~part;
+    return (incident * this.awaitable + awaited) * (NOTHING + 1) + phase;
   }
 
   private ofInstance(instance: number): number {

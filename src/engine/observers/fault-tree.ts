@@ -69,8 +69,11 @@ export class FaultTree {
     for (const { need, members } of this.terms.of(service)) {
       if (members.lacking(need) <= 0) continue;
       const blame = this.blame;
-      if (blame !== undefined) for (const culprit of members.keptBy.keys()) blame(culprit);
-      this.enterAll(blame === undefined ? members.telling : members.tangled, depth);
+      if (blame === undefined) this.enterAll(members.telling, depth);
+      else {
+        for (const culprit of members.keptBy.keys()) blame(culprit);
+        for (const { position } of members.tangled) this.enter(members.parts[position], depth);
+      }
     }
   }
 

@@ -348,6 +348,12 @@ export class Reasons implements Partial<Events> {
     return down;
   }
 
+  /** The same number for volumes that are there, or not, together; -1 for a disk in no store. */
+  volumeOf(instance: number): number {
+    const set = this.holders.dataSetOf(instance);
+    return set === NONE ? this.state.groupOf(instance).store : this.model.stores.length + set;
+  }
+
   /** The domain an instance's volume hangs on, as a part; -1 where there is none. */
   backendOf(instance: number): number {
     const { store } = this.state.groupOf(instance);

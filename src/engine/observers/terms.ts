@@ -6,7 +6,7 @@ import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
-import { Members, UP } from "./members.ts";
+import { Members, TANGLED, UP } from "./members.ts";
 import { NOTHING, type Phase } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 
@@ -21,6 +21,8 @@ export interface Term {
 export interface Explainer {
   /** An incident, or TANGLED. */
   culpritOf(part: number): number;
+  /** Of one that is tangled: a number that only those have of which the same is to be said. */
+  kinOf(part: number): number;
   /** The part with which an incident began. */
   originOf(incident: number): number;
   phaseOf(part: number): Phase;
@@ -96,7 +98,8 @@ export class Terms {
     const culprit = this.reasons.up[part] === 1 ? UP : this.explainer.culpritOf(part);
     if (culprit !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
       this.hangOnHost(part);
-    if (culprit < 0) members.set(position, culprit, NONE, NOTHING);
+    if (culprit === UP) members.set(position, UP, NONE, NOTHING);
+    else if (culprit === TANGLED) members.setTangled(position, this.explainer.kinOf(part));
     else members.set(position, culprit, this.explainer.originOf(culprit), this.explainer.phaseOf(part));
   }
 

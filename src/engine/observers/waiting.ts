@@ -51,9 +51,9 @@ export class Waiting {
     return farthest;
   }
 
-  private phaseOfTerm({ inPhase, tangled }: Members, lacking: number): Phase {
+  private phaseOfTerm({ parts, inPhase, tangled }: Members, lacking: number): Phase {
     const counts = tangled.length === 0 ? inPhase : inPhase.slice();
-    for (const part of tangled) counts[this.phaseOfPart(part)]++;
+    for (const { position, count } of tangled) counts[this.phaseOfPart(parts[position])] += count;
     let phase = ELECTION;
     for (let back = counts[phase]; back < lacking && phase < REPAIR; back += counts[phase]) phase++;
     return phase;
