@@ -34,3 +34,9 @@ export function listsBy(count: number, keys: readonly number[] | Int32Array): Li
   });
   return { start, items };
 }
+
+/** The same number for the same key, from 0. */
+export function numbered(keys: readonly string[]): Int32Array {
+  const numbers = new Map([...new Set(keys)].map((key, number) => [key, number]));
+  return Int32Array.from(keys, (key) => numbers.get(key) ?? 0);
+}

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import { Demand } from "../../src/engine/mechanisms/demand/demand.ts";
-import { WaitingList } from "../../src/engine/mechanisms/recovery/waiting-list.ts";
+import { OTHER, Shortages } from "../../src/engine/mechanisms/recovery/shortages.ts";
 import { Culprits } from "../../src/engine/observers/culprits.ts";
 import { TANGLED } from "../../src/engine/observers/members.ts";
 import { compile, loadScenario } from "../../src/scenario/index.ts";
@@ -14,6 +14,20 @@ import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
 afterEach(() => {
   vi.restoreAllMocks();
 });
+
+const withoutKins = () => vi.spyOn(Culprits.prototype, "kinOf").mockImplementation((part) => ~part);
+
+/** Tries all that wait, each time; says how often the short cut would have been taken. */
+function tryingAll(): () => number {
+  const { isRestInVain } = Shortages.prototype;
+  let shortCuts = 0;
+  vi.spyOn(Shortages.prototype, "knownOf").mockReturnValue(OTHER);
+  vi.spyOn(Shortages.prototype, "isRestInVain").mockImplementation(function (this: Shortages, areBusy) {
+    if (isRestInVain.call(this, areBusy)) shortCuts++;
+    return false;
+  });
+  return () => shortCuts;
+}
 
 function explained(site: Site) {
   const simulation = simulationOf(site);
@@ -30,6 +44,7 @@ test("outages are explained by counts of culprits as by the whole fault tree at 
       vi.restoreAllMocks();
       const quick = explained(site);
       vi.spyOn(Culprits.prototype, "of").mockReturnValue(TANGLED);
+      withoutKins();
       expect(quick).toEqual(explained(site));
       outages += quick?.outages.outage.length ?? 0;
     }),
@@ -54,14 +69,41 @@ test("guests are reset as they would be if all that wait were tried each time", 
     horizon: 5e6,
   };
   const quick = simulate(model, cases(1));
-  const { visit } = WaitingList.prototype;
-  const spy = vi.spyOn(WaitingList.prototype, "visit").mockImplementation(function (
-    this: WaitingList,
-    cluster,
-    leaves,
-  ) {
-    visit.call(this, cluster, leaves);
-  });
+  const shortCuts = tryingAll();
   expect(quick).toEqual(simulate(model, cases(1)));
-  expect(spy.mock.calls.filter(([, , isDone]) => isDone !== undefined).length).toBeGreaterThan(20);
+  expect(shortCuts()).toBeGreaterThan(20);
 });
+
+test.each([
+  ["vsphere", "array"],
+  ["openstack", "ceph"],
+  ["kubevirt", "longhorn"],
+])(
+  "on %s a crowd without room or volumes is restarted and explained as if each were alone",
+  (platform, storage) => {
+    const scenario = `
+horizon: 20d
+domains:
+  zone: {count: 3, failures: {outage: {mtbf: 3d, repair: 1h..9h}}}
+  ${storage === "array" ? "array: {failures: {outage: {mtbf: 2d, repair: 5m..2h}}}" : ""}
+clusters:
+  prod:
+    platform: ${platform}
+    management: none
+    storage: ${storage}
+    hosts: {host: {count: 6, cpu: 64, memory: 150GB, in: zone}}
+    instances:
+      small: {count: 40, cpu: 1, memory: 4GB}
+      large: {count: 12, cpu: 2, memory: 24GB}
+      even: {count: 9, cpu: 1, memory: 4GB, spread: {over: zone, strict: true}}
+services:
+  work: {needs: [90% of small, 80% of large, 7 of even]}
+`;
+    const quick = simulate(scenario, cases(1));
+    const shortCuts = tryingAll();
+    withoutKins();
+    expect(quick).toEqual(simulate(scenario, cases(1)));
+    expect(shortCuts()).toBeGreaterThan(0);
+    expect(quick.outages.outage.length).toBeGreaterThan(5);
+  },
+);

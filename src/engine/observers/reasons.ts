@@ -279,7 +279,9 @@ export class Reasons implements Partial<Events> {
 
   private waits(instance: number, phase: Phase): void {
     const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
-    this.instancePhase[instance] = isWithoutVolume ? STORAGE : phase;
+    const awaited = isWithoutVolume ? STORAGE : phase;
+    if (this.instancePhase[instance] === awaited) return;
+    this.instancePhase[instance] = awaited;
     this.changes.add(this.parts.firstInstance + instance);
   }
 

@@ -1,5 +1,6 @@
 /** What the hosts and instances of a cluster add up to, kept as they change, so that nobody has to look at all of them. */
 import type { StateArrays } from "../../kernel/arrays.ts";
+import { numbered } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 
 /** Phases of an instance: see state.ts. */
@@ -97,12 +98,6 @@ export class Totals {
     this.ofSize[this.sizeOf[host]] += more;
     this.closed[cluster] += set(this.isClosed, host, isClosed);
   }
-}
-
-/** The same number for the same key, from 0. */
-function numbered(keys: readonly string[]): Int32Array {
-  const numbers = new Map([...new Set(keys)].map((key, number) => [key, number]));
-  return Int32Array.from(keys, (key) => numbers.get(key) ?? 0);
 }
 
 /** Sets a flag, and says how many more are set now: 1, 0 or -1. */

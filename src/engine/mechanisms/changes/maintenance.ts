@@ -18,7 +18,7 @@ import type { Hosts } from "../hosts.ts";
 import type { Instances } from "../instances.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { MAINTENANCE } from "../migration/outcomes.ts";
-import { ORDINARY, type Placement } from "../placement/placement.ts";
+import { ANY_HOST, ORDINARY, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
 import type { Volumes } from "../storage/volumes.ts";
 
@@ -55,8 +55,6 @@ export class Maintenance {
   private readonly stage: Uint8Array;
   private readonly retries: Int32Array;
   private readonly incident: Int32Array;
-
-  private readonly anyHost = () => true;
 
   constructor(context: Context, uses: Uses) {
     this.context = context;
@@ -193,7 +191,7 @@ export class Maintenance {
   /** Whether an instance is on its way now. */
   private migrate(instance: number): boolean {
     if (this.uses.migrations.isMigrating(instance)) return true;
-    const target = this.uses.placement.choose(instance, ORDINARY, this.anyHost);
+    const target = this.uses.placement.choose(instance, ORDINARY, ANY_HOST);
     return target >= 0 && this.uses.migrations.request(instance, target, MAINTENANCE);
   }
 

@@ -9,9 +9,7 @@ import { HOST_DOWN, LOST, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "./admission.ts";
-import { ORDINARY, type Placement } from "./placement.ts";
-
-const ANY_HOST = () => true;
+import { ANY_HOST, ORDINARY, type Placement } from "./placement.ts";
 
 export function placeAll(
   context: Context,

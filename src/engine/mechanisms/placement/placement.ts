@@ -26,6 +26,8 @@ export interface PlacementWish {
 /** All but a restart after a failure: rules hold, and hosts kept free for failover stay free. */
 export const ORDINARY: PlacementWish = { bendRules: false, useFailoverHosts: false };
 
+export const ANY_HOST: Accepts = () => true;
+
 export class Placement {
   private readonly context: Context;
   /** By instance: 1 if it is under a should rule. */
@@ -41,7 +43,7 @@ export class Placement {
   private instance = NONE;
   private keepShould = true;
   private wish = ORDINARY;
-  private admits: Accepts = () => true;
+  private admits = ANY_HOST;
 
   constructor(context: Context) {
     this.context = context;
@@ -56,15 +58,16 @@ export class Placement {
 
   /** The best host for an instance among those `admits` lets through, or -1. */
   choose(instance: number, wish: PlacementWish, admits: Accepts): number {
-    const { model, state } = this.context;
-    const group = state.groupOf(instance);
-    const { placement, proactive } = model.clusters[group.cluster];
-    this.instance = instance;
-    this.wish = wish;
-    this.admits = admits;
-    const host = placement.strategy === "weighers" ? this.heaviest(group) : this.mostFree(group);
-    const isLastResort = host < 0 && wish.useFailoverHosts && proactive.mode !== "off";
-    return isLastResort ? this.quarantined(group) : host;
+    const group = this.begin(instance, wish, admits);
+    const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
+    const host = isByWeight ? this.heaviest(group) : this.mostFree(group);
+    return host === NONE ? this.quarantined(group) : host;
+  }
+
+  /** Whether there is any host for an instance. */
+  hasPlaceFor(instance: number, wish: PlacementWish): boolean {
+    const group = this.begin(instance, wish, ANY_HOST);
+    return this.mostFree(group) !== NONE || this.quarantined(group) !== NONE;
   }
 
   /** Whether an instance may be on a host as far as rules of the given strength go, wherever it is now. */
@@ -95,6 +98,13 @@ export class Placement {
     );
   }
 
+  private begin(instance: number, wish: PlacementWish, admits: Accepts): InstanceGroup {
+    this.instance = instance;
+    this.wish = wish;
+    this.admits = admits;
+    return this.context.state.groupOf(instance);
+  }
+
   /** The open host with the largest free share that qualifies, under the should rules if there is one. */
   private mostFree(group: InstanceGroup): number {
     const { reservedCpu, reservedMemory } = group;
@@ -111,9 +121,10 @@ export class Placement {
     return this.weighers.best(this.instance, this.indexesFor(group), this.accepts);
   }
 
-  /** The host in quarantine with the largest free share that qualifies. */
+  /** As a last resort, the host in quarantine with the largest free share that qualifies. */
   private quarantined(group: InstanceGroup): number {
     const { model, state } = this.context;
+    if (!this.wish.useFailoverHosts || state.quarantined.count === 0) return NONE;
     this.keepShould = false;
     let best = NONE;
     for (const host of state.quarantined.among(model.clusters[group.cluster].hosts)) {

@@ -48,7 +48,7 @@ export class Restart {
     this.people = people;
     const needed = { instances, placement, admission, detection, people };
     this.starts = new Starts(context, needed, (instance) =>
-      this.tellPeople(instance, context.engine.queue.now),
+      this.starts.tellPeople(instance, context.engine.queue.now),
     );
     this.lostAt = context.engine.arrays.times(context.model.instances.length);
   }
@@ -57,7 +57,7 @@ export class Restart {
     const { now } = this.context.engine.queue;
     this.starts.instanceLost(instance);
     this.lostAt.set(instance, now);
-    if (this.starts.carriesManagement(instance)) this.tellPeople(instance, now);
+    if (this.starts.carriesManagement(instance)) this.starts.tellPeople(instance, now);
   }
 
   hostShuttingDown(host: number): void {
@@ -76,10 +76,10 @@ export class Restart {
       const next = state.nextOn[instance];
       if (state.phase[instance] === LOST) {
         const { by } = state.recoveryOf(instance);
-        if (this.starts.isLeftOff(instance)) this.tellPeople(instance, this.lostAt.of(instance));
+        if (this.starts.isLeftOff(instance)) this.starts.tellPeople(instance, this.lostAt.of(instance));
         else if (by === "automatic" && state.groupOf(instance).restartsElsewhere)
           this.starts.request(instance);
-        else if (by === "operator") this.tellPeople(instance, engine.queue.now);
+        else if (by === "operator") this.starts.tellPeople(instance, engine.queue.now);
       }
       instance = next;
     }
@@ -90,7 +90,7 @@ export class Restart {
     const { state, engine } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (state.phase[instance] === LOST && this.starts.mayStartElsewhere(instance))
-        this.tellPeople(instance, engine.queue.now);
+        this.starts.tellPeople(instance, engine.queue.now);
     }
   }
 
@@ -111,7 +111,7 @@ export class Restart {
         } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
           this.starts.resume(instance, host, cluster);
         else if (!this.starts.isRestartedElsewhere(instance, host))
-          this.tellPeople(instance, this.lostAt.of(instance));
+          this.starts.tellPeople(instance, this.lostAt.of(instance));
       }
       instance = next;
     }
@@ -123,7 +123,7 @@ export class Restart {
     const { state, engine } = this.context;
     if (state.phase[instance] !== LOST) this.instances.lose(instance);
     this.starts.isOff(instance);
-    if (state.groupOf(instance).recovery !== undefined) this.tellPeople(instance, engine.queue.now);
+    if (state.groupOf(instance).recovery !== undefined) this.starts.tellPeople(instance, engine.queue.now);
     else this.starts.request(instance);
   }
 
@@ -137,7 +137,7 @@ export class Restart {
     const { model, state, engine } = this.context;
     this.hang(instance);
     if (model.clusters[state.clusterOf(instance)].recovery.monitorsGuests) this.starts.enqueue(instance);
-    else this.tellPeople(instance, engine.queue.now);
+    else this.starts.tellPeople(instance, engine.queue.now);
   }
 
   /** Its guest was seen to have crashed. A health check resets it where it is, and needs nobody for that. */
@@ -146,7 +146,7 @@ export class Restart {
     if (state.phase[instance] !== RUNNING) return;
     this.hang(instance);
     if (resetBy === "platform") this.starts.startOn(instance, state.hostOf[instance], 0);
-    else this.tellPeople(instance, engine.queue.now);
+    else this.starts.tellPeople(instance, engine.queue.now);
   }
 
   /** Shuts a running instance down in good order, and starts it where it is after so long, s. */
@@ -159,7 +159,7 @@ export class Restart {
   startStuck(instance: number): void {
     const lostAt = this.lostAt.of(instance);
     this.hang(instance);
-    this.tellPeople(instance, lostAt);
+    this.starts.tellPeople(instance, lostAt);
   }
 
   private hang(instance: number): void {
@@ -176,7 +176,7 @@ export class Restart {
 
   /** The volume of an instance serves again, or not. */
   volumeChanged(instance: number): void {
-    if (this.starts.isWaiting(instance)) this.capacityFreed(this.context.state.clusterOf(instance));
+    this.starts.volumeChanged(instance);
   }
 
   /** An instance there was no room for at the beginning waits for some. */
@@ -187,11 +187,6 @@ export class Restart {
   /** Something has changed that a start may have lacked. */
   capacityFreed(cluster: number): void {
     this.starts.capacityFreed(cluster);
-  }
-
-  /** It does not come back by itself; that was noticed at the time `since`, s. */
-  private tellPeople(instance: number, since: number): void {
-    this.people.tell(instance, this.starts.incidentOf(instance), since);
   }
 
   /** From now on somebody is at it, until it starts; unless the platform is about to start it. */

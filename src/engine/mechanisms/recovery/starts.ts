@@ -19,6 +19,7 @@ import type { Detection } from "./detection.ts";
 import { neededByOwnManagement } from "./management-needs.ts";
 import type { People } from "./people.ts";
 import { PowerOns } from "./power-ons.ts";
+import { HOST, OTHER, PEOPLE, ROOM, Shortages } from "./shortages.ts";
 import { WaitingList } from "./waiting-list.ts";
 
 export interface Needed {
@@ -36,6 +37,7 @@ export class Starts {
   private readonly giveUp: (instance: number) => void;
   private readonly powerOns: PowerOns;
   private readonly waiting: WaitingList;
+  private readonly shortages: Shortages;
   private readonly wishes: readonly PlacementWish[];
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
@@ -48,19 +50,21 @@ export class Starts {
   private cluster = NONE;
   private isAllowed = false;
   private isStorageLost = false;
+  /** What the instance lacked that was tried last. */
+  private lack = OTHER;
   private readonly leaves = (instance: number) => {
+    this.lack = OTHER;
     const leaves = this.attempt(instance, this.cluster);
-    if (!leaves && !this.lacksOnlyPeople(instance)) this.onlyPeopleLackAt[this.cluster] = NONE;
+    if (leaves) this.shortages.left();
+    else
+      this.shortages.stays(
+        instance,
+        this.lack === OTHER && this.lacksOnlyPeople(instance) ? PEOPLE : this.lack,
+      );
     return leaves;
   };
-  private readonly arePeopleBusy = () => this.people.areBusyIn(this.cluster);
-  /**
-   * By cluster: its `hostChanges` when all in the queue lacked nothing but people who are free, or -1. As long as that holds nobody
-   * behind the next need be tried: after an outage of an array thousands of guests are reset one after the other.
-   */
-  private readonly onlyPeopleLackAt: Int32Array;
+  private readonly isRestInVain = () => this.shortages.isRestInVain(this.people.areBusyIn(this.cluster));
   private readonly hasSlot = (host: number) => this.powerOns.mayBeginAt(host);
-  private readonly anyHost = () => true;
 
   /** By instance: the host it was lost with, and the incident. */
   private readonly lostOn: Int32Array;
@@ -101,7 +105,7 @@ export class Starts {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
-    this.onlyPeopleLackAt = arrays.int32(model.clusters.length).fill(NONE);
+    this.shortages = new Shortages(context);
     this.lostOn = arrays.int32(count).fill(NONE);
     this.incident = arrays.int32(count);
     this.isNew = arrays.uint8(count);
@@ -114,7 +118,7 @@ export class Starts {
   }
 
   instanceLost(instance: number): void {
-    this.lacksOther(instance);
+    this.shortages.changed(instance);
     const { engine, state } = this.context;
     if (this.powerOns.end(instance)) this.capacityFreed(state.clusterOf(instance));
     this.incident[instance] = engine.queue.incident;
@@ -144,7 +148,7 @@ export class Starts {
 
   /** Whatever its guest waited for, it is off now. */
   isOff(instance: number): void {
-    this.lacksOther(instance);
+    this.shortages.changed(instance);
     this.hung[instance] = 0;
     this.stuckBy[instance] = NONE;
   }
@@ -165,13 +169,21 @@ export class Starts {
     return this.ofManagement[instance] === 1;
   }
 
-  /** The incident an instance was lost in. */
-  incidentOf(instance: number): number {
-    return this.incident[instance];
+  /** People are told of an instance, which could be noticed from a time on, s. */
+  tellPeople(instance: number, since: number): void {
+    this.shortages.changed(instance);
+    this.people.tell(instance, this.incident[instance], since);
   }
 
   isWaiting(instance: number): boolean {
     return this.waiting.has(instance);
+  }
+
+  /** The volume of an instance serves, or does so no more. */
+  volumeChanged(instance: number): void {
+    if (!this.waiting.has(instance)) return;
+    this.shortages.changed(instance);
+    this.capacityFreed(this.context.state.clusterOf(instance));
   }
 
   /** An instance there was no room for at the beginning waits for some. */
@@ -198,7 +210,7 @@ export class Starts {
   }
 
   enqueue(instance: number): void {
-    this.lacksOther(instance);
+    this.shortages.changed(instance);
     const { state, events } = this.context;
     if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
@@ -222,7 +234,7 @@ export class Starts {
 
   /** A lost instance whose host is back is started there, if nobody needs to be asked who is away. */
   resume(instance: number, host: number, cluster: number): void {
-    this.lacksOther(instance);
+    this.shortages.changed(instance);
     const { detection, needsManagement } = this.context.model.clusters[cluster].recovery;
     const isFree = (detection === "management" && !needsManagement) || this.mayStart(cluster);
     if (isFree && this.context.state.volumeDown[instance] === 0) this.startOn(instance, host, 0);
@@ -244,10 +256,8 @@ export class Starts {
     if (!this.isAllowed && !this.people.areAtWorkIn(cluster)) return;
     this.cluster = cluster;
     this.isStorageLost = this.hasNoStorage(cluster);
-    const changes = this.context.state.totals.hostChanges[cluster];
-    const isAsBefore = this.onlyPeopleLackAt[cluster] === changes;
-    this.onlyPeopleLackAt[cluster] = changes;
-    this.waiting.visit(cluster, this.leaves, isAsBefore ? this.arePeopleBusy : undefined);
+    this.shortages.begin(cluster);
+    this.waiting.visit(cluster, this.leaves, this.isRestInVain);
   }
 
   private lacksOnlyPeople(instance: number): boolean {
@@ -255,11 +265,6 @@ export class Starts {
     const home = state.hostOf[instance];
     const hasAll = home !== NONE && state.isOpen(home) && state.groupOf(instance).store < 0;
     return hasAll && this.hung[instance] === 1 && this.people.areAt(instance);
-  }
-
-  /** An instance that is in the queue, or comes into it, may lack something else than before. */
-  private lacksOther(instance: number): void {
-    this.onlyPeopleLackAt[this.context.state.clusterOf(instance)] = NONE;
   }
 
   /** Tries to start an instance; true when it leaves the queue, started or to be tried at its own time. */
@@ -297,20 +302,27 @@ export class Starts {
 
   private attemptElsewhere(instance: number, cluster: number): boolean {
     const { model, events } = this.context;
-    if (!this.powerOns.mayLeave(this.lostOn[instance])) return false;
     const isNew = this.isNew[instance] === 1;
-    // What has never run is powered on like anything else: no rule is bent for it, no reserve used.
-    const wish = isNew ? ORDINARY : this.wishes[cluster];
+    if (!isNew) this.lack = HOST;
+    if (!this.powerOns.mayLeave(this.lostOn[instance])) return false;
     if (isNew && !this.needed.admission.admits(instance)) {
       events.instanceStranded(instance);
       return false;
     }
-    const host = this.needed.placement.choose(instance, wish, this.hasSlot);
-    if (host >= 0) {
-      this.startHandled(instance, host);
-      return true;
+    let lack = isNew ? OTHER : this.shortages.knownOf(instance);
+    if (lack === OTHER) {
+      // What has never run is powered on like anything else: no rule is bent for it, no reserve used.
+      const wish = isNew ? ORDINARY : this.wishes[cluster];
+      const host = this.needed.placement.choose(instance, wish, this.hasSlot);
+      if (host >= 0) {
+        this.startHandled(instance, host);
+        return true;
+      }
+      lack = this.needed.placement.hasPlaceFor(instance, wish) ? HOST : ROOM;
+      if (!isNew) this.shortages.foundNone(instance, lack);
     }
-    if (this.needed.placement.choose(instance, wish, this.anyHost) >= 0) return false;
+    if (lack === HOST) return false;
+    if (!isNew) this.lack = ROOM;
     events.instanceStranded(instance);
     const { whenNoRoom } = model.clusters[cluster].recovery;
     if (isNew || whenNoRoom === "wait" || this.people.areAt(instance)) return false;

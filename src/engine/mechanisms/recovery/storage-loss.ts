@@ -10,8 +10,6 @@ import type { Context } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Restart } from "./restart.ts";
 
-const ANY_HOST = () => true;
-
 export class StorageLoss {
   private readonly context: Context;
   private readonly placement: Placement;
@@ -50,7 +48,7 @@ export class StorageLoss {
       const next = state.nextOn[instance];
       const isStopped = state.phase[instance] !== RUNNING && !this.restart.isHung(instance);
       const hangs = !isStopped && state.groupOf(instance).storage === "shared";
-      if (hangs && this.placement.choose(instance, wish, ANY_HOST) >= 0) this.restart.kill(instance);
+      if (hangs && this.placement.hasPlaceFor(instance, wish)) this.restart.kill(instance);
       instance = next;
     }
   }
