@@ -6,7 +6,7 @@ import { BranchingSimulation } from "../src/engine/branches/branching-simulation
 import { learn } from "./learn.ts";
 import { byHand, MACHINE_REPAIR } from "./machine-repair.ts";
 import { printTable, sharesOf, timesAsLong } from "./measure.ts";
-import { modelOf, REFERENCE, reference, scenario, simulationOf, site } from "./sites.ts";
+import { modelOf, REFERENCE, reference, scenario, simulationOf, site, zoneLoss } from "./sites.ts";
 
 const SLACK = 4 / 3;
 const rows: string[][] = [];
@@ -46,25 +46,27 @@ check("machine repair against a loop by hand", timesAsLong(9, events(MACHINE_REP
 const spread = timesAsLong(90, whole(reference(24, 40, ", spread: rack")), whole(reference(24, 40)));
 check("40 workers spread against left alone", spread, 1.1);
 
-for (const [platform, hosts] of [
-  ["vsphere", 1024],
-  ["openstack", 4096],
-  ["kubevirt", 4096],
+for (const [what, platform, hosts, more] of [
+  ["on vsphere", "vsphere", 1024, {}],
+  ["on openstack", "openstack", 4096, {}],
+  ["on kubevirt", "kubevirt", 4096, {}],
+  ["with anti-affinity", "openstack", 2048, { apart: 12 }],
+  ["with all spread, openstack", "openstack", 1024, { spread: "rack" }],
+  ["with all spread, kubevirt", "kubevirt", 1024, { spread: "rack" }],
+  ["with Longhorn", "harvester", 1024, {}],
 ] as const) {
-  const of = (hosts: number) => site(platform, { hosts, vms: 6 * hosts, days: 30 });
+  const of = (hosts: number) => site(platform, { hosts, vms: 6 * hosts, days: 30, ...more });
   check(
-    `an event on ${platform}, ${hosts} hosts against 16`,
+    `an event ${what}, ${hosts} hosts against 16`,
     timesAsLong(3, events(of(hosts)), events(of(16), 100)),
     3,
   );
 }
 
-const apart = (hosts: number) => site("openstack", { hosts, vms: 6 * hosts, days: 30, apart: 12 });
-check(
-  "an event with anti-affinity, 2048 hosts against 16",
-  timesAsLong(3, events(apart(2048)), events(apart(16), 100)),
-  3,
-);
+for (const platform of ["kubevirt", "openstack"]) {
+  const ratio = timesAsLong(3, events(zoneLoss(platform, 384)), events(zoneLoss(platform, 24), 20));
+  check(`an event as ${platform} loses a zone, 384 hosts against 24`, ratio, 3);
+}
 
 check("setting up a host, of 4000 against 500", timesAsLong(1, settingUp(4000), settingUp(500)), 1.5);
 

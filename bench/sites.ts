@@ -27,14 +27,17 @@ interface Size {
   readonly days: number;
   /** VMs are in groups of so many, which should be on different hosts. */
   readonly apart?: number;
+  /** All of a group are to be spread over these. */
+  readonly spread?: "host" | "rack";
 }
 
 /** Clusters alike. All hosts are patched once a month, so that each has as much to do, however many there are. */
-export function site(platform: string, { clusters = 1, hosts, vms, days, apart }: Size): string {
+export function site(platform: string, size: Size): string {
+  const { clusters = 1, hosts, vms, days, apart, spread = apart === undefined ? undefined : "host" } = size;
   const each = (line: (name: string) => string) =>
     Array.from({ length: clusters }, (_, i) => `  ${line(`c${i}`)}`).join("\n");
   const servers = `{host: {count: ${hosts}, cpu: 64, memory: 512GiB, network: 25Gbps, in: rack}}`;
-  const group = `{count: ${apart ?? vms}, cpu: 4, memory: 16GB${apart === undefined ? "" : ", spread: host"}}`;
+  const group = `{count: ${apart ?? vms}, cpu: 4, memory: 16GB${spread === undefined ? "" : `, spread: ${spread}`}}`;
   const instances = `{${Array.from({ length: vms / (apart ?? vms) }, (_, i) => `vm${i || ""}: ${group}`).join(", ")}}`;
   return `
 horizon: ${days}d
@@ -45,5 +48,23 @@ changes:
 ${each((name) => `patches-${name}: {to: ${name}, every: 30d, atOnce: ${Math.ceil(hosts / 128)}}`)}
 services:
 ${each((name) => `work-${name}: {needs: 80% of ${name}/vm}`)}
+`;
+}
+
+/** One of three zones is lost for eight hours, and the others have room for a quarter of its VMs. */
+export function zoneLoss(platform: string, hosts: number): string {
+  return `
+horizon: 12h
+domains: {zone: {count: 3}}
+clusters:
+  prod:
+    platform: ${platform}
+    management: none
+    hosts: {host: {count: ${hosts}, cpu: 128, memory: 256GB, in: zone}}
+    instances: {vm: {count: ${12 * hosts}, cpu: 2, memory: 16GB}}
+services:
+  work: {needs: 90% of vm}
+script:
+  - {at: 1h, fail: zone-1, for: 8h}
 `;
 }
