@@ -10,6 +10,7 @@ import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import { STALLED, UNREACHABLE } from "./lacks.ts";
+import type { Members } from "./members.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
 import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
@@ -129,16 +130,21 @@ export class Counterfactual {
   private isServiceUp(service: number): boolean {
     if (!this.areProcessesBlamed(this.reasons.processesOfService, service)) return false;
     for (const { need, members } of this.terms.of(service)) {
-      let lacking = members.lacking(need);
-      if (lacking <= 0) continue;
-      for (const part of this.excusedParts) lacking -= members.keptBy.get(part)?.count ?? 0;
-      const { tangled } = members;
-      for (let i = 0; i < tangled.length && lacking > 0; i++) {
-        if (this.isUp(members.parts[tangled[i].position])) lacking -= tangled[i].count;
-      }
-      if (lacking > 0) return false;
+      if (!this.areBack(members, members.lacking(need))) return false;
     }
     return true;
+  }
+
+  /** Whether so many of the members that are down would be up. */
+  private areBack(members: Members, count: number): boolean {
+    if (count <= 0) return true;
+    let lacking = count;
+    for (const part of this.excusedParts) lacking -= members.keptBy.get(part)?.count ?? 0;
+    const { tangled } = members;
+    for (let i = 0; i < tangled.length && lacking > 0; i++) {
+      if (this.isUp(members.parts[tangled[i].position])) lacking -= tangled[i].count;
+    }
+    return lacking <= 0;
   }
 
   private isQuorumUp(quorum: number): boolean {
@@ -197,13 +203,18 @@ export class Counterfactual {
   private isThereMoreRoom(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);
     if (this.roomAsked[cluster] === this.stamp) return this.roomAnswer[cluster] === 1;
-    const isMore = this.reasons.missingIn(cluster).some((host) => {
-      const isStalled = this.reasons.isStalled(host);
-      return this.isUp(host) && (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STALLED));
-    });
+    const isMore = this.reasons.isAnyStalled(cluster)
+      ? this.model.clusters[cluster].hosts.some((host) => this.wouldServeAgain(host))
+      : this.areBack(this.terms.hostsOf(cluster), 1);
     this.roomAsked[cluster] = this.stamp;
     this.roomAnswer[cluster] = isMore ? 1 : 0;
     return isMore;
+  }
+
+  private wouldServeAgain(host: number): boolean {
+    const isStalled = this.reasons.isStalled(host);
+    if (!isStalled && this.reasons.up[host] === 1) return false;
+    return this.isUp(host) && (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STALLED));
   }
 
   private isHostUp(host: number): boolean {

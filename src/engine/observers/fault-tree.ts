@@ -8,6 +8,7 @@ import type { Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
+import type { Members } from "./members.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
 import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
@@ -67,13 +68,17 @@ export class FaultTree {
   private enterService(service: number, depth: number): void {
     this.findFailed(this.reasons.processesOfService, service, depth);
     for (const { need, members } of this.terms.of(service)) {
-      if (members.lacking(need) <= 0) continue;
-      const blame = this.blame;
-      if (blame === undefined) this.enterAll(members.telling, depth);
-      else {
-        for (const culprit of members.keptBy.keys()) blame(culprit);
-        for (const { position } of members.tangled) this.enter(members.parts[position], depth);
-      }
+      if (members.lacking(need) > 0) this.enterMembers(members, depth);
+    }
+  }
+
+  /** Those that are down. */
+  private enterMembers(members: Members, depth: number): void {
+    const blame = this.blame;
+    if (blame === undefined) this.enterAll(members.telling, depth);
+    else {
+      for (const culprit of members.keptBy.keys()) blame(culprit);
+      for (const { position } of members.tangled) this.enter(members.parts[position], depth);
     }
   }
 
@@ -140,7 +145,11 @@ export class FaultTree {
     const cluster = this.state.clusterOf(instance);
     if (this.clusterEntered[cluster] === this.stamp) return;
     this.clusterEntered[cluster] = this.stamp;
-    for (const host of this.reasons.missingIn(cluster)) {
+    if (!this.reasons.isAnyStalled(cluster)) {
+      this.enterMembers(this.terms.hostsOf(cluster), depth);
+      return;
+    }
+    for (const host of this.model.clusters[cluster].hosts) {
       this.enterIfDown(host, depth);
       if (this.reasons.isStalled(host)) this.enterStalledHost(host, depth);
     }

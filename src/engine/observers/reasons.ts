@@ -4,7 +4,6 @@
  * state of the mechanisms, so that the time up to a change can still be booked to what held before it.
  */
 
-import { Bits } from "../../kernel/bits.ts";
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Effect } from "../../model/effects.ts";
@@ -94,10 +93,9 @@ export class Reasons implements Partial<Events> {
   private readonly isManagement: Uint8Array;
   /** By process: what it waits for when it fails; some stand for planned work. */
   private readonly firstPhase: Uint8Array;
-  /** By cluster: hosts that are up and have their storage. */
+  /** By cluster: hosts that are up and have their storage; and that have lost it. */
   private readonly serving: Int32Array;
-  /** The other hosts, where there are instances. */
-  private readonly missing: Bits;
+  private readonly stalledIn: Int32Array;
 
   private readonly holders: Holders;
   private readonly model: Model;
@@ -153,8 +151,7 @@ export class Reasons implements Partial<Events> {
     this.isManagement = new Uint8Array(model.services.length);
     for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
     this.serving = arrays.int32(model.clusters.length);
-    this.missing = new Bits(model.hosts.length, (length) => arrays.int32(length));
-    for (let host = 0; host < model.hosts.length; host++) this.missing.set(host, state.isBare[host] === 0);
+    this.stalledIn = arrays.int32(model.clusters.length);
   }
 
   processFailed(process: number): void {
@@ -427,9 +424,9 @@ export class Reasons implements Partial<Events> {
     return this.serving[cluster] > 0;
   }
 
-  /** The hosts of a cluster with instances that are down, or without their storage. */
-  missingIn(cluster: number): number[] {
-    return this.missing.among(this.model.clusters[cluster].hosts);
+  /** Whether any host of a cluster has lost its storage. */
+  isAnyStalled(cluster: number): boolean {
+    return this.stalledIn[cluster] > 0;
   }
 
   /** Whether the host of a lost instance is on its way back, and would start it then. */
@@ -453,12 +450,12 @@ export class Reasons implements Partial<Events> {
 
   private setHost(host: number, up: number, isStalled: number): void {
     const change = (up & ~isStalled) - (this.up[host] & ~this.stalled[host]);
+    if (isStalled !== this.stalled[host]) this.stalledIn[this.model.hosts[host].cluster] += 2 * isStalled - 1;
     this.stalled[host] = isStalled;
     this.hostChanged(host);
     if (change === 0 || this.state.isBare[host] === 1) return;
     const { cluster } = this.model.hosts[host];
     this.serving[cluster] += change;
-    this.missing.set(host, change < 0);
     if (this.serving[cluster] === 0) this.changes.addAll();
   }
 

@@ -33,6 +33,7 @@ export class Terms {
   private readonly reasons: Reasons;
   private readonly explainer: Explainer;
   private readonly ofService: readonly (readonly Term[])[];
+  private readonly ofCluster: readonly Term[];
   private readonly members: Members[] = [];
   /** By members: 1 while they are kept up to date. */
   private readonly isKnown: Uint8Array;
@@ -49,19 +50,25 @@ export class Terms {
     this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
     const indices = new Map<string, number>();
+    const termOf = (need: number, own: Int32Array): Term => {
+      const key = own.join();
+      const index = indices.get(key) ?? this.members.length;
+      if (index === this.members.length) {
+        indices.set(key, index);
+        this.members.push(new Members(own));
+        for (const [position, part] of own.entries()) occurrences[part].push(index, position);
+      }
+      return { need, members: this.members[index], index };
+    };
     this.ofService = model.services.map(({ terms }) =>
-      terms.map((term) => {
-        const own = Int32Array.from(term.parts, (part) => parts.of(part));
-        const key = own.join();
-        const index = indices.get(key) ?? this.members.length;
-        if (index === this.members.length) {
-          indices.set(key, index);
-          this.members.push(new Members(own));
-          for (const [position, part] of own.entries()) occurrences[part].push(index, position);
-        }
-        return { need: term.need, members: this.members[index], index };
-      }),
+      terms.map((term) =>
+        termOf(
+          term.need,
+          Int32Array.from(term.parts, (part) => parts.of(part)),
+        ),
+      ),
     );
+    this.ofCluster = model.clusters.map(({ hosts }) => termOf(hosts.length, Int32Array.from(hosts)));
     this.occurrences = flatten(occurrences);
     this.isKnown = new Uint8Array(this.members.length);
     this.explainedBy = model.hosts.map(() => []);
@@ -85,12 +92,21 @@ export class Terms {
   /** The terms of a service as of the last `update`. */
   of(service: number): readonly Term[] {
     const terms = this.ofService[service];
-    for (const { members, index } of terms) {
-      if (this.isKnown[index] === 1) continue;
-      this.isKnown[index] = 1;
-      for (let position = 0; position < members.parts.length; position++) this.explain(members, position);
-    }
+    for (const { index } of terms) if (this.isKnown[index] === 0) this.explainAll(index);
     return terms;
+  }
+
+  /** The same of all hosts of a cluster. */
+  hostsOf(cluster: number): Members {
+    const { members, index } = this.ofCluster[cluster];
+    if (this.isKnown[index] === 0) this.explainAll(index);
+    return members;
+  }
+
+  private explainAll(index: number): void {
+    const members = this.members[index];
+    this.isKnown[index] = 1;
+    for (let position = 0; position < members.parts.length; position++) this.explain(members, position);
   }
 
   private explain(members: Members, position: number): void {
