@@ -7,6 +7,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
+import { numbered } from "../../../model/lists.ts";
 import { cosineOfTurns } from "../../../numerics/elementary.ts";
 import type { Context } from "../context.ts";
 import { GRAIN, RING, recordOf } from "./noise.ts";
@@ -31,13 +32,13 @@ export class Profiles {
   private readonly context: Context;
   /** Records of noise one after the other. */
   private readonly noise: Float32Array;
-  /** By group: where its record begins; its vCPUs; 1 if noise can take it beyond them; for each step of a day, cores without noise. */
+  /** By profile, which groups with the same size and demand share: where its record begins; its vCPUs; 1 if noise can take it beyond them; for each step of a day, cores without noise. */
   private readonly record: Int32Array;
   private readonly most: Float64Array;
   private readonly isCapped: Uint8Array;
   private readonly usual: Float64Array;
-  /** By instance: its group; its stream, if it has noise; its place in the ring at time 0. */
-  private readonly group: Int32Array;
+  /** By instance: its profile; its stream, if it has noise; its place in the ring at time 0. */
+  private readonly profile: Int32Array;
   private readonly stream: Int32Array;
   private readonly place: Int32Array;
   /** Of the instances being added up: where their day begins in `noise`. */
@@ -46,7 +47,10 @@ export class Profiles {
   constructor(context: Context) {
     this.context = context;
     const { model, engine } = context;
-    const { groups, instances } = model;
+    const { instances } = model;
+    const profileOf = numbered(model.groups.map(({ cpu, demand }) => JSON.stringify([cpu, demand])));
+    // One group for each profile.
+    const groups = [...new Map(model.groups.map((group, index) => [profileOf[index], group])).values()];
     const records = groups.map(({ demand }) => recordOf(demand));
     const different = [...new Set(records)];
     this.noise = new Float32Array(different.length * RECORD);
@@ -61,9 +65,9 @@ export class Profiles {
       Math.max(...day) * records[group].loudest > this.most[group] ? 1 : 0,
     );
     this.usual = Float64Array.from(days.flat());
-    this.group = Int32Array.from(instances, ({ group }) => group);
+    this.profile = Int32Array.from(instances, ({ group }) => profileOf[group]);
     this.stream = Int32Array.from(instances, ({ name, group }) =>
-      groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
+      model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
     // It never changes after a mark.
     this.place = engine.arrays.journal(instances.length).int32();
@@ -80,37 +84,37 @@ export class Profiles {
 
   /** Cores that an instance asks for in a step, counted from time 0. */
   at(instance: number, step: number): number {
-    const group = this.group[instance];
-    const asked = this.usual[STEPS * group + (step % STEPS)] * this.noise[this.placeOf(instance, step)];
-    return Math.min(asked, this.most[group]);
+    const profile = this.profile[instance];
+    const asked = this.usual[STEPS * profile + (step % STEPS)] * this.noise[this.placeOf(instance, step)];
+    return Math.min(asked, this.most[profile]);
   }
 
   /** Adds what an instance asks for in the rest of a day, from a step on, to the day's line that begins at `line` of `sums`; or takes it away. */
   addRest(instance: number, step: number, sign: 1 | -1, sums: Float64Array, line: number): void {
     const noise = this.noise;
     const usual = this.usual;
-    const group = this.group[instance];
-    const most = this.most[group];
+    const profile = this.profile[instance];
+    const most = this.most[profile];
     for (let hour = step % STEPS, at = this.placeOf(instance, step); hour < STEPS; hour++, at++) {
-      const asked = usual[STEPS * group + hour] * noise[at];
+      const asked = usual[STEPS * profile + hour] * noise[at];
       sums[line + hour] += sign * Math.min(asked, most);
     }
   }
 
   /**
    * Sets such a line to what the first `count` of the instances ask for together in the day that begins with a step. Much of a quiet year
-   * is spent here. Instances of one group differ by their noise alone, which is added up first. `instances` is used up.
+   * is spent here. Instances of one profile differ by their noise alone, which is added up first. `instances` is used up.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, line: number): void {
-    const { group, noiseAt } = this;
+    const { profile, noiseAt } = this;
     for (let hour = 0; hour < STEPS; hour++) sums[line + hour] = 0;
     for (let left = count; left > 0; ) {
-      const own = group[instances[0]];
+      const own = profile[instances[0]];
       let alike = 0;
       let others = 0;
       for (let i = 0; i < left; i++) {
         const instance = instances[i];
-        if (group[instance] !== own) instances[others++] = instance;
+        if (profile[instance] !== own) instances[others++] = instance;
         else if (this.isCapped[own] === 1) this.addRest(instance, step, 1, sums, line);
         else noiseAt[alike++] = this.placeOf(instance, step);
       }
@@ -120,7 +124,7 @@ export class Profiles {
   }
 
   /** With the sums of six hours in registers it takes half as long. */
-  private addAlike(group: number, count: number, sums: Float64Array, line: number): void {
+  private addAlike(profile: number, count: number, sums: Float64Array, line: number): void {
     const { noise, usual, noiseAt } = this;
     for (let hour = 0; hour < STEPS; hour += 6) {
       let a = 0;
@@ -139,7 +143,7 @@ export class Profiles {
         f += noise[n + 5];
       }
       const at = (line + hour) & SMALL;
-      const u = (STEPS * group + hour) & SMALL;
+      const u = (STEPS * profile + hour) & SMALL;
       sums[at] += a * usual[u];
       sums[at + 1] += b * usual[u + 1];
       sums[at + 2] += c * usual[u + 2];
@@ -150,7 +154,7 @@ export class Profiles {
   }
 
   private placeOf(instance: number, step: number): number {
-    return this.record[this.group[instance]] + ((this.place[instance] + step) & MASK);
+    return this.record[this.profile[instance]] + ((this.place[instance] + step) & MASK);
   }
 }
 
