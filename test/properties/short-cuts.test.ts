@@ -5,6 +5,7 @@ import { Demand } from "../../src/engine/mechanisms/demand/demand.ts";
 import { OTHER, Shortages } from "../../src/engine/mechanisms/recovery/shortages.ts";
 import { Culprits } from "../../src/engine/observers/culprits.ts";
 import { TANGLED } from "../../src/engine/observers/members.ts";
+import { Room } from "../../src/engine/state/room.ts";
 import { compile, loadScenario } from "../../src/scenario/index.ts";
 import { cases } from "../cases.ts";
 import { rowsOf, simulate } from "../simulate.ts";
@@ -105,5 +106,31 @@ services:
     expect(quick).toEqual(simulate(scenario, cases(1)));
     expect(shortCuts()).toBeGreaterThan(0);
     expect(quick.outages.outage.length).toBeGreaterThan(5);
+  },
+);
+
+test.each(["drs", "deviation", "overload", "low-utilization"] as const)(
+  "strategy %s moves among the hosts that rules allow as it would among all",
+  (strategy) => {
+    const scenario = `
+horizon: 2d
+domains: {rack: {count: 20}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    hosts: {host: {count: 100, cpu: 16, memory: 128GB, in: rack}}
+    instances:
+      even: {count: 400, cpu: 4, memory: 16GB, reserved: {cpu: 2}, demand: 40%..90%, spread: {over: rack, strict: true}}
+services:
+  work: {needs: 90% of even}
+script:
+  - {at: 1h, fail: host-1, for: 2h}
+`;
+    const options = { policies: { rebalancing: { strategy, deviation: "3%", above: "60%", below: "30%" } } };
+    const quick = simulate(scenario, 1, options);
+    vi.spyOn(Room.prototype, "confining").mockReturnValue(undefined);
+    expect(quick).toEqual(simulate(scenario, 1, options));
+    expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
   },
 );

@@ -142,8 +142,8 @@ describe("an instance moved on purpose", () => {
     const history = story(cluster).run();
     const moved = history.since(0, /rebalancing/, 3600);
     expect(moved).toEqual([
-      "70 second-1 migrates to c-01: rebalancing",
       "70 third-1 migrates to b-01: rebalancing",
+      "70 second-1 migrates to c-01: rebalancing",
     ]);
     expect(history.since(T, /third-1 (starts|migrates)|second-1 migrates/)).toEqual([
       "28 third-1 starts on a-01",
@@ -178,8 +178,8 @@ describe("an instance moved on purpose", () => {
       "3610 a-01 back",
       "3610 maintenance of b-01",
       // b-01 is emptied before vm-1 could leave it for home.
-      "3620 vm-2 migrates to a-01: maintenance",
       "3620 vm-1 migrates to a-01: maintenance",
+      "3620 vm-2 migrates to a-01: maintenance",
       "7220 b-01 back",
       "7230 vm-2 migrates to b-01: return",
     ]);

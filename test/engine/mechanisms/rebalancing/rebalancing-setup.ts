@@ -19,10 +19,12 @@ export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
     demand.instanceMoved(instance);
     controller.changed(0);
   };
+  const begun: { instance: number; target: number }[] = [];
+  simulation.follows.migrationStarted = (instance, _source, target) => void begun.push({ instance, target });
   simulation.seal(hosts);
   demand.start();
   const loads = () => simulation.model.hosts.map(({ cores }, host) => demand.demandOn[host] / cores);
-  return { simulation, demand, migrations, controller, loads, moves: simulation.recorded.migrations };
+  return { simulation, demand, migrations, controller, loads, begun, moves: simulation.recorded.migrations };
 }
 
 /** `count` instances of 1 core of demand each. */

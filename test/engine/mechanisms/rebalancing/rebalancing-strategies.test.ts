@@ -94,7 +94,7 @@ describe("deviation", () => {
     fc.assert(
       fc.property(clusters, (spread) => {
         const policy = { strategy: "deviation", deviation: 0.05 } as const;
-        const { moves } = firstLook({ ...tinyOf(spread), rebalancing: policy }, spread.at);
+        const { begun: moves } = firstLook({ ...tinyOf(spread), rebalancing: policy }, spread.at);
         let now = spread;
         for (const { instance, target } of moves) {
           const next = moved(now, instance, target);
