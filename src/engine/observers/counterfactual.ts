@@ -100,7 +100,8 @@ export class Counterfactual {
     do {
       this.stamp++;
       this.wasWrong = false;
-      if (this.isUp(this.parts.firstService + service)) return true;
+      this.asked[this.parts.firstService + service] = this.stamp;
+      if (this.isServiceUp(service)) return true;
     } while (this.wasWrong);
     return false;
   }
@@ -129,7 +130,9 @@ export class Counterfactual {
 
   private isServiceUp(service: number): boolean {
     if (!this.areProcessesBlamed(this.reasons.processesOfService, service)) return false;
-    for (const { need, members } of this.terms.of(service)) {
+    const terms = this.terms.of(service);
+    for (let i = 0; i < terms.length; i++) {
+      const { need, members } = terms[i];
       if (!this.areBack(members, members.lacking(need))) return false;
     }
     return true;
@@ -139,7 +142,8 @@ export class Counterfactual {
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
     let lacking = count;
-    for (const part of this.excusedParts) lacking -= members.keptBy.get(part)?.count ?? 0;
+    const { excusedParts } = this;
+    for (let i = 0; i < excusedParts.length; i++) lacking -= members.keptBy.get(excusedParts[i])?.count ?? 0;
     const { tangled } = members;
     for (let i = 0; i < tangled.length && lacking > 0; i++) {
       if (this.isUp(members.parts[tangled[i].position])) lacking -= tangled[i].count;

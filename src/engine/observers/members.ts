@@ -78,6 +78,7 @@ export class Members {
   /** The part at a position is UP, or kept down by an incident, which began with the part `origin`, while it waits in a phase. */
   set(position: number, culprit: number, origin: number, phase: Phase): void {
     const before = this.culprit[position];
+    if (before === UP && culprit === UP) return;
     if (before >= 0) this.inPhase[this.phase[position]]--;
     if (culprit >= 0) this.inPhase[phase]++;
     this.phase[position] = phase;

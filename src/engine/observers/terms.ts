@@ -92,7 +92,8 @@ export class Terms {
   /** The terms of a service as of the last `update`. */
   of(service: number): readonly Term[] {
     const terms = this.ofService[service];
-    for (const { index } of terms) if (this.isKnown[index] === 0) this.explainAll(index);
+    for (let i = 0; i < terms.length; i++)
+      if (this.isKnown[terms[i].index] === 0) this.explainAll(terms[i].index);
     return terms;
   }
 

@@ -134,19 +134,21 @@ export class HostSearch {
     this.weigh = weigh;
     this.host = NONE;
     this.score = least;
-    for (let i = 0; i < indexes.length; i++) this.search(indexes[i], 1);
+    for (let i = 0; i < indexes.length; i++) this.search(indexes[i], 1, this.scoreOf(indexes[i], 1));
     return this.host;
   }
 
-  /** The best score below a node, or more. */
+  /** The best score below a node, or more; OUT where no host can have enough. */
   private scoreOf(index: CapacityIndex, node: number): number {
+    if (index.score[node] === OUT || index.cpu[node] < this.cpu || index.memory[node] < this.memory)
+      return OUT;
     return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
-  private search(index: CapacityIndex, node: number): void {
-    if (index.score[node] === OUT || index.cpu[node] < this.cpu || index.memory[node] < this.memory) return;
-    const score = this.scoreOf(index, node);
-    if (score < this.score || (score === this.score && index.firstBelow(node) >= this.host)) return;
+  /** Below a node that has this score. */
+  private search(index: CapacityIndex, node: number, score: number): void {
+    if (score === OUT || score < this.score || (score === this.score && index.firstBelow(node) >= this.host))
+      return;
     if (node >= index.leaves) {
       const host = index.hosts[node - index.leaves];
       if (!this.accepts(host)) return;
@@ -154,10 +156,11 @@ export class HostSearch {
       this.score = score;
       return;
     }
-    const left = 2 * node;
-    const rightFirst = this.scoreOf(index, left + 1) > this.scoreOf(index, left);
-    this.search(index, rightFirst ? left + 1 : left);
-    this.search(index, rightFirst ? left : left + 1);
+    const left = this.scoreOf(index, 2 * node);
+    const right = this.scoreOf(index, 2 * node + 1);
+    if (right > left) this.search(index, 2 * node + 1, right);
+    this.search(index, 2 * node, left);
+    if (right <= left) this.search(index, 2 * node + 1, right);
   }
 }
 

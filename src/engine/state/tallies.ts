@@ -1,4 +1,4 @@
-/** How many of something are at each of some places, and the fewest and the most at any: all kept in constant time. */
+/** How many of something are at each of some places, and the fewest and the most at any: all kept in a time that does not grow with the places. */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";

@@ -84,6 +84,7 @@ export class Transfers {
     this.link(target, 2 * transfer + 1);
     // Its share is new to this transfer as to those it takes it from: it is told its rate with them.
     this.rate[transfer] = 0;
+    this.ends[transfer] = Infinity;
     this.links.connect(source, target);
   }
 
@@ -193,6 +194,7 @@ export class Transfers {
     );
   }
 
+  /** When the piece will have been sent, from now on at the present rate. */
   private foresee(transfer: number): void {
     const { now } = this.context.engine.queue;
     this.ends[transfer] =

@@ -10,8 +10,8 @@
  *   are added up.
  *
  * Only hosts are weighed that might win, or that set a scale: those with the most memory and the most CPU, and of all that the rules weigh alike
- * the one with the most room. Each is a search in the indexes of what hosts have free. All hosts are weighed in small clusters, and under
- * several should rules at once.
+ * the one with the most room. Each is a search in the indexes of what hosts have free. All hosts are weighed under a spread in a small cluster,
+ * and under several should rules at once.
  */
 import { NONE } from "../../../kernel/none.ts";
 import {

@@ -32,10 +32,11 @@ export class Detection {
   /** By cluster: its primary, and the time until which nobody watches. */
   private readonly primary: Int32Array;
   private readonly blindnessEnds: Float64Array;
-  /** By host: 1 from its silence to the verdict; what its clocks take in all and after fencing; when they run out. */
+  /** Hosts from their silence to the verdict. */
   private readonly unnoticed: Bits;
   /** By host: 1 from the loss of what it ran to the verdict, though it may be up and seen again. */
   private readonly hasLost: Uint8Array;
+  /** By host: what its clocks take in all and after fencing; when they run out. */
   private readonly clocks: Float64Array;
   private readonly afterFencing: Float64Array;
   private readonly due: Float64Array;

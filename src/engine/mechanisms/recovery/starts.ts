@@ -56,11 +56,8 @@ export class Starts {
     this.lack = OTHER;
     const leaves = this.attempt(instance, this.cluster);
     if (leaves) this.shortages.left();
-    else
-      this.shortages.stays(
-        instance,
-        this.lack === OTHER && this.lacksOnlyPeople(instance) ? PEOPLE : this.lack,
-      );
+    else if (this.lack === OTHER && this.lacksOnlyPeople(instance)) this.shortages.stays(instance, PEOPLE);
+    else this.shortages.stays(instance, this.lack);
     return leaves;
   };
   private readonly isRestInVain = () => this.shortages.isRestInVain(this.people.areBusyIn(this.cluster));
