@@ -8,9 +8,9 @@
 # lost switches; here it is Longhorn's own software, after whose outages people reset one VM after the other.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99699 % (99.99679 to 99.99719 %)
-#   worker-capacity: available 99.99613 % (99.99591 to 99.99635 %)
-#   management-plane: available 99.9999887 % (99.9999873 to 99.9999897 %)
+#   kubernetes-api: available 99.99695 % (99.99683 to 99.99707 %)
+#   worker-capacity: available 99.99608 % (99.99596 to 99.99619 %)
+#   management-plane: available 99.9999880 % (99.9999871 to 99.9999888 %)
 title: Three years of twenty hosts on SUSE Harvester
 horizon: 3y
 domains:

@@ -8,13 +8,13 @@
 # 1,610 kUSD, nearly all of it staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99703 % (99.99690 to 99.99713 %)
-#   worker-capacity: available 99.99311 % (99.99297 to 99.99325 %)
-#   keystone: available 99.9999638 % (99.9999627 to 99.9999648 %)
-#   nova: available 99.9999166 % (99.9999140 to 99.9999191 %)
-#   neutron: available 99.9999166 % (99.9999140 to 99.9999191 %)
-#   cinder: available 99.9999166 % (99.9999140 to 99.9999191 %)
-#   management-plane: available 99.9999166 % (99.9999140 to 99.9999191 %)
+#   kubernetes-api: available 99.99705 % (99.99698 to 99.99712 %)
+#   worker-capacity: available 99.99304 % (99.99294 to 99.99314 %)
+#   keystone: available 99.9999634 % (99.9999626 to 99.9999641 %)
+#   nova: available 99.9999167 % (99.9999144 to 99.9999189 %)
+#   neutron: available 99.9999167 % (99.9999144 to 99.9999189 %)
+#   cinder: available 99.9999167 % (99.9999144 to 99.9999189 %)
+#   management-plane: available 99.9999167 % (99.9999144 to 99.9999189 %)
 title: Three years of twenty hosts on OpenStack
 horizon: 3y
 domains:

@@ -7,9 +7,9 @@
 # 1,233 kUSD, most of it staff and licences; what the downtime costs is small beside them.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99633 % (99.99619 to 99.99648 %)
-#   worker-capacity: available 99.99269 % (99.99253 to 99.99289 %)
-#   management-plane: available 99.99550 % (99.99530 to 99.99568 %)
+#   kubernetes-api: available 99.99638 % (99.99626 to 99.99651 %)
+#   worker-capacity: available 99.99274 % (99.99260 to 99.99288 %)
+#   management-plane: available 99.99558 % (99.99545 to 99.99571 %)
 title: Three years of twenty hosts on VMware vSphere
 horizon: 3y
 domains:

@@ -16,9 +16,9 @@
 #     the same with `warmUp: 183d` in the file                           (after)
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.99999225 % (99.99999208 to 99.99999243 %)
-#   hosted-control-plane: available 99.99999225 % (99.99999208 to 99.99999243 %)
-#   three-members: available 99.999715 % (99.999708 to 99.999722 %)
+#   foundation-management: available 99.99999225 % (99.99999208 to 99.99999242 %)
+#   hosted-control-plane: available 99.99999225 % (99.99999208 to 99.99999242 %)
+#   three-members: available 99.999717 % (99.999711 to 99.999723 %)
 title: A database over two failure domains, three from the middle of the year on
 # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
 domains:

@@ -10,7 +10,7 @@
 #   production-workers: available 99.9998227 % (99.9998214 to 99.9998239 %)
 #   staging-api: available 99.999743 % (99.999732 to 99.999752 %)
 #   dev-api: available 99.999744 % (99.999734 to 99.999753 %)
-#   management-plane: available 99.99999369 % (99.99999358 to 99.99999379 %)
+#   management-plane: available 99.99999368 % (99.99999358 to 99.99999379 %)
 title: Harvester on three servers of 64 GB
 people:
   engineers: {}

@@ -8,11 +8,11 @@
 # Production API and management are down for some two and some three hours a year; on three servers it is seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.97935 % (99.97914 to 99.97975 %)
-#   production-workers: available 99.97988 % (99.97969 to 99.98026 %)
-#   staging-api: available 99.97695 % (99.97676 to 99.97737 %)
-#   dev-api: available 99.97984 % (99.97966 to 99.98022 %)
-#   management-plane: available 99.9623 % (99.9617 to 99.9632 %)
+#   production-api: available 99.97939 % (99.97918 to 99.97981 %)
+#   production-workers: available 99.97990 % (99.97972 to 99.98031 %)
+#   staging-api: available 99.97701 % (99.97683 to 99.97745 %)
+#   dev-api: available 99.97988 % (99.97969 to 99.98029 %)
+#   management-plane: available 99.9624 % (99.9618 to 99.9632 %)
 title: Harvester on two servers, the documented mistake
 people:
   engineers: {}

@@ -9,11 +9,11 @@
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99999896 % (99.99999880 to 99.99999899 %)
-#   worker-capacity: available 99.99999954 % (99.99999943 to 99.99999961 %)
-#   every-worker: available 99.996318 % (99.996272 to 99.996362 %)
-#   keystone: available 99.97483 % (99.97472 to 99.97494 %)
-#   nova: available 99.97483 % (99.97472 to 99.97494 %)
-#   management-plane: available 99.97483 % (99.97472 to 99.97494 %)
+#   worker-capacity: available 99.99999950 % (99.99999937 to 99.99999958 %)
+#   every-worker: available 99.996311 % (99.996265 to 99.996355 %)
+#   keystone: available 99.97485 % (99.97476 to 99.97494 %)
+#   nova: available 99.97485 % (99.97476 to 99.97494 %)
+#   management-plane: available 99.97485 % (99.97476 to 99.97494 %)
 title: Keystone without high availability
 people:
   engineers: {count: 2}

@@ -13,9 +13,9 @@
 # `recovery: fence-agent` that takes minutes.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.99624 % (99.99619 to 99.99630 %)
-#   all-vms: available 99.99582 % (99.99576 to 99.99589 %)
-#   management-plane: available 99.99998796 % (99.99998772 to 99.99998820 %)
+#   half-the-vms: available 99.99624 % (99.99619 to 99.99629 %)
+#   all-vms: available 99.99581 % (99.99576 to 99.99588 %)
+#   management-plane: available 99.99998790 % (99.99998764 to 99.99998811 %)
 title: Kubermatic Virtualization, the least highly available installation
 domains:
   rack: {count: 3}

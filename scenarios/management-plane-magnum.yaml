@@ -9,16 +9,16 @@
 # Masakari restarts through Nova. So a cluster suffers from the controllers only where a server dies meanwhile.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.97459 % (99.97420 to 99.97499 %)
-#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999220 %)
-#   magnum: available 99.97459 % (99.97420 to 99.97499 %)
-#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999220 %)
-#   a-etcd: available 99.9999576 % (99.9999558 to 99.9999593 %)
-#   b-etcd: available 99.9999573 % (99.9999552 to 99.9999591 %)
-#   a-api: available 99.9999566 % (99.9999548 to 99.9999584 %)
-#   b-api: available 99.9999530 % (99.9999509 to 99.9999548 %)
-#   a-workload: available 99.999786 % (99.999777 to 99.999795 %)
-#   all-apis: available 99.9999492 % (99.9999469 to 99.9999511 %)
+#   nova: available 99.97458 % (99.97415 to 99.97504 %)
+#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999218 %)
+#   magnum: available 99.97458 % (99.97415 to 99.97504 %)
+#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999218 %)
+#   a-etcd: available 99.9999582 % (99.9999564 to 99.9999599 %)
+#   b-etcd: available 99.9999577 % (99.9999556 to 99.9999594 %)
+#   a-api: available 99.9999571 % (99.9999554 to 99.9999588 %)
+#   b-api: available 99.9999535 % (99.9999515 to 99.9999553 %)
+#   a-workload: available 99.999787 % (99.999777 to 99.999796 %)
+#   all-apis: available 99.9999498 % (99.9999475 to 99.9999516 %)
 title: Magnum over Kubernetes clusters on OpenStack
 domains:
   rack: {count: 3}

@@ -10,13 +10,13 @@
 # larger than any of its clusters, and its availability is that of one VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.9710 % (99.9703 to 99.9716 %)
-#     infrastructure alone 99.9965 % (99.9956 to 99.9966 %)
-#   provisioning: available 99.9710 % (99.9703 to 99.9716 %)
-#     infrastructure alone 99.9965 % (99.9956 to 99.9966 %)
-#   guest-api: available 99.99698 % (99.99689 to 99.99707 %)
-#   guest-workload: available 99.99676 % (99.99665 to 99.99687 %)
-#   work-b-vms: available 99.99598 % (99.99589 to 99.99606 %)
+#   vcenter: available 99.9717 % (99.9704 to 99.9730 %)
+#     infrastructure alone 99.9964 % (99.9951 to 99.9967 %)
+#   provisioning: available 99.9717 % (99.9704 to 99.9730 %)
+#     infrastructure alone 99.9964 % (99.9951 to 99.9967 %)
+#   guest-api: available 99.99701 % (99.99691 to 99.99713 %)
+#   guest-workload: available 99.99683 % (99.99671 to 99.99694 %)
+#   work-b-vms: available 99.99590 % (99.99578 to 99.99603 %)
 title: vCenter and Supervisor over three clusters, in one of them
 domains:
   array: {count: 3}

@@ -11,11 +11,11 @@
 # as long as one of three pods and two of three nodes are left.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.99999063 % (99.99999037 to 99.99999088 %)
-#   rancher-etcd: available 99.9999752 % (99.9999745 to 99.9999756 %)
-#   rancher: available 99.9999752 % (99.9999745 to 99.9999756 %)
-#   guest-api: available 99.9999806 % (99.9999798 to 99.9999812 %)
-#   guest-workload: available 99.999322 % (99.999316 to 99.999329 %)
+#   harvester-control-plane: available 99.99999040 % (99.99999005 to 99.99999073 %)
+#   rancher-etcd: available 99.9999755 % (99.9999745 to 99.9999760 %)
+#   rancher: available 99.9999755 % (99.9999745 to 99.9999760 %)
+#   guest-api: available 99.9999806 % (99.9999794 to 99.9999813 %)
+#   guest-workload: available 99.999329 % (99.999321 to 99.999339 %)
 title: Rancher in VMs on Harvester, which it manages
 domains:
   rack: {count: 3}

@@ -13,10 +13,10 @@
 # where the layer below was back after two.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.99999485 % (99.99999464 to 99.99999505 %)
-#   platform-etcd: available 99.99696 % (99.99681 to 99.99710 %)
-#   tenant-etcd: available 99.99687 % (99.99672 to 99.99701 %)
-#   application: available 99.99640 % (99.99625 to 99.99655 %)
+#   servers: available 99.99999484 % (99.99999473 to 99.99999494 %)
+#   platform-etcd: available 99.99691 % (99.99677 to 99.99706 %)
+#   tenant-etcd: available 99.99683 % (99.99668 to 99.99698 %)
+#   application: available 99.99637 % (99.99622 to 99.99653 %)
 title: Pods on VMs on VMs on servers
 domains:
   rack: {count: 3}

@@ -10,10 +10,10 @@
 # set to that of pods.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999913 % (99.9999899 to 99.9999924 %)
-#   hosted-control-plane: available 99.9999922 % (99.9999909 to 99.9999932 %)
-#   database: available 99.999999935 % (99.999999928 to 99.999999941 %)
-#   application-capacity: available 99.9999980 % (99.9999968 to 99.9999988 %)
+#   foundation-management: available 99.9999911 % (99.9999903 to 99.9999918 %)
+#   hosted-control-plane: available 99.9999918 % (99.9999910 to 99.9999925 %)
+#   database: available 99.999999930 % (99.999999921 to 99.999999937 %)
+#   application-capacity: available 99.9999983 % (99.9999974 to 99.9999988 %)
 title: OpenShift Virtualization, foundation cluster and workloads over two domains
 # What a single point of failure is in that document: a hall with its power and network. Assumption.
 domains:

@@ -13,15 +13,15 @@
 # most of them after the loss of a rack, is the downtime of the APIs. The control plane itself is away for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   small-api: available 99.99844 % (99.99837 to 99.99851 %)
-#   medium-api: available 99.99782 % (99.99777 to 99.99788 %)
-#   large-api: available 99.99801 % (99.99792 to 99.99808 %)
-#   worker-capacity: available 99.99510 % (99.99504 to 99.99517 %)
-#   keystone: available 99.9999627 % (99.9999619 to 99.9999634 %)
-#   nova: available 99.9999182 % (99.9999163 to 99.9999199 %)
-#   neutron: available 99.9999182 % (99.9999163 to 99.9999199 %)
-#   cinder: available 99.9999182 % (99.9999163 to 99.9999199 %)
-#   management-plane: available 99.9999182 % (99.9999163 to 99.9999199 %)
+#   small-api: available 99.99846 % (99.99840 to 99.99853 %)
+#   medium-api: available 99.99783 % (99.99778 to 99.99789 %)
+#   large-api: available 99.99802 % (99.99794 to 99.99810 %)
+#   worker-capacity: available 99.99516 % (99.99509 to 99.99524 %)
+#   keystone: available 99.9999634 % (99.9999626 to 99.9999642 %)
+#   nova: available 99.9999193 % (99.9999174 to 99.9999212 %)
+#   neutron: available 99.9999193 % (99.9999174 to 99.9999212 %)
+#   cinder: available 99.9999193 % (99.9999174 to 99.9999212 %)
+#   management-plane: available 99.9999193 % (99.9999174 to 99.9999212 %)
 title: openCenter reference architecture on OpenStack
 domains:
   feed: {count: 2}

@@ -10,15 +10,15 @@
 # volumes with a replica on it for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99626 % (99.99605 to 99.99641 %)
-#   staging-api: available 99.99654 % (99.99638 to 99.99668 %)
-#   prod-api: available 99.99688 % (99.99673 to 99.99702 %)
-#   ml-api: available 99.99646 % (99.99629 to 99.99661 %)
-#   data-api: available 99.99651 % (99.99635 to 99.99666 %)
-#   prod-workers: available 99.99667 % (99.99652 to 99.99681 %)
-#   ml-workers: available 99.99587 % (99.99565 to 99.99603 %)
-#   data-workers: available 99.99612 % (99.99593 to 99.99628 %)
-#   management-plane: available 99.99998844 % (99.99998814 to 99.99998873 %)
+#   dev-api: available 99.99616 % (99.99594 to 99.99630 %)
+#   staging-api: available 99.99649 % (99.99634 to 99.99660 %)
+#   prod-api: available 99.99682 % (99.99669 to 99.99693 %)
+#   ml-api: available 99.99641 % (99.99625 to 99.99652 %)
+#   data-api: available 99.99646 % (99.99631 to 99.99657 %)
+#   prod-workers: available 99.99662 % (99.99648 to 99.99674 %)
+#   ml-workers: available 99.99582 % (99.99557 to 99.99594 %)
+#   data-workers: available 99.99607 % (99.99587 to 99.99619 %)
+#   management-plane: available 99.99998848 % (99.99998819 to 99.99998877 %)
 title: Thirty servers, five clusters, on Harvester
 domains:
   feed: {count: 2}

@@ -9,19 +9,19 @@
 # start it elsewhere. That takes about an hour, and is rare: some half an hour a year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99220 % (99.99195 to 99.99244 %)
-#   staging-api: available 99.99723 % (99.99716 to 99.99731 %)
-#   prod-api: available 99.99710 % (99.99703 to 99.99716 %)
-#   ml-api: available 99.99721 % (99.99712 to 99.99729 %)
-#   data-api: available 99.99728 % (99.99721 to 99.99735 %)
-#   prod-workers: available 99.99616 % (99.99600 to 99.99629 %)
-#   ml-workers: available 99.99575 % (99.99564 to 99.99585 %)
-#   data-workers: available 99.99444 % (99.99434 to 99.99455 %)
-#   keystone: available 99.9999635 % (99.9999625 to 99.9999644 %)
-#   nova: available 99.9999191 % (99.9999171 to 99.9999210 %)
-#   neutron: available 99.9999191 % (99.9999171 to 99.9999210 %)
-#   cinder: available 99.9999191 % (99.9999171 to 99.9999210 %)
-#   management-plane: available 99.9999191 % (99.9999171 to 99.9999210 %)
+#   dev-api: available 99.99219 % (99.99189 to 99.99248 %)
+#   staging-api: available 99.99725 % (99.99717 to 99.99733 %)
+#   prod-api: available 99.99709 % (99.99702 to 99.99716 %)
+#   ml-api: available 99.99723 % (99.99714 to 99.99731 %)
+#   data-api: available 99.99729 % (99.99722 to 99.99737 %)
+#   prod-workers: available 99.99616 % (99.99599 to 99.99631 %)
+#   ml-workers: available 99.99578 % (99.99568 to 99.99589 %)
+#   data-workers: available 99.99452 % (99.99441 to 99.99463 %)
+#   keystone: available 99.9999634 % (99.9999625 to 99.9999644 %)
+#   nova: available 99.9999187 % (99.9999166 to 99.9999206 %)
+#   neutron: available 99.9999187 % (99.9999166 to 99.9999206 %)
+#   cinder: available 99.9999187 % (99.9999166 to 99.9999206 %)
+#   management-plane: available 99.9999187 % (99.9999166 to 99.9999206 %)
 title: Thirty servers, five clusters, on OpenStack
 domains:
   feed: {count: 2}

@@ -9,15 +9,15 @@
 # and balancing go on by themselves.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99537 % (99.99515 to 99.99551 %)
-#   staging-api: available 99.99582 % (99.99571 to 99.99592 %)
-#   prod-api: available 99.99614 % (99.99602 to 99.99625 %)
-#   ml-api: available 99.99576 % (99.99565 to 99.99586 %)
-#   data-api: available 99.99582 % (99.99570 to 99.99593 %)
-#   prod-workers: available 99.99504 % (99.99492 to 99.99515 %)
-#   ml-workers: available 99.99373 % (99.99362 to 99.99384 %)
-#   data-workers: available 99.99395 % (99.99384 to 99.99406 %)
-#   supervisor: available 99.99502 % (99.99484 to 99.99517 %)
+#   dev-api: available 99.99537 % (99.99516 to 99.99551 %)
+#   staging-api: available 99.99583 % (99.99571 to 99.99593 %)
+#   prod-api: available 99.99615 % (99.99603 to 99.99626 %)
+#   ml-api: available 99.99574 % (99.99564 to 99.99585 %)
+#   data-api: available 99.99581 % (99.99569 to 99.99592 %)
+#   prod-workers: available 99.99504 % (99.99493 to 99.99515 %)
+#   ml-workers: available 99.99374 % (99.99363 to 99.99384 %)
+#   data-workers: available 99.99396 % (99.99385 to 99.99407 %)
+#   supervisor: available 99.99501 % (99.99482 to 99.99516 %)
 #   management-plane: available 99.99550 % (99.99534 to 99.99563 %)
 title: Thirty servers, five clusters, on vSphere
 domains:

@@ -12,18 +12,18 @@
 # loss of one concerns 25 hosts, not 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.9999975 % (99.9999936 to 99.9999986 %)
-#   h2-management: available 99.99998 % (99.99989 to 100.00000 %)
-#   h3-management: available 99.999990 % (99.999979 to 99.999995 %)
-#   h4-management: available 99.999980 % (99.999961 to 99.999991 %)
-#   h5-management: available 99.999972 % (99.999921 to 99.999989 %)
-#   h6-management: available 99.999992 % (99.999970 to 99.999996 %)
-#   h7-management: available 99.999994 % (99.999976 to 99.999997 %)
-#   h8-management: available 99.999994 % (99.999973 to 99.999998 %)
-#   kubernetes-api: available 99.999947 % (99.999914 to 99.999969 %)
-#   every-kubernetes-api: available 99.999814 % (99.999762 to 99.999852 %)
-#   worker-capacity: available 99.999943 % (99.999904 to 99.999962 %)
-#   management-plane: available 99.999902 % (99.999847 to 99.999934 %)
+#   h1-management: available 99.999996 % (99.999985 to 99.999998 %)
+#   h2-management: available 99.999992 % (99.999966 to 99.999997 %)
+#   h3-management: available 99.999988 % (99.999974 to 99.999994 %)
+#   h4-management: available 99.999974 % (99.999952 to 99.999988 %)
+#   h5-management: available 99.999979 % (99.999938 to 99.999990 %)
+#   h6-management: available 99.999990 % (99.999957 to 99.999997 %)
+#   h7-management: available 99.999990 % (99.999951 to 99.999997 %)
+#   h8-management: available 99.999995 % (99.999974 to 99.999999 %)
+#   kubernetes-api: available 99.99996 % (99.99986 to 99.99998 %)
+#   every-kubernetes-api: available 99.99983 % (99.99975 to 99.99987 %)
+#   worker-capacity: available 99.999916 % (99.999852 to 99.999948 %)
+#   management-plane: available 99.999909 % (99.999876 to 99.999935 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

@@ -8,14 +8,14 @@
 # One API or all eight are away for minutes a year, mostly with their storage; the region's control plane for seconds.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.998909 % (99.998890 to 99.998926 %)
-#   every-kubernetes-api: available 99.998471 % (99.998429 to 99.998512 %)
-#   worker-capacity: available 99.998231 % (99.998197 to 99.998265 %)
-#   keystone: available 99.9999627 % (99.9999605 to 99.9999644 %)
-#   nova: available 99.9999189 % (99.9999157 to 99.9999219 %)
-#   neutron: available 99.9999189 % (99.9999157 to 99.9999219 %)
-#   cinder: available 99.9999189 % (99.9999157 to 99.9999219 %)
-#   management-plane: available 99.9999189 % (99.9999157 to 99.9999219 %)
+#   kubernetes-api: available 99.998915 % (99.998889 to 99.998940 %)
+#   every-kubernetes-api: available 99.998487 % (99.998438 to 99.998533 %)
+#   worker-capacity: available 99.998232 % (99.998196 to 99.998267 %)
+#   keystone: available 99.9999629 % (99.9999610 to 99.9999644 %)
+#   nova: available 99.9999187 % (99.9999160 to 99.9999214 %)
+#   neutron: available 99.9999187 % (99.9999160 to 99.9999214 %)
+#   cinder: available 99.9999187 % (99.9999160 to 99.9999214 %)
+#   management-plane: available 99.9999187 % (99.9999160 to 99.9999214 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

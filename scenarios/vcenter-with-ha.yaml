@@ -8,7 +8,7 @@
 # A failover costs some three minutes about every other year: nearly four hundred times less than without.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999038 % (99.999999027 to 99.999999049 %)
+#   kubernetes-api: available 99.999999037 % (99.999999026 to 99.999999048 %)
 #   worker-capacity: available 99.9999999996 % (99.9999999995 to 99.9999999996 %)
 #   management-plane: available 99.999781 % (99.999747 to 99.999808 %)
 title: vCenter with high availability

@@ -11,7 +11,7 @@
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.999999028 % (99.999999016 to 99.999999040 %)
 #   worker-capacity: available 99.9999999996 % (99.9999999996 to 99.9999999997 %)
-#   management-plane: available 99.9162 % (99.9157 to 99.9168 %)
+#   management-plane: available 99.9161 % (99.9156 to 99.9167 %)
 title: vCenter without high availability
 people:
   engineers: {count: 2}

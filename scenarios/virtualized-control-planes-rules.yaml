@@ -14,10 +14,10 @@
 # spread with a skew of one is, for three members over three racks, the same as required.
 #
 # Answer (95 % intervals of quorate run):
-#   required-api: available 99.999997859 % (99.999997841 to 99.999997876 %)
+#   required-api: available 99.999997854 % (99.999997835 to 99.999997872 %)
 #   preferred-api: available 99.999922 % (99.999914 to 99.999925 %)
-#   spread-api: available 99.999997857 % (99.999997839 to 99.999997874 %)
-#   hosting-management: available 99.99999069 % (99.99999056 to 99.99999082 %)
+#   spread-api: available 99.999997851 % (99.999997833 to 99.999997869 %)
+#   hosting-management: available 99.99999073 % (99.99999061 to 99.99999086 %)
 title: Control-plane VMs kept apart as required, as preferred, as spread
 domains:
   rack: {count: 3}

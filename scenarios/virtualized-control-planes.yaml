@@ -9,12 +9,12 @@
 # lets two control planes of one target share a rack: a rack outage is most of the downtime.
 #
 # Answer (95 % intervals of quorate run):
-#   api-a: available 99.998340 % (99.998318 to 99.998363 %)
-#   api-b: available 99.998371 % (99.998350 to 99.998391 %)
-#   api-c: available 99.998337 % (99.998320 to 99.998355 %)
-#   api-d: available 99.998339 % (99.998321 to 99.998357 %)
-#   all-apis: available 99.997676 % (99.997654 to 99.997698 %)
-#   hosting-management: available 99.99999046 % (99.99999023 to 99.99999069 %)
+#   api-a: available 99.998334 % (99.998311 to 99.998360 %)
+#   api-b: available 99.998361 % (99.998339 to 99.998386 %)
+#   api-c: available 99.998326 % (99.998303 to 99.998349 %)
+#   api-d: available 99.998326 % (99.998301 to 99.998352 %)
+#   all-apis: available 99.997657 % (99.997631 to 99.997686 %)
+#   hosting-management: available 99.99999045 % (99.99999023 to 99.99999066 %)
 title: Control-plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}
