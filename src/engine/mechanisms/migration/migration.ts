@@ -8,6 +8,7 @@
 
 import { mean, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import { Queues } from "../../../kernel/queues.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/state.ts";
@@ -54,12 +55,9 @@ export class Migrations implements CopyListener {
   private readonly fetching: ShortLists;
   /** By cluster, how many instances are being migrated or are queued for it. */
   private readonly pending: Int32Array;
-  /** By cluster: migrations under way; the queue as a doubly linked list. */
+  /** By cluster: migrations under way, and those that wait. */
   private readonly active: Int32Array;
-  private readonly first: Int32Array;
-  private readonly last: Int32Array;
-  private readonly next: Int32Array;
-  private readonly previous: Int32Array;
+  private readonly queued: Queues;
 
   constructor(context: Context, links: Links) {
     this.context = context;
@@ -88,10 +86,7 @@ export class Migrations implements CopyListener {
     this.fetching = new ShortLists(arrays, model.hosts.length, instances);
     this.active = arrays.int32(clusters);
     this.pending = arrays.int32(clusters);
-    this.first = arrays.int32(clusters).fill(NONE);
-    this.last = arrays.int32(clusters).fill(NONE);
-    this.next = arrays.int32(instances).fill(NONE);
-    this.previous = arrays.int32(instances).fill(NONE);
+    this.queued = new Queues(arrays, clusters, instances);
   }
 
   /**
@@ -346,7 +341,7 @@ export class Migrations implements CopyListener {
     const source = this.source[instance];
     const target = this.target[instance];
     const stage = this.stage[instance];
-    if (stage === QUEUED) this.dequeue(instance);
+    if (stage === QUEUED) this.queued.remove(instance);
     else {
       engine.queue.cancel(this.setUpTimer + instance);
       this.touching[source]--;
@@ -371,16 +366,16 @@ export class Migrations implements CopyListener {
   /** Begins what may begin, in the order of the queue; what has become impossible is given up. */
   private beginQueued(cluster: number): void {
     const { state } = this.context;
-    let instance = this.first[cluster];
+    let instance = this.queued.first[cluster];
     while (instance !== NONE) {
-      const next = this.next[instance];
+      const next = this.queued.next[instance];
       if (!this.isInTouch(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
         // Whoever hears of it may change the queue, and this method is called again for what is left.
         this.fail(instance, TARGET_LOST);
         return;
       }
       if (this.mayBegin(instance)) {
-        this.dequeue(instance);
+        this.queued.remove(instance);
         this.begin(instance);
       }
       instance = next;
@@ -388,24 +383,8 @@ export class Migrations implements CopyListener {
   }
 
   private enqueue(instance: number): void {
-    const cluster = this.context.state.clusterOf(instance);
-    const last = this.last[cluster];
     this.stage[instance] = QUEUED;
-    this.previous[instance] = last;
-    this.next[instance] = NONE;
-    if (last === NONE) this.first[cluster] = instance;
-    else this.next[last] = instance;
-    this.last[cluster] = instance;
-  }
-
-  private dequeue(instance: number): void {
-    const cluster = this.context.state.clusterOf(instance);
-    const previous = this.previous[instance];
-    const next = this.next[instance];
-    if (previous === NONE) this.first[cluster] = next;
-    else this.next[previous] = next;
-    if (next === NONE) this.last[cluster] = previous;
-    else this.previous[next] = previous;
+    this.queued.add(instance, this.context.state.clusterOf(instance));
   }
 
   /** Whether memory can be copied from a host: it is up, does what it is told, and reaches the others and its storage. */
