@@ -57,13 +57,7 @@ export function register(program: Command): void {
 
 const HELP = `
 The exit code is 99 if the model does not explain the log; of a model that is
-right that is said for at most one log in twenty. More: docs/backtesting.md.
-
-Examples:
-  quorate backtest examples/backtest/site.yaml examples/backtest/tickets.csv
-  quorate backtest my-site.yaml up.json
-  quorate backtest my-site.yaml jira.csv --from 2025-01-01 --until 2026-01-01
-  quorate backtest my-site.yaml incidents.json --name API=kubernetes-api`;
+right that is said for at most one log in twenty. More: docs/backtesting.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
   const { backtest } = await import("../backtest/backtest.ts");

@@ -39,11 +39,7 @@ All variants run on the same randomness: what a host suffers in one it suffers
 in all, as far as it has the same name. So differences show with far fewer
 replications than between separate runs. The first variant is what the others
 are measured by. Ctrl-C keeps what is finished. Exit codes: 0 done, 2 wrong
-input, 99 no variant meets its objectives, 130 interrupted.
-
-Examples:
-  quorate compare two-rooms.yaml three-rooms.yaml
-  quorate compare one-file-with-variants.yaml --replications 2000`;
+input, 99 no variant meets its objectives, 130 interrupted.`;
 
 async function compare(files: string[], options: RunArguments): Promise<void> {
   checkRunOptions(options);

@@ -28,10 +28,7 @@ In all to come (zsh: $fpath holds the folder, and .zshrc calls compinit):
   dir=~/.local/share/bash-completion/completions
   mkdir -p $dir && quorate completion bash > $dir/quorate
   quorate completion zsh > ~/.zsh/completions/_quorate
-  quorate completion fish > ~/.config/fish/completions/quorate.fish
-
-Example:
-  quorate completion bash > quorate.bash`;
+  quorate completion fish > ~/.config/fish/completions/quorate.fish`;
 
 async function complete(program: Command, words: readonly string[]): Promise<void> {
   const { candidatesFor } = await import("./completion/candidates.ts");

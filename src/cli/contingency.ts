@@ -70,12 +70,7 @@ export function register(program: Command): void {
 
 const HELP = `
 Nothing else fails and no maintenance is done. A service is lost if it is still
-down at the end of that time, interrupted if it came back by itself before.
-
-Examples:
-  quorate contingency scenarios/opencenter-vsphere.yaml
-  quorate contingency scenarios/opencenter-vsphere.yaml --of domains --size 1
-  quorate contingency my-scenario.yaml --sequential 1h --json`;
+down at the end of that time, interrupted if it came back by itself before.`;
 
 async function contingency(file: string, options: ContingencyArguments): Promise<void> {
   const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });

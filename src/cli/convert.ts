@@ -6,7 +6,6 @@ export function register(program: Command): void {
     .command("convert")
     .description("print a scenario of version 0.1.0 as it is written now, comments kept")
     .argument("<file>", "scenario file")
-    .addHelpText("after", "\nExample:\n  quorate convert old.yaml > new.yaml")
     .action(async (file: string) => {
       const { convert } = await import("../convert/convert.ts");
       const { languageFor } = await import("./input/language.ts");

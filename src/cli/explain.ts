@@ -15,7 +15,6 @@ export function register(program: Command): void {
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
     .option("--json", "print JSON")
-    .addHelpText("after", "\nExample:\n  quorate explain scenarios/opencenter-vsphere.yaml")
     .action(explain);
 }
 

@@ -36,12 +36,7 @@ export function register(program: Command): void {
 const HELP = `
 Files of the same name are replaced. A new run into the folder removes what
 was exported from the old one. What readers make of the files, and how to open
-the Arrow tables themselves: docs/exporting.md.
-
-Examples:
-  quorate export results/opencenter-vsphere-1 --format parquet
-  quorate export results/opencenter-vsphere-1 --format csv --tables metrics,outages
-  quorate export results/opencenter-vsphere-1 --format json --out notebook/data`;
+the Arrow tables themselves: docs/exporting.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
   const { tablesOfRun } = await import("../results/export/tables-of-run.ts");

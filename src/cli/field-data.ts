@@ -17,11 +17,7 @@ export function register(program: Command): void {
 const HELP = `
 In a scenario, for hosts, or for domains of a kind the data has:
   failures: lanl-2005
-  failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}, node: {by: vendor}}
-
-Examples:
-  quorate field-data
-  quorate field-data google-cluster-year`;
+  failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}, node: {by: vendor}}`;
 
 async function fieldData(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { FIELD_DATA } = await import("../field-data/index.ts");

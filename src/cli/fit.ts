@@ -56,13 +56,7 @@ export function register(program: Command): void {
 
 const HELP = `
 Columns that are not named are found by usual names. What is read: docs/logs.md.
-What is computed: docs/fitting.md.
-
-Examples:
-  quorate fit examples/synthetic-outages.csv
-  quorate fit tickets.csv --zone CET --scenario my-site.yaml --from 2023-01-01
-  quorate fit outages.csv --start down_at --end up_at --part host
-  quorate fit disks.csv --column ttf --unit h --censored running`;
+What is computed: docs/fitting.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
   const { analyse } = await import("../fit/analysis.ts");

@@ -50,9 +50,4 @@ estate.yaml is written anew each time. The scenario includes it, is written
 once, and is yours. Importing again says what has changed, and simulates what
 that costs. Exit codes: 0 done, 2 wrong input, 99 a service is surely down
 longer than --tolerate allows or one host or rack can newly take down a quorum,
-130 interrupted.
-
-Examples:
-  quorate import rvtools.xlsx
-  quorate import rvtools.xlsx nodes.json places.csv -o site/scenario.yaml
-  quorate import openstack/*.json --anonymous`;
+130 interrupted.`;

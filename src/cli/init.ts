@@ -23,12 +23,7 @@ export function register(program: Command): void {
 
 const HELP = `
 It is valid and runs as it is. The scenario has the name of the file. The variant
-at its end is for quorate compare.
-
-Examples:
-  quorate init my-site.yaml --platform vsphere
-  quorate init --platform openstack
-  quorate init - --platform kind`;
+at its end is for quorate compare.`;
 
 const STANDARD_OUTPUT = "-";
 

@@ -17,12 +17,7 @@ export function register(program: Command): void {
 const HELP = `
 What is chosen or tuned stands at a cluster:
   recovery: {ha: {isolation: power-off}}
-  platform: {openstack: {service_down_time: 120s}}
-
-Examples:
-  quorate platforms
-  quorate platforms vsphere
-  quorate platforms vsphere --json`;
+  platform: {openstack: {service_down_time: 120s}}`;
 
 async function platforms(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { PLATFORMS } = await import("../platforms/index.ts");

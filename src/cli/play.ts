@@ -30,12 +30,7 @@ Without --out the page goes to results/NAME.html and is opened, with $BROWSER
 if that is set. It holds the text of the scenario. The histories are those of
 quorate run and quorate replay. Unless told it opens with the worst history of
 a run; of a file with the first that has an outage, or with --at with the first.
-What can be done on it: docs/playing.md.
-
-Examples:
-  quorate play scenarios/opencenter-vsphere.yaml
-  quorate play results/opencenter-vsphere-1
-  quorate play scenarios/opencenter-vsphere.yaml -k 5 --at 178d -o site.html`;
+What can be done on it: docs/playing.md.`;
 
 const FOLDER = "results";
 

@@ -1,6 +1,7 @@
 /** The program: commands, and what becomes of their errors. */
 import { Command, CommanderError } from "commander";
 import { version } from "../version.ts";
+import { addExamples } from "./examples.ts";
 import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
@@ -35,14 +36,6 @@ export const WRONG_INPUT = 2;
 const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError", "Runaway"];
 
 const HELP = `
-Examples:
-  quorate init my-site.yaml --platform vsphere
-  quorate run my-site.yaml
-  quorate compare my-site.yaml
-  quorate platforms vsphere
-  quorate field-data lanl-2005
-  quorate <command> --help
-
 A year is 8,760 h. Exit codes: 0 done, 2 wrong input, 99 an objective is not
 met, 130 interrupted, 1 a defect of ours.`;
 
@@ -59,6 +52,7 @@ async function createProgram(): Promise<Command> {
     // Set before the commands are added, as they inherit it.
     .exitOverride();
   for (const { register } of await Promise.all(COMMANDS)) register(program);
+  addExamples(program);
   return program;
 }
 

@@ -66,12 +66,7 @@ const HELP = `
 A replication is simulated anew from scenario, seed and number; a run's folder
 gives the first two. Unless told what to show, the incidents with the longest
 outages are told, and those that had a part in them. Where failures were made to
-happen, --worst tells of an outage that comes once in a thousand years.
-
-Examples:
-  quorate replay scenarios/opencenter-vsphere.yaml --replication 17
-  quorate replay results/opencenter-vsphere-1 --worst kubernetes-api
-  quorate replay results/opencenter-vsphere-1 -k 17 --part prod/host-03 --all`;
+happen, --worst tells of an outage that comes once in a thousand years.`;
 
 async function replay(path: string, options: ReplayArguments): Promise<void> {
   checkOptions(options);

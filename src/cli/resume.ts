@@ -31,12 +31,7 @@ export function register(program: Command): void {
 const HELP = `
 What is finished is not simulated again, and the result is that of one run on
 one machine, byte for byte. The folder has the scenario as it was; no other
-file is read. Exit codes are those of run. On a cluster: docs/batch.md.
-
-Examples:
-  quorate resume results/opencenter-vsphere-1
-  quorate resume results/opencenter-vsphere-1 --replications 10000
-  quorate resume results/opencenter-vsphere-1 --precision 2%`;
+file is read. Exit codes are those of run. On a cluster: docs/batch.md.`;
 
 async function resume(folder: string, given: AnswerArguments): Promise<void> {
   checkRunOptions(given);

@@ -42,12 +42,7 @@ const OUT = "where tables go, in a folder each if several (default: results/<sce
 
 const HELP = `
 Ctrl-C keeps what is finished, and quorate resume goes on from there. Exit
-codes: 0 done, 2 wrong input, 99 an objective is not met, 130 interrupted.
-
-Examples:
-  quorate run scenarios/opencenter-vsphere.yaml
-  quorate run scenarios/opencenter-vsphere.yaml --precision 20% --seed 2
-  quorate run scenarios/textbook-*.yaml --out side-by-side`;
+codes: 0 done, 2 wrong input, 99 an objective is not met, 130 interrupted.`;
 
 /** A scenario and where its run goes. */
 interface Planned extends ReadScenario {

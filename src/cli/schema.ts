@@ -5,7 +5,6 @@ export function register(program: Command): void {
   program
     .command("schema")
     .description("print the JSON Schema (draft 2020-12) of scenario files")
-    .addHelpText("after", "\nExample:\n  quorate schema > schema.json")
     .action(async () => {
       const { jsonSchema } = await import("../scenario/index.ts");
       process.stdout.write(`${JSON.stringify(jsonSchema(), null, 2)}\n`);

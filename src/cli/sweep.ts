@@ -86,15 +86,7 @@ equal ratios; ranges are for --latin, --morris, --sobol and --one-at-a-time.
 --select picks the cheapest design that meets every objective, or, without
 costs or objectives, the one with the least downtime. Ctrl-C keeps what is
 finished. Exit codes: 0 done, 2 wrong input, 99 no design meets the objectives,
-130 interrupted.
-
-Examples:
-  quorate sweep scenarios/textbook-two-of-three.yaml \\
-    --set clusters.site.hosts.failures.failure.mttr=5h,10h,20h
-  quorate sweep my-scenario.yaml --set clusters.prod.hosts.esx.count=8,12,16 \\
-    --set clusters.prod.hosts.esx.failures.crash.mtbf=1y..10y:log --latin 50
-  quorate sweep my-scenario.yaml --select \\
-    --set clusters.prod.hosts.esx.count=8,12,16`;
+130 interrupted.`;
 
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);

@@ -13,7 +13,6 @@ export function register(program: Command): void {
     .argument("<file...>", "scenario files")
     .option(...VARIANT_OPTION)
     .option("--json", "print JSON")
-    .addHelpText("after", "\nExample:\n  quorate validate scenarios/opencenter-vsphere.yaml")
     .action(validate);
 }
 
