@@ -7,7 +7,7 @@ export function register(program: Command): void {
     .description("print a scenario of version 0.1.0 as it is written now, comments kept")
     .argument("<file>", "scenario file")
     .action(async (file: string) => {
-      const { convert } = await import("../convert/convert.ts");
+      const { convert } = await import("../compat/scenario/convert.ts");
       const { languageFor } = await import("./input/language.ts");
       const { writtenIn } = await import("../scenario/index.ts");
       const { scenarioText } = await import("../scenario/readable.ts");

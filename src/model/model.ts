@@ -46,4 +46,14 @@ export interface Model {
   readonly services: readonly Service[];
   readonly cost?: Cost;
   readonly unknowns?: Unknowns;
+  /** Present only if the scenario file is written in the language of 0.1.0. */
+  readonly legacy?: LegacyRunSettings;
+}
+
+/** How a scenario file of 0.1.0 asks to be run. Current scenario files leave this to the command line. */
+export interface LegacyRunSettings {
+  /** The file's `replications`, or the default of 0.1.0, which is 200. */
+  readonly replications: number;
+  /** The `precision` of each service that states one, by service name, as a fraction of the downtime. */
+  readonly precision: Readonly<Record<string, number>>;
 }

@@ -1,5 +1,5 @@
 /** What `quorate convert` asks of the language as it is now. */
-import type { Language } from "../../convert/variants.ts";
+import type { Language } from "../../compat/scenario/variants.ts";
 import { compile, parseScenario, ScenarioError } from "../../scenario/index.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import { pathText } from "../../scenario/paths.ts";

@@ -2,7 +2,7 @@
  * What values of the language can be. A type says how a value is read, what an editor knows of it (JSON Schema) and what the
  * manual calls it; a setting is a key with its type, its meaning and its default. The whole language is made of these.
  */
-import { insteadOf } from "../../convert/old-keys.ts";
+import { insteadOf } from "../../compat/scenario/old-keys.ts";
 import type { Fact } from "../../field-data/fact.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";

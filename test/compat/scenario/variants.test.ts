@@ -1,9 +1,9 @@
 /** Variants of 0.1.0: what each changes now, and that it comes to what its scenario does, changed by hand and converted alone. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { languageFor } from "../../src/cli/input/language.ts";
-import { convert } from "../../src/convert/convert.ts";
-import { compile, parseScenario, writtenIn } from "../../src/scenario/index.ts";
+import { languageFor } from "../../../src/cli/input/language.ts";
+import { convert } from "../../../src/compat/scenario/convert.ts";
+import { compile, parseScenario, writtenIn } from "../../../src/scenario/index.ts";
 
 const FILE = "shop.yaml";
 

@@ -1,8 +1,8 @@
 /** Scenarios of 0.1.0 as they are written now: the same model, the comments where they were. */
 import { expect, test } from "vitest";
-import { languageFor } from "../../src/cli/input/language.ts";
-import { convert } from "../../src/convert/convert.ts";
-import { compile, parseScenario, writtenIn } from "../../src/scenario/index.ts";
+import { languageFor } from "../../../src/cli/input/language.ts";
+import { convert } from "../../../src/compat/scenario/convert.ts";
+import { compile, parseScenario, writtenIn } from "../../../src/scenario/index.ts";
 
 const OLD = `# Two racks.
 name: shop
