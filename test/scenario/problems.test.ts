@@ -428,8 +428,8 @@ describe("the printed text", () => {
     });
   });
 
-  test("of a file of 0.1.0 has five lines, and how to convert it", () => {
-    const text = `name: old
+  test("of a file of 0.1.0 that lacks its name has five lines, and how to convert it", () => {
+    const text = `randomFaults: false
 replications: 10
 crews: {engineers: {size: 1}}
 domains: {rack: {level: rack}}
@@ -438,7 +438,7 @@ services: {all: {requires: [{hosts: prod, atLeast: 1}]}}
 `;
     const { problems } = problemsOf(text);
     expect(problems).toHaveLength(6);
-    expect(problems[0].message).toBe("take it away: a scenario has the name of its file");
+    expect(problems[0].message).toBe("write `only: script`");
     expect(problems[5].message).toContain('"quorate convert s.yaml" prints it as it is written now');
     const alone = problemsOf(
       "clusters: {prod: {platform: plain, hosts: {a: {}}}}\nservices: {all: {requires: [{hosts: prod, atLeast: 1}]}}",

@@ -111,7 +111,7 @@ function sizesOf(scenario: Scenario): Limits {
   return limits;
 }
 
-function assemble(compilation: Compilation, { name, scenario, record }: Resolved): Model {
+function assemble(compilation: Compilation, { name, scenario, record, legacy }: Resolved): Model {
   addDomains(compilation);
   for (const [cluster, given] of Object.entries(scenario.clusters)) addCluster(compilation, cluster, given);
   for (const cluster of compilation.clusters.keys()) addRulesAndStores(compilation, cluster);
@@ -146,6 +146,7 @@ function assemble(compilation: Compilation, { name, scenario, record }: Resolved
     quorums: compilation.quorums,
     services: finishedServices(compilation),
     cost: compileCost(compilation),
+    ...(legacy && { legacy: legacy.run }),
   };
 }
 

@@ -1,4 +1,8 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
+import { isLegacy } from "../../compat/scenario/detect.ts";
+import { entriesOf } from "../../compat/scenario/old.ts";
+import { translate } from "../../compat/scenario/translate.ts";
+import type { LegacyRunSettings } from "../../model/model.ts";
 import type { Written } from "../../model/unknowns.ts";
 import { positionsBy } from "../compile/positions-by.ts";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
@@ -44,6 +48,8 @@ export interface Resolved {
   readonly variant: string | undefined;
   /** What was changed in it from outside, by path. */
   readonly overrides: Readonly<Record<string, unknown>>;
+  /** Present only if the file is written in the language of 0.1.0. */
+  readonly legacy?: { readonly run: LegacyRunSettings };
 }
 
 interface ReadOptions {
@@ -73,8 +79,10 @@ export function readScenario(
       { path: ["variants"], message: `there is no variant ${JSON.stringify(variant)}`, atKey: true },
     ]);
   const source = { ...file, variant, writtenAt: writtenInVariant(variant ?? "", changes, base) };
-  const { name = variant ?? ownName, ...others } = overrides;
-  const written = changed(file, base, { ...changes, ...others });
+  const isOld = isLegacy(data);
+  const { name = variant ?? (isOld ? data.name : ownName), ...others } = overrides;
+  const user = changed(file, base, { ...changes, ...others });
+  const written = isOld ? translate(user).scenario : user;
   const { numbers, ranges, findings: wrongRanges } = withNumbers(written, source, levelOf);
   if (wrongRanges.length > 0) throw scenarioError(source, wrongRanges);
 
@@ -105,7 +113,15 @@ export function readScenario(
     variants: [...variants.keys()],
     variant,
     overrides,
+    ...(isOld && { legacy: { run: runSettingsOf(user) } }),
   };
+}
+
+function runSettingsOf({ replications = 200, services }: RawMap): LegacyRunSettings {
+  const precision = entriesOf(services).flatMap(([name, { precision }]) =>
+    precision === undefined ? [] : [[name, Number.parseFloat(String(precision)) / 100]],
+  );
+  return { replications: Number(replications), precision: Object.fromEntries(precision) };
 }
 
 /** A scenario with what it includes. */

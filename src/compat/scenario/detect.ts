@@ -1,0 +1,41 @@
+/** Tells a scenario of 0.1.0 from a current one that has a stray `name`. */
+import { entriesOf, isMap, mapOf, type Old } from "./old.ts";
+
+/** Keys that only one of the two languages has, at the top, in `hosts`, in a domain and in a service. */
+const OLD_KEYS = {
+  top: ["crews", "quorums", "commonCauses", "hostedControlPlanes", "traces", "randomFaults", "replications"],
+  hosts: ["count", "groups", "instances", "cores"],
+  domain: ["level"],
+  service: ["requires"],
+};
+const CURRENT_KEYS = {
+  top: ["include", "only", "people", "changes"],
+  domain: ["kind", "needs"],
+  service: ["needs", "quorum"],
+};
+
+/**
+ * Every scenario of 0.1.0 has a `name`, and a valid one has none of the current keys. A file that mixes both languages is
+ * checked against the one that it uses more, so that the errors name the few keys that do not belong.
+ */
+export function isLegacy(data: Old): boolean {
+  if (data.name === undefined) return false;
+  const hosts = entriesOf(data.clusters).map(([, cluster]) => cluster.hosts);
+  const domains = Object.values(mapOf(data.domains));
+  const services = Object.values(mapOf(data.services));
+  const old =
+    countWith([data], OLD_KEYS.top) +
+    countWith(hosts, OLD_KEYS.hosts) +
+    countWith(domains, OLD_KEYS.domain) +
+    countWith(services, OLD_KEYS.service);
+  const current =
+    countWith([data], CURRENT_KEYS.top) +
+    (hosts.length - countWith(hosts, OLD_KEYS.hosts)) +
+    countWith(domains, CURRENT_KEYS.domain) +
+    countWith(services, CURRENT_KEYS.service);
+  return old > 0 && old >= current;
+}
+
+function countWith(values: readonly unknown[], keys: readonly string[]): number {
+  return values.filter((value) => isMap(value) && keys.some((key) => Object.hasOwn(value, key))).length;
+}
