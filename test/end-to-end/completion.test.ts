@@ -1,8 +1,9 @@
-/** The completion scripts in the shells they are for; a shell that is not installed is skipped. */
-import { execFileSync, spawnSync } from "node:child_process";
+/** The completion scripts in the shells they are for. */
+import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { hasProgram } from "../tools.ts";
 import { PROGRAM, quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
@@ -82,7 +83,7 @@ const COMPLETED_FILES: [line: string, word: string][] = [
 ];
 
 describe.each(["bash", "zsh", "fish"] as const)("%s", (shell) => {
-  const isInstalled = spawnSync(shell, ["--version"]).error === undefined;
+  const isInstalled = hasProgram(shell);
   const script = printed("completion", shell);
   const become = (lines: readonly string[]) =>
     shell === "zsh" ? inZsh(lines) : lines.map(shell === "bash" ? inBash : inFish);

@@ -17,6 +17,7 @@ import {
 import { found } from "../found.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { uniforms } from "../statistics/random.ts";
+import { hasProgram, hasTool } from "../tools.ts";
 import { resultIn } from "./folders.ts";
 
 const inFolder = useTemporaryFolder();
@@ -109,7 +110,7 @@ test("a reader that is gone changes neither the result nor the exit code", async
   expect(existsSync(inFolder("out", "report.html"))).toBe(true);
 });
 
-test.runIf(process.platform === "linux" && existsSync("/usr/bin/script"))(
+test.runIf(process.platform === "linux" && hasProgram("script"))(
   "nor does a terminal that is closed",
   async () => {
     const words = [
@@ -129,7 +130,9 @@ test.runIf(process.platform === "linux" && existsSync("/usr/bin/script"))(
   },
 );
 
-test.runIf(existsSync("/dev/full"))("an answer that cannot be written is no success", async () => {
+const hasFullDevice = hasTool("/dev/full", existsSync("/dev/full"), "Linux has this device.");
+
+test.runIf(hasFullDevice)("an answer that cannot be written is no success", async () => {
   const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));
   expect([code, stderr]).toEqual([2, "quorate: the output cannot be written (ENOSPC)\n"]);
   expect(runFile().replications.finished).toBe(200);

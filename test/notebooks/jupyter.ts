@@ -1,29 +1,18 @@
 /** Jupyter, where it is installed: its kernels, and the execution of a notebook in one of them. */
 import { execFileSync, spawn } from "node:child_process";
 import { finished } from "../end-to-end/quorate.ts";
+import { hasPython, hasTool, PYTHON } from "../tools.ts";
 import { type Notebook, pathOf, readNotebook } from "./notebook.ts";
 
-/** The Python whose Jupyter executes notebooks; `.ci/notebooks` installs one. */
-export const PYTHON = process.env.QUORATE_PYTHON ?? "python3";
-
-/** Whether the Python has all of some modules. */
-export function canImport(...modules: readonly string[]): boolean {
-  try {
-    execFileSync(PYTHON, ["-c", `import ${modules.join(", ")}`], { stdio: "ignore" });
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Names of the kernels in which the Python can execute notebooks; none without nbconvert. */
-export function installedKernels(): ReadonlySet<string> {
-  if (!canImport("nbconvert", "jupyter_client")) return new Set();
+/** `hasTool` for nbconvert and one of Jupyter's kernels. */
+export function hasKernel(name: string): boolean {
+  if (!hasPython("nbconvert", "jupyter_client")) return false;
   const list = execFileSync(PYTHON, ["-m", "jupyter_client.kernelspecapp", "list", "--json"], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "ignore"],
   });
-  return new Set(Object.keys(JSON.parse(list).kernelspecs));
+  const isInstalled = name in JSON.parse(list).kernelspecs;
+  return hasTool(`the Jupyter kernel ${name}`, isInstalled, ".ci/notebooks installs it.");
 }
 
 /** Executes one of the examples on a comparison, and returns the executed copy. */

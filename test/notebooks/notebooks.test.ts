@@ -1,19 +1,19 @@
 /**
  * The example notebooks: valid, short, and true. The TypeScript one runs as a module everywhere and in Deno's kernel where
  * that is installed; the Python one is compiled, and executed where Jupyter, pandas and matplotlib are. QUORATE_PYTHON says
- * which Python has them. Whatever cannot be done on a machine is skipped with the reason, or fails where
- * CI_REQUIRES_NOTEBOOKS is set.
+ * which Python has them (../tools.ts).
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ReadTable, readTable } from "../../src/results/read-table.ts";
 import type { Table } from "../../src/results/table.ts";
 import { DIFFERENCES, METRICS } from "../../src/results/tables.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
-import { canImport, executed, installedKernels, PYTHON } from "./jupyter.ts";
+import { hasPython, PYTHON } from "../tools.ts";
+import { executed, hasKernel } from "./jupyter.ts";
 import { codeCells, pathOf, readNotebook, type Shown, shownIn, writeShown } from "./notebook.ts";
 import { compileCells, runCells } from "./typescript-module.ts";
 
@@ -24,7 +24,8 @@ const SERVICE = "three-members";
 const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
 const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks writes it anew";
 
-const kernels = installedKernels();
+const hasDeno = hasKernel("deno");
+const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib");
 const folder = mkdtempSync(join(tmpdir(), "quorate-notebooks-"));
 const comparison = join(folder, "comparison");
 let shown: Map<string, Shown[]>;
@@ -36,14 +37,6 @@ function commandOf(name: string): string[] {
     /```sh\nnode dist\/src\/cli\/main\.js (.*) --out results\/voters\n```/s.exec(title.source) ?? [];
   if (command === undefined) throw new Error(`${name} does not say how to make its folder`);
   return command.split(/[\s\\]+/);
-}
-
-/** Skips the test of a notebook because of what is missing on this machine, and says so. */
-function skipWithout(what: string, isThere: boolean, name: string, { skip }: TestContext): void {
-  if (isThere) return;
-  if (process.env.CI_REQUIRES_NOTEBOOKS !== undefined) throw new Error(`needs ${what}`);
-  console.log(`${name}: not executed in Jupyter, which needs ${what}`);
-  skip();
 }
 
 const markdownOf = (all: readonly Shown[]) => all.flatMap((one) => one["text/markdown"] ?? []);
@@ -90,26 +83,21 @@ describe("the TypeScript notebook", () => {
   });
 
   // An output gets lost between this kernel and nbconvert now and then: in 5 of 48 executions on a busy machine.
-  it("shows the same in Deno's kernel", { retry: 3 }, async (context) => {
-    skipWithout(`nbconvert in ${PYTHON}, and Deno's kernel`, kernels.has("deno"), IN_TYPESCRIPT, context);
+  it.runIf(hasDeno)("shows the same in Deno's kernel", { retry: 3 }, async () => {
     const inKernel = await executed(IN_TYPESCRIPT, comparison, join(folder, "deno"));
     expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
   });
 });
 
 describe("the Python notebook", () => {
-  it("has cells that compile", (context) => {
-    skipWithout(`a Python, and ${PYTHON} is none`, canImport("ast"), IN_PYTHON, context);
+  it.runIf(hasPython())("has cells that compile", () => {
     const program = "import ast, json, sys\nfor cell in json.load(sys.stdin): ast.parse(cell)";
     const cells = codeCells(readNotebook(pathOf(IN_PYTHON))).map(({ source }) => source);
     execFileSync(PYTHON, ["-c", program], { input: JSON.stringify(cells) });
   });
 
-  it("tells, executed, the same numbers as the TypeScript notebook", async (context) => {
-    const isThere = kernels.has("python3") && canImport("ipykernel", "pandas", "matplotlib");
-    const what = `nbconvert, ipykernel, pandas and matplotlib in ${PYTHON}`;
-    skipWithout(what, isThere, IN_PYTHON, context);
-    const hasReader = canImport("pyarrow");
+  it.runIf(hasJupyter)("tells, executed, the same numbers as the TypeScript notebook", async () => {
+    const hasReader = hasPython("pyarrow");
     const tables = ["differences", "metrics", "outages", "replications"].join(",");
     if (!hasReader)
       await quorate(["export", comparison, "--format", "csv", "--tables", tables, "-q"], folder);

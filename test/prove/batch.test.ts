@@ -1,5 +1,5 @@
 /** What docs/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
-import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { hostname, userInfo } from "node:os";
@@ -10,6 +10,7 @@ import { parse } from "yaml";
 import { PROGRAM, quorate, REPOSITORY, rowsWritten, writeScenario } from "../end-to-end/quorate.ts";
 import { resultIn, SITE } from "../endurance/folders.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { hasProgram } from "../tools.ts";
 
 const inFolder = useTemporaryFolder();
 const REPLICATIONS = "240";
@@ -17,7 +18,7 @@ const DOCUMENT = readFileSync(`${REPOSITORY}/docs/batch.md`, "utf8");
 const blockOf = (language: string) =>
   DOCUMENT.split(`\`\`\`${language}\n`)[1].split("```")[0].replace("4000", REPLICATIONS);
 const PATH = `${process.env.PATH}:/usr/sbin`;
-const hasSlurm = spawnSync("slurmctld", ["-V"], { env: { PATH } }).status === 0;
+const hasSlurm = ["slurmctld", "slurmd", "sbatch", "munged"].every((name) => hasProgram(name, PATH));
 
 const environment = () => ({
   ...process.env,

@@ -1,24 +1,21 @@
 import { readFileSync } from "node:fs";
+import { hasTool } from "../tools.ts";
 
 /**
  * Polars, the independent Arrow reader these tests trust: apache-arrow reads back its own mistakes happily.
  *
- * npm installs Polars' native part on Node 22 and later only, though it runs on Node 20 as well. There it has to be
- * asked for: npm install --no-save --force nodejs-polars-linux-x64-gnu@0.26.1 (or your platform's package).
+ * Its native part asks for Node 22 but runs on Node 20. The lock file omits that condition, so that `npm ci` installs it.
  */
-async function load() {
-  try {
-    return (await import("nodejs-polars")).default;
-  } catch (error) {
-    if (Number(process.versions.node.split(".")[0]) >= 22) throw error;
-    process.stderr.write("SKIP: tests that read with Polars; npm leaves out its native part on Node 20\n");
-    return undefined;
-  }
-}
+const polars = await import("nodejs-polars").then(
+  (module) => module.default,
+  () => undefined,
+);
 
-const polars = await load();
-
-export const hasPolars = polars !== undefined;
+export const hasPolars = hasTool(
+  "the native part of nodejs-polars",
+  polars !== undefined,
+  "Run npm ci; it installs that part on the platforms that Polars supports.",
+);
 
 export interface PolarsTable {
   rows: number;

@@ -8,6 +8,7 @@ import {
   firefox,
   type Page,
 } from "playwright-core";
+import { hasTool } from "../../tools.ts";
 
 export const BROWSERS = ["chromium", "firefox"] as const;
 export type BrowserName = (typeof BROWSERS)[number];
@@ -25,13 +26,10 @@ function pathOf(name: BrowserName): string | undefined {
   );
 }
 
-/** Tests that need a browser are skipped where there is none, with a message. */
 export function browserIsMissing(name: BrowserName): boolean {
-  if (pathOf(name) !== undefined) return false;
-  console.warn(
-    `no ${name} in /usr/bin: tests in it are skipped; QUORATE_${name.toUpperCase()}=path names one`,
-  );
-  return true;
+  const path = pathOf(name);
+  const remedy = `Install it in /usr/bin, or set QUORATE_${name.toUpperCase()} to its path.`;
+  return !hasTool(name, path !== undefined && existsSync(path), remedy);
 }
 
 export function startBrowser(name: BrowserName): Promise<Browser> {
