@@ -15,6 +15,8 @@ export function consequences(
     responders,
     failures,
     dependencies,
+    destruction,
+    impairments,
     commonCauses,
     hosts,
     instances,
@@ -81,6 +83,7 @@ export function consequences(
     if (model.domains[part - parts.firstDomain].level === "backup") state.backups[0] += up ? 1 : -1;
     if (up) renewal.renew(part, "restart");
     else renewal.stopped(part);
+    impairments.update();
   }
 
   return {
@@ -97,7 +100,10 @@ export function consequences(
       if (owner === "host") hostRepaired(subject, effect, slow);
       else if (owner === "instance") instances.faultChanged(subject, false);
       else if (owner === "service") services.faultChanged(subject, false);
-      else dependencies.processRepaired(subject);
+      else {
+        destruction.processRepaired(process);
+        dependencies.processRepaired(subject);
+      }
     },
 
     faultHidden: (process) => hiddenFaults.faultHidden(process),
@@ -118,6 +124,9 @@ export function consequences(
     outerInstanceRecovered: (host, effect) => hostRepaired(host, effect),
 
     hostDegraded: (host, isSevere) => proactive.hostDegraded(host, isSevere),
+
+    domainDestroyed: (process) => destruction.begin(process),
+    reserveExhausted: () => destruction.reserveExhausted(),
 
     disksLost(host) {
       quorums.diskLost(host);

@@ -7,6 +7,8 @@ export interface Requirement {
   readonly effect: Effect;
   readonly need: number;
   readonly domains: readonly number[];
+  /** The owner stands in the domain, rather than only needing it. */
+  readonly isIn?: true;
   /** How long it may be unmet before the effect strikes, s; not at all unless given. */
   readonly after?: Distribution;
   /** Domains by which that is so, if any: it strikes as soon as all of them have failed themselves. */
@@ -22,6 +24,8 @@ export interface Requirement {
 export interface Domain {
   readonly name: string;
   readonly level: string;
+  /** A site, room, rack or the like, rather than something that supplies hosts. */
+  readonly isPlace?: true;
   readonly effect: Effect;
   /** From having what it needs again to working, s; at once unless given. */
   readonly start?: Distribution;

@@ -37,8 +37,10 @@ export interface FailureProcess {
   readonly effect?: Effect;
   /** With the effect "slow". */
   readonly slow?: Slowness;
-  /** Probability that a failure destroys the disks in the host. */
+  /** Probability that a failure destroys the disks in the host, or in the hosts that the domain takes down. */
   readonly diskLoss: number;
+  /** Of a domain: the probability that such a failure destroys the disks of one given host; 1 by default. */
+  readonly diskLossPerHost?: number;
   /** Failures of a host that are announced beforehand. */
   readonly warning?: Warning;
 }

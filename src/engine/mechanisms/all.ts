@@ -10,8 +10,10 @@ import type { Context } from "./context.ts";
 import { Demand } from "./demand/demand.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { Dependencies } from "./failures/dependencies.ts";
+import { Destruction } from "./failures/destruction.ts";
 import { Failures } from "./failures/failures.ts";
 import { HiddenFaults } from "./failures/hidden-faults.ts";
+import { Impairments } from "./failures/impairments.ts";
 import { Renewal } from "./failures/renewal.ts";
 import { Script } from "./failures/script.ts";
 import { Traces } from "./failures/traces.ts";
@@ -75,7 +77,9 @@ export function createMechanisms(context: Context) {
   const rounds = new Rounds(context, hostStages, rollingStages);
   const flaws = new Flaws(context, failures, responders);
   const mistakes = new Mistakes(context, failures, isUp);
-  const script = new Script(context, failures, maintenance);
+  const destruction = new Destruction(context, dependencies);
+  const impairments = new Impairments(context, failures, dependencies);
+  const script = new Script(context, failures, impairments, maintenance);
   const traces = new Traces(context, failures);
   const proactive = new Proactive(context, migrations, placement);
   const returnHome = new ReturnHome(context, migrations, placement);
@@ -84,6 +88,8 @@ export function createMechanisms(context: Context) {
     responders,
     failures,
     dependencies,
+    destruction,
+    impairments,
     commonCauses,
     hosts,
     instances,

@@ -33,11 +33,15 @@ export class Events {
   outerInstanceRecovered = (_host: number, _effect: Effect): void => {};
   /** The disks in a host are destroyed. */
   disksLost = (_host: number): void => {};
+  /** The failure of a domain's process destroys the disks of the hosts that it takes down. */
+  domainDestroyed = (_process: number): void => {};
   /** An instance's own disk is gone: with its host, or because it was made anew elsewhere. */
   instanceDiskLost = (_instance: number): void => {};
 
   /** A requirement of a host or domain (a part) is felt some time after it became unmet, or is not any more. */
   requirementFelt = (_part: number, _position: number, _isFelt: boolean): void => {};
+  /** A reserve has run out, and what it carried has suffered the loss. */
+  reserveExhausted = (): void => {};
   /** A first reason for a host to suffer an effect (an unmet requirement, a failed process), or the last one is gone. */
   effectBegan = (_host: number, _effect: Effect): void => {};
   effectEnded = (_host: number, _effect: Effect): void => {};

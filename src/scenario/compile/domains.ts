@@ -72,7 +72,9 @@ function declare(compilation: Compilation, name: string, given: Given): Declared
   const indices = members.map((member) => {
     givenDomains.push(given);
     const starts = mean(start) > 0 && { start };
-    const index = domains.push({ name: member.name, level, effect, ...starts, requirements: [] }) - 1;
+    const place = KINDS[level].isPlace && { isPlace: true as const };
+    const index =
+      domains.push({ name: member.name, level, ...place, effect, ...starts, requirements: [] }) - 1;
     names.add("domain", member.name, [index]);
     return index;
   });
@@ -84,16 +86,16 @@ function declare(compilation: Compilation, name: string, given: Given): Declared
 }
 
 /** What its loss does, as its kind has it or its failures say. */
-function effectOf({ kind, failures }: Given): Pick<Requirement, "effect" | "slow"> {
+export function effectOf({ kind, failures }: Given): Pick<Requirement, "effect" | "slow"> {
   const said = Object.values(failures).find(({ effect }) => effect !== undefined);
   const { effect = KINDS[kind].effect, slow } = said ?? {};
   return { effect, ...(slow && { slow }) };
 }
 
-/** All failures of a domain say what its loss does, and the same, or none does. */
-function checkEffects(compilation: Compilation, name: string, { failures }: Given): void {
+/** All failures of a domain have the same effect, which by default is that of its kind. */
+function checkEffects(compilation: Compilation, name: string, { kind, failures }: Given): void {
   const all = Object.values(failures);
-  if (new Set(all.map(({ effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
+  if (new Set(all.map(({ effect = KINDS[kind].effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
     compilation.report(["domains", name, "failures"], "its failures have one effect; make it two domains");
 }
 
@@ -111,7 +113,7 @@ function place(compilation: Compilation, { name, given, hosts, members, indices 
   }
   members.forEach((member, i) => {
     const inside = placesOf(compilation, places, member, count !== undefined || per !== undefined);
-    const requirements = inside.map((domain) => requirement(compilation, 1, [domain]));
+    const requirements = inside.map((domain) => standingIn(compilation, domain));
     addRequirements(compilation, name, indices[i], requirements);
   });
 }
@@ -282,13 +284,18 @@ function checkAlike(compilation: Compilation, some: readonly number[], path: Pat
 }
 
 /** What all of these domains, which are alike, do to whoever needs so many of them; a battery may carry it meanwhile. */
-export function requirement(
+function requirement(
   { givenDomains }: Compilation,
   need: number,
   domains: readonly number[],
   battery = domains[0],
 ): Requirement {
   return { ...effectOf(givenDomains[domains[0]]), need, domains, ...carriedBy(givenDomains[battery]) };
+}
+
+/** The requirement of a host or domain on a domain that it is in. */
+export function standingIn(compilation: Compilation, domain: number): Requirement {
+  return { ...requirement(compilation, 1, [domain]), isIn: true };
 }
 
 /** How long what needs a domain goes on without it, how that ends, and how soon it can again. */

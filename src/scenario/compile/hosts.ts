@@ -7,7 +7,7 @@ import type { Hosts } from "../language/hosts.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
 import { controllersOf } from "./controllers.ts";
-import { around, lastWord, needsOf, needsOfPlaces, placesOf, requirement } from "./domains.ts";
+import { around, lastWord, needsOf, needsOfPlaces, placesOf, standingIn } from "./domains.ts";
 import { type Member, membersOf } from "./members.ts";
 import { type Nest, nestsOf } from "./nesting.ts";
 import { hostKey, numberOf } from "./per.ts";
@@ -72,7 +72,7 @@ function requirementsOf(
   const places = around(compilation, inside);
   const array = isArray(storage, compilation.names) ? [{ names: [storage.name], path: storage.path }] : [];
   const all = [
-    ...inside.map((domain) => requirement(compilation, 1, [domain])),
+    ...inside.map((domain) => standingIn(compilation, domain)),
     ...needsOfPlaces(compilation, places),
     ...needsOf(compilation, [...array, ...(given.needs ?? [])], places, own),
   ];

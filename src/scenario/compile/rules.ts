@@ -169,7 +169,7 @@ export function hostsAt(
 }
 
 /** The hosts themselves, or those in any of the domains. */
-export function hostsOf({ domainsOfHost }: Compilation, { kind, indices }: Found): readonly number[] {
+function hostsOf({ domainsOfHost }: Compilation, { kind, indices }: Found): readonly number[] {
   if (kind === "host") return indices;
   const meant = new Set(indices);
   return [...domainsOfHost.keys()].filter((host) => [...domainsOfHost[host]].some((one) => meant.has(one)));

@@ -1,20 +1,30 @@
 /** The script: what is made to happen at which time, with a failure process for each part that a line makes fail. */
 import { fixed } from "../../kernel/distributions.ts";
-import type { FailureProcess } from "../../model/failures.ts";
-import type { ScriptedEvent } from "../../model/script.ts";
+import type { Dependent } from "../../model/dependents.ts";
+import type { FailureProcess, Owner } from "../../model/failures.ts";
+import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
+import type { Struck } from "../language/effects.ts";
 import type { Name } from "../language/reference.ts";
 import type { ScriptLine } from "../language/script.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
+import { type DomainEffects, domainEffects } from "./domain-effects.ts";
 import type { Found, PartKind } from "./names.ts";
-import { hostsOf } from "./rules.ts";
 
 /** Names that a cause lists before it counts the others. */
 const NAMES_IN_CAUSE = 3;
 
+/** Adds a failure process of one line, and returns its index. */
+type AddProcess = (
+  owner: Owner,
+  subject: number,
+  settings?: Partial<FailureProcess>,
+  suffix?: string,
+) => number;
+
 /** Compiles the script; what it makes fail must be complete. */
 export function compileScript(compilation: Compilation): ScriptedEvent[] {
-  const { names, domains, hosts, instances } = compilation;
+  const { names } = compilation;
   const { script, horizon } = compilation.scenario;
   return (script?.lines ?? []).flatMap((line, i): ScriptedEvent[] => {
     const path = ["script", i];
@@ -40,28 +50,30 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const found = things.flatMap((thing) => names.find(thing, kindsOf(thing), words) ?? []);
     if (found.length < things.length) return [];
     checkFields(compilation, path, line, found);
-    // An effect is one on hosts: of a domain, on those in it.
-    const hosted = () => ({ kind: "host", indices: found.flatMap((one) => hostsOf(compilation, one)) });
-    const hit = effect === undefined ? found : [hosted()];
     const indices = (kind: PartKind) => [
-      ...new Set(hit.flatMap((one) => (one.kind === kind ? one.indices : []))),
+      ...new Set(found.flatMap((one) => (one.kind === kind ? one.indices : []))),
     ];
     const cause = causeOf(compilation, things);
     const [{ kind, indices: named, cluster }] = found;
     const crashes = line.for === undefined;
-    const process = (owner: FailureProcess["owner"], all: readonly { readonly name: string }[]) =>
-      indices(owner).map((subject) =>
-        compilation.addProcess([...path, "fail"], {
-          name: `${all[subject].name} script ${i + 1}`,
-          owner,
-          subject,
-          cause,
-          repair: fixed(line.for ?? Number.POSITIVE_INFINITY),
-          ...(effect?.effect && { effect: effect.effect }),
-          ...(effect?.slow && { slow: effect.slow }),
-          diskLoss: effect?.diskLoss ?? 0,
-        }),
-      );
+    const duration = line.for ?? Number.POSITIVE_INFINITY;
+    const addProcess: AddProcess = (owner, subject, settings, suffix = "") =>
+      compilation.addProcess([...path, "fail"], {
+        name: `${compilation.nameOf(owner, subject)} script ${i + 1}${suffix}`,
+        owner,
+        subject,
+        cause,
+        ...settings,
+      });
+    const process = (owner: Owner, subjects: readonly number[], settings: Partial<FailureProcess> = {}) =>
+      subjects.map((subject) => addProcess(owner, subject, { repair: fixed(duration), ...settings }));
+    const effects = domainEffects(compilation, isFailure ? indices("domain") : [], effect);
+    const destroys = effect !== undefined && effect.diskLoss > 0;
+    const impairment = effects.impaired.length > 0 && {
+      domains: effects.impaired,
+      duration,
+      paths: pathsOf(effects, effect, indices("host"), addProcess),
+    };
     return [
       {
         at,
@@ -69,17 +81,53 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
         part: cluster === undefined ? { kind, index: named[0] } : { kind: "cluster", index: cluster },
         processes: isFailure
           ? [
-              ...process("domain", domains),
-              ...process("host", hosts),
-              ...process("service", compilation.services),
-              ...(crashes ? [] : process("instance", instances)),
+              ...process(
+                "domain",
+                effects.failed,
+                destroys ? { diskLoss: 1, diskLossPerHost: effect.diskLoss } : {},
+              ),
+              ...process("host", indices("host"), effect),
+              ...process("service", indices("service")),
+              ...(crashes ? [] : process("instance", indices("instance"))),
             ]
           : [],
         instances: isFailure && crashes ? indices("instance") : [],
         maintenance: isFailure ? [] : indices("host"),
+        ...(impairment && { impairment }),
       },
     ];
   });
+}
+
+/**
+ * The paths of an impairment, with one process for each host and effect. Hosts that the line names itself, `namedHosts`, have the
+ * effect anyway. Hosts outside an unreachable place suffer the usual effect of what they lose.
+ */
+function pathsOf(
+  { inside, outside }: DomainEffects,
+  struck: Struck | undefined,
+  namedHosts: readonly number[],
+  addProcess: AddProcess,
+): ImpairmentPath[] {
+  const processes = new Map<string, number>();
+  const withProcess = (dependent: Dependent, settings: Struck | undefined, suffix = ""): ImpairmentPath => {
+    const key = `${dependent.subject}${suffix}`;
+    if (!processes.has(key)) processes.set(key, addProcess("host", dependent.subject, settings, suffix));
+    return { ...dependent, process: processes.get(key) };
+  };
+  const named = new Set(namedHosts);
+  const ofHosts = (dependents: readonly Dependent[]): Dependent[] =>
+    dependents
+      .filter(({ owner, subject }) => owner === "host" && !named.has(subject))
+      .sort((a, b) => a.subject - b.subject);
+  return [
+    ...inside.filter(({ owner }) => owner === "domain"),
+    ...ofHosts(inside).map((dependent) => withProcess(dependent, struck)),
+    ...ofHosts(outside).map((dependent) => {
+      const { effect, slow } = dependent.requirement;
+      return withProcess(dependent, { effect, ...(slow && { slow }), diskLoss: 0 }, ` ${effect}`);
+    }),
+  ];
 }
 
 /** Fields that mean nothing for what is named. */

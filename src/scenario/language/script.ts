@@ -37,7 +37,10 @@ export const line = map({
     positiveDuration,
     "how long it stays failed, whatever is restarted; unless given to the end, but an instance only crashes",
   ),
-  effect: optional(effect, "what becomes of hosts that fail, or are in what fails; down unless given"),
+  effect: optional(
+    effect,
+    "what happens to the hosts that the failure reaches; by default down, which for a domain is its ordinary failure",
+  ),
 });
 
 export type ScriptLine = ValueOf<typeof line>;

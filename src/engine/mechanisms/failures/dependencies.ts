@@ -12,6 +12,7 @@
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import type { Dependent } from "../../../model/dependents.ts";
 import type { Requirement } from "../../../model/domains.ts";
 import { EFFECTS, type Effect, type Slowness } from "../../../model/effects.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
@@ -27,6 +28,8 @@ export class Dependencies {
   private readonly owner: Int32Array;
   /** Place among the requirements of its owner. */
   private readonly position: Int32Array;
+  /** The first requirement of each domain, and of each host. */
+  private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
   private readonly effects: readonly Effect[];
   private readonly slow: readonly (Slowness | undefined)[];
   /** Requirements each domain is named in. */
@@ -68,12 +71,19 @@ export class Dependencies {
     this.ownerIsHost = Uint8Array.from(all, ({ isHost }) => isHost);
     this.owner = Int32Array.from(all, ({ owner }) => owner);
     this.position = Int32Array.from(all, ({ position }) => position);
+    this.firstOf = { domain: new Int32Array(model.domains.length), host: new Int32Array(model.hosts.length) };
+    all.forEach(({ isHost, owner, position }, requirement) => {
+      if (position === 0) this.firstOf[isHost === 1 ? "host" : "domain"][owner] = requirement;
+    });
     this.effects = all.map(({ effect }) => effect);
     this.slow = all.map(({ slow }) => slow);
     this.up = engine.arrays.int32(all.length);
     this.after = all.map(({ after }) => after);
     this.isInOrder = all.map(({ inOrder = false, isHost }) => inOrder && isHost === 1);
-    this.afterTimer = engine.timers.block(all.length, (requirement) => this.strike(requirement));
+    this.afterTimer = engine.timers.block(all.length, (requirement) => {
+      this.strike(requirement);
+      context.events.reserveExhausted();
+    });
     this.afterStream = Int32Array.from(all, (requirement) => {
       const owners = requirement.isHost === 1 ? model.hosts : model.domains;
       if (requirement.after === undefined) return NONE;
@@ -102,6 +112,11 @@ export class Dependencies {
 
   isUp(domain: number): boolean {
     return this.reasons[domain] === 0 && this.isStarting[domain] === 0;
+  }
+
+  /** Whether a host or domain suffers now because this requirement is unmet. */
+  isFelt({ owner, subject, position }: Dependent): boolean {
+    return this.hasStruck[this.firstOf[owner][subject] + position] === 1;
   }
 
   /** A process of a domain has failed: if it is the last battery of something that is being carried, that is over. */

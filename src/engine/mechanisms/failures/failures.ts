@@ -156,8 +156,11 @@ export class Failures {
    * One that is failed already stays so until the later of both ends.
    */
   strikeFor(process: number, duration: number): void {
-    const { queue } = this.context.engine;
-    const end = queue.now + duration;
+    this.strikeUntil(process, this.context.engine.queue.now + duration);
+  }
+
+  /** The same until a given time, s. */
+  strikeUntil(process: number, end: number): void {
     if (this.failed[process] === 1 && end <= this.givenEnd.of(process)) return;
     this.givenEnd.set(process, end);
     this.strike(process);
@@ -177,7 +180,10 @@ export class Failures {
 
   /** Ends at this instant a failure that nothing repairs of itself. */
   mend(process: number): void {
-    if (this.failed[process] === 1) this.repairs.endAt(process, this.context.engine.queue.now);
+    if (this.failed[process] === 0) return;
+    const { now } = this.context.engine.queue;
+    this.givenEnd.set(process, now);
+    this.repairs.endAt(process, now);
   }
 
   /** Until `renew`. */
@@ -288,11 +294,12 @@ export class Failures {
     if (isHit(this.context, sources.firstDiskLoss + process, diskLoss, drawn)) this.loseDisks(process);
   }
 
-  /** The disks of a process' host are lost with the failure that is under way. */
+  /** The failure that is under way destroys the disks of its host, or of the hosts that its domain takes down. */
   loseDisks(process: number): void {
     const { engine, events } = this.context;
     engine.queue.incident = this.repairs.incident[process];
-    events.disksLost(this.subject[process]);
+    if (this.isOfHost[process] === 1) events.disksLost(this.subject[process]);
+    else events.domainDestroyed(process);
   }
 
   private repaired(process: number): void {

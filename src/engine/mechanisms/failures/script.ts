@@ -7,16 +7,19 @@ import { STARTING } from "../../state/state.ts";
 import type { Maintenance } from "../changes/maintenance.ts";
 import type { Context } from "../context.ts";
 import type { Failures } from "./failures.ts";
+import type { Impairments } from "./impairments.ts";
 
 export class Script {
   private readonly context: Context;
   private readonly failures: Failures;
+  private readonly impairments: Impairments;
   private readonly maintenance: Maintenance;
   private readonly timer: number;
 
-  constructor(context: Context, failures: Failures, maintenance: Maintenance) {
+  constructor(context: Context, failures: Failures, impairments: Impairments, maintenance: Maintenance) {
     this.context = context;
     this.failures = failures;
+    this.impairments = impairments;
     this.maintenance = maintenance;
     const { model, engine } = context;
     this.timer = engine.timers.troubles(model.script.length, (event) => this.happen(event));
@@ -38,6 +41,7 @@ export class Script {
     if (maintenance.length > 0) return;
     events.incidentOpened(cause, part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part));
     for (const process of processes) this.failures.strike(process);
+    this.impairments.begin(event);
     for (const instance of instances) {
       if (state.phase[instance] >= STARTING) events.guestLost(instance);
     }

@@ -1,0 +1,80 @@
+/**
+ * A failure that destroys a domain destroys the disks of the hosts that it takes down, at the moment when each goes down.
+ * `Dependencies` decides which hosts those are, so redundancy and batteries protect a host as in any other failure.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import { type Dependent, dependentsOf, passesEffect } from "../../../model/dependents.ts";
+import type { Context } from "../context.ts";
+import type { Dependencies } from "./dependencies.ts";
+
+export class Destruction {
+  private readonly context: Context;
+  private readonly dependencies: Dependencies;
+  /** The processes of domains that can destroy disks, and the position of each in that list. */
+  private readonly processes: readonly number[];
+  private readonly positions: ReadonlyMap<number, number>;
+  private readonly dependents: readonly (readonly Dependent[])[];
+  /** By position: the incident of the destructive failure under way, or NONE. */
+  private readonly incident: Int32Array;
+  private readonly underWay: Int32Array;
+  /** By host: the last incident that reached it. An incident reaches a host once, however many paths lead there. */
+  private readonly reachedIn: Int32Array;
+  private readonly streams: Int32Array;
+
+  constructor(context: Context, dependencies: Dependencies) {
+    this.context = context;
+    this.dependencies = dependencies;
+    const { model, engine } = context;
+    this.processes = model.processes.flatMap(({ owner, diskLoss }, process) =>
+      owner === "domain" && diskLoss > 0 ? [process] : [],
+    );
+    this.positions = new Map(this.processes.map((process, position) => [process, position]));
+    const hosts = this.processes.length === 0 ? [] : model.hosts;
+    this.dependents = this.processes.length === 0 ? [] : dependentsOf(model.domains, hosts);
+    this.incident = engine.arrays.int32(this.processes.length).fill(NONE);
+    this.underWay = engine.arrays.int32(1);
+    this.reachedIn = engine.arrays.int32(hosts.length).fill(NONE);
+    this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|destroyed with a domain`));
+  }
+
+  /** The failure of a domain's process, which belongs to the current incident, is destructive. */
+  begin(process: number): void {
+    const position = this.positions.get(process) as number;
+    if (this.incident[position] === NONE) this.underWay[0]++;
+    this.incident[position] = this.context.engine.queue.incident;
+    this.spread(process);
+  }
+
+  processRepaired(process: number): void {
+    const position = this.positions.get(process);
+    if (position === undefined || this.incident[position] === NONE) return;
+    this.incident[position] = NONE;
+    if (--this.underWay[0] === 0) this.reachedIn.fill(NONE);
+  }
+
+  /** A reserve has run out. That destroys hosts only if a destructive failure drained it. */
+  reserveExhausted(): void {
+    if (this.underWay[0] === 0) return;
+    const { incident } = this.context.engine.queue;
+    for (const [position, process] of this.processes.entries())
+      if (this.incident[position] === incident) this.spread(process);
+  }
+
+  private spread(process: number): void {
+    const { model, engine, state, events } = this.context;
+    const { incident } = engine.queue;
+    const { subject: failed, diskLossPerHost = 1 } = model.processes[process];
+    const affected = new Set([failed]);
+    for (const domain of affected)
+      for (const dependent of this.dependents[domain]) {
+        const { owner, subject, requirement } = dependent;
+        if (requirement.effect !== "down" || !this.dependencies.isFelt(dependent)) continue;
+        if (!passesEffect(model.domains[failed], model.domains[domain], requirement)) continue;
+        if (owner === "domain") affected.add(subject);
+        else if (this.reachedIn[subject] !== incident && state.hasJoined(subject)) {
+          this.reachedIn[subject] = incident;
+          if (engine.streams.uniform(this.streams[subject]) < diskLossPerHost) events.disksLost(subject);
+        }
+      }
+  }
+}

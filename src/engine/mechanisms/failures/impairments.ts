@@ -1,0 +1,141 @@
+/**
+ * Scripted failures that impair a domain without taking it down: a site is partitioned, a switch is slow. A requirement is
+ * impaired while too few of its domains are up and unimpaired, after the same delay as if they were down. Its host then has
+ * a failed process with the effect; its domain is impaired in turn.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { Impairment, ImpairmentPath } from "../../../model/script.ts";
+import type { Context } from "../context.ts";
+import type { Dependencies } from "./dependencies.ts";
+import type { Failures } from "./failures.ts";
+
+/** States of a path. */
+const MET = 0;
+const DELAYED = 1;
+const IMPAIRED = 2;
+
+/** An impairment of the script with its state. */
+interface Tracked extends Impairment {
+  /** When it ends, s; 0 while it is not under way. */
+  readonly end: Float64Array;
+  /** By path. */
+  readonly states: Uint8Array;
+  readonly delayTimer: number;
+  readonly delayStreams: Int32Array;
+  readonly endTimer: number;
+}
+
+export class Impairments {
+  private readonly context: Context;
+  private readonly failures: Failures;
+  private readonly dependencies: Dependencies;
+  /** By event of the script. */
+  private readonly tracked = new Map<number, Tracked>();
+  private readonly underWay: Int32Array;
+  /** Striking a host can fail a domain, which asks for another update. */
+  private isUpdating = false;
+  private isStale = false;
+
+  constructor(context: Context, failures: Failures, dependencies: Dependencies) {
+    this.context = context;
+    this.failures = failures;
+    this.dependencies = dependencies;
+    const { model, engine } = context;
+    this.underWay = engine.arrays.int32(1);
+    for (const [event, { impairment }] of model.script.entries()) {
+      if (impairment === undefined) continue;
+      const { paths } = impairment;
+      const tracked: Tracked = {
+        ...impairment,
+        end: engine.arrays.float64(1),
+        states: engine.arrays.uint8(paths.length),
+        delayTimer: engine.timers.block(paths.length, (path) => {
+          tracked.states[path] = IMPAIRED;
+          this.update();
+        }),
+        delayStreams: Int32Array.from(paths, ({ owner, subject, position, requirement }) => {
+          const { name } = (owner === "host" ? model.hosts : model.domains)[subject];
+          return requirement.after === undefined
+            ? NONE
+            : engine.stream(`${name}|script ${event}|${position}`);
+        }),
+        endTimer: engine.timers.block(1, () => this.finish(tracked)),
+      };
+      this.tracked.set(event, tracked);
+    }
+  }
+
+  /** Begins the impairment of an event of the script, if it has one. */
+  begin(event: number): void {
+    const tracked = this.tracked.get(event);
+    if (tracked === undefined) return;
+    const { queue } = this.context.engine;
+    tracked.end[0] = queue.now + tracked.duration;
+    if (tracked.duration < Infinity) queue.schedule(tracked.endTimer, tracked.end[0]);
+    this.underWay[0]++;
+    this.update();
+  }
+
+  /** Brings the impairments under way into line with the domains that are up. */
+  update(): void {
+    if (this.underWay[0] === 0) return;
+    this.isStale = true;
+    if (this.isUpdating) return;
+    this.isUpdating = true;
+    const active = [...this.tracked.values()].filter(({ end }) => end[0] > this.context.engine.queue.now);
+    while (this.isStale) {
+      this.isStale = false;
+      const impaired = active.map(impairedDomains);
+      const anyImpaired = new Set(impaired.flatMap((domains) => [...domains]));
+      for (const [i, tracked] of active.entries()) this.updatePaths(tracked, impaired[i], anyImpaired);
+      if (!this.isStale) for (const tracked of active) this.updateHosts(tracked);
+    }
+    this.isUpdating = false;
+  }
+
+  /** The processes of its hosts end by themselves at this instant. */
+  private finish({ end, states, delayTimer }: Tracked): void {
+    for (const path of states.keys()) this.context.engine.queue.cancel(delayTimer + path);
+    states.fill(MET);
+    end[0] = 0;
+    this.underWay[0]--;
+    this.update();
+  }
+
+  private updatePaths(
+    tracked: Tracked,
+    impaired: ReadonlySet<number>,
+    anyImpaired: ReadonlySet<number>,
+  ): void {
+    const { queue, streams } = this.context.engine;
+    const { paths, states, delayTimer, delayStreams } = tracked;
+    const isHealthy = (domain: number): boolean => this.dependencies.isUp(domain) && !anyImpaired.has(domain);
+    for (const [path, { requirement }] of paths.entries()) {
+      const { domains, need, after } = requirement;
+      const isUnmet =
+        domains.some((domain) => impaired.has(domain)) && domains.filter(isHealthy).length < need;
+      if (isUnmet === (states[path] !== MET)) continue;
+      this.isStale = true;
+      const delay = isUnmet && after !== undefined ? sample(after, streams, delayStreams[path]) : 0;
+      states[path] = !isUnmet ? MET : delay > 0 ? DELAYED : IMPAIRED;
+      if (delay > 0) queue.schedule(delayTimer + path, queue.now + delay);
+      else queue.cancel(delayTimer + path);
+    }
+  }
+
+  private updateHosts({ paths, states, end }: Tracked): void {
+    const processOf = ({ process }: ImpairmentPath): number[] => (process === undefined ? [] : [process]);
+    const struck = new Set(paths.filter((_, path) => states[path] === IMPAIRED).flatMap(processOf));
+    for (const process of new Set(paths.flatMap(processOf))) {
+      if (struck.has(process)) this.failures.strikeUntil(process, end[0]);
+      else this.failures.mend(process);
+    }
+  }
+}
+
+/** The domains that the script names, and those that the impairment has reached. */
+function impairedDomains({ domains, paths, states }: Tracked): Set<number> {
+  const reached = paths.filter(({ owner }, path) => owner === "domain" && states[path] === IMPAIRED);
+  return new Set([...domains, ...reached.map(({ subject }) => subject)]);
+}
