@@ -1,14 +1,19 @@
 /** From the files that people have to an estate. */
 import { Simulation } from "../engine/simulation.ts";
+import { MOST } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
+import { MB } from "../scenario/load/read-file.ts";
+import { SCENARIO_MAX } from "../scenario/readable.ts";
 import { UsageError } from "../usage-error.ts";
-import type { Cluster } from "./inventory.ts";
+import { type Cluster, many, sum } from "./inventory.ts";
 import { fillGaps } from "./join/gaps.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces } from "./join/places.ts";
 import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
 import { EASINGS } from "./write/limits.ts";
+
+const IN_PARTS = "import a part of the estate at a time";
 
 /** An estate that is valid. The same files give the same text, in any order. UsageError for what is wrong with them. */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
@@ -22,12 +27,30 @@ export async function importEstate(files: readonly string[], isAnonymous = false
       `${files[0]}: ${what}; name the export of the hypervisors, or the nodes of Kubernetes, too`,
     );
   }
+  checkSize(inventory.clusters);
   for (;;) {
     const estate = writeEstate(inventory, titles, isAnonymous);
+    if (Buffer.byteLength(estate.text) > SCENARIO_MAX)
+      throw new UsageError(
+        `${ESTATE_FILE} would exceed the ${SCENARIO_MAX / MB} MB that a scenario may have; ${IN_PARTS}`,
+      );
     const tight = withoutRoom(estate).filter(({ eased }) => eased < EASINGS.length - 1);
     if (tight.length === 0) return estate;
     for (const cluster of tight) cluster.eased++;
   }
+}
+
+function checkSize(clusters: readonly Cluster[]): void {
+  const sizes = [
+    [clusters.length, MOST.clusters, "cluster"],
+    [sum(clusters, ({ hosts }) => hosts.length), MOST.hosts, "host"],
+    [sum(clusters, ({ vms }) => vms.length), MOST.instances, "running VM"],
+  ] as const;
+  for (const [count, limit, word] of sizes)
+    if (count > limit)
+      throw new UsageError(
+        `these files list ${many(count, word)}, and a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
+      );
 }
 
 /** Where the engine finds no host for some of what runs in the files: it packs otherwise than years of use have. */
@@ -39,8 +62,11 @@ function withoutRoom({ text, clusters }: Estate): Cluster[] {
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [{ path, message }] = error.problems;
+    const hint = message.includes("are reserved")
+      ? "; check that the files list all hosts of the cluster"
+      : "";
     throw new UsageError(
-      `these files do not add up to an estate, as when hosts are missing in them: ${path}: ${message}`,
+      `the estate in these files cannot be simulated: ${path && `${path}: `}${message}${hint}`,
     );
   }
 }

@@ -3,7 +3,7 @@ import { grouped } from "../../format/grouped.ts";
 import { NO_PLACE } from "../../scenario/language/places.ts";
 import type { RawMap } from "../../scenario/paths.ts";
 import { type Host, LEVELS, type Level, SUPPLIES, type Supply } from "../inventory.ts";
-import { oneOrAll } from "./lines.ts";
+import { amountOf, oneOrAll } from "./lines.ts";
 import { byName, inRows, type Names } from "./names.ts";
 
 interface Domain {
@@ -70,13 +70,13 @@ export class Domains {
   }
 
   /** What a host needs that its rack does not say. */
-  needsOf(host: Host): string[] {
-    return SUPPLIES.filter((kind) => !this.#nearest.includes(kind)).flatMap((kind) => {
+  needsOf(host: Host): (string | RawMap)[] {
+    return SUPPLIES.filter((kind) => !this.#nearest.includes(kind)).flatMap<string | RawMap>((kind) => {
       const own = byName(
         this.#suppliesOf(host, kind).map((one) => this.#names.of(one)),
         String,
       );
-      return own.length > 1 ? `1 of ${own.join(" + ")}` : own;
+      return own.length > 1 ? amountOf("1", own) : own;
     });
   }
 

@@ -1,9 +1,12 @@
 /** YAML as people write it: a thing on a line, with a comment behind it, and lines of 120 characters at most. */
 import { Document } from "yaml";
-import { isMap } from "../../scenario/paths.ts";
+import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { GIB } from "../inventory.ts";
 
 const WIDTH = 120;
+
+/** The longest text that a scenario may hold. */
+const TEXT_MAX = 500;
 
 /** `key: value` at a depth; without a value the head of a block. What is undefined in a map is left out. */
 export function entry(depth: number, key: string, value?: unknown, remark?: string): string[] {
@@ -46,6 +49,12 @@ export function short(number: number, round = Math.round): number {
 
 export function inGib(bytes: number, round = Math.round): string {
   return `${Math.max(0.001, short(bytes / GIB, round))}GiB`;
+}
+
+/** How many of some things are needed: `80% of a + b`, or `{80% of: [a, b]}` if that text would be too long. */
+export function amountOf(amount: string, names: readonly string[]): string | RawMap {
+  const text = `${amount} of ${names.join(" + ")}`;
+  return text.length <= TEXT_MAX ? text : { [`${amount} of`]: names };
 }
 
 /** A list of one is that one. */

@@ -1,6 +1,7 @@
 /** Every name in an estate comes from here: so it is one that the language takes, no other thing has it, and none gives anything away. */
 import { grouped } from "../../format/grouped.ts";
 import { asCompared } from "../../scenario/compile/names.ts";
+import { nameProblem } from "../../scenario/language/type.ts";
 
 /** Words that mean something else where a name can stand. */
 const TAKEN =
@@ -64,8 +65,15 @@ export class Names {
     let name = wanted;
     for (let i = 1; this.#has(name); i++)
       name = `${wanted}-${"z".repeat(Math.floor(i / 26))}${String.fromCharCode(97 + (i % 26))}`;
+    if (nameProblem(name) !== undefined) name = this.#shortened(wanted);
     this.#taken.add(asCompared(name));
     return name;
+  }
+
+  /** In place of a name that is too long: its beginning, and a number that makes it unique. */
+  #shortened(wanted: string): string {
+    const stem = [...wanted].slice(0, LENGTH_MAX).join("");
+    for (let number = 1; ; number++) if (!this.#has(`${stem}_${number}`)) return `${stem}_${number}`;
   }
 
   #has(name: string): boolean {

@@ -4,7 +4,7 @@ import type { RawMap } from "../../scenario/paths.ts";
 import type { Role } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { Frame } from "./frame.ts";
-import { oneOrAll } from "./lines.ts";
+import { amountOf, oneOrAll } from "./lines.ts";
 import { byName } from "./names.ts";
 
 const WORKERS = "80%";
@@ -23,7 +23,7 @@ export function proposedServices(
       const groups = instances.map((group) => `${name}/${group.name}`);
       return groups.length === 0
         ? [names.free(`${name}-hosts`), { needs: `all of ${name}` }]
-        : [names.free(`${name}-vms`), { needs: `all of ${groups.join(" + ")}` }];
+        : [names.free(`${name}-vms`), { needs: needsOf("all", groups) }];
     });
   return byName(
     grouped(nodes, ({ node }) => prefixOf(node)),
@@ -38,17 +38,14 @@ export function proposedServices(
     ];
     const api = {
       quorum: voters.length === 0 ? undefined : { [`${prefix}etcd`]: oneOrAll(voters) },
-      needs:
-        servers.length === 0 || String(servers) === String(voters)
-          ? undefined
-          : `1 of ${servers.join(" + ")}`,
+      needs: servers.length === 0 || String(servers) === String(voters) ? undefined : needsOf("1", servers),
     };
     const services: [string, RawMap][] = voters.length + servers.length === 0 ? [] : [["api", api]];
     // Without workers the control planes do the work.
     services.push([
       "workers",
       {
-        needs: `${WORKERS} of ${(workers.length > 0 ? workers : own.map(({ group }) => group)).join(" + ")}`,
+        needs: needsOf(WORKERS, workers.length > 0 ? workers : own.map(({ group }) => group)),
       },
     ]);
     return services.map(([name, service]): [string, RawMap] => [
@@ -56,4 +53,10 @@ export function proposedServices(
       service,
     ]);
   });
+}
+
+/** The long form stands in a list, which a user's `needs` replaces. A map would be merged with it key by key. */
+function needsOf(amount: string, groups: readonly string[]): string | RawMap[] {
+  const reference = amountOf(amount, groups);
+  return typeof reference === "string" ? reference : [reference];
 }

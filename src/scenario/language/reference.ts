@@ -50,7 +50,34 @@ export const reference: Type<Reference> = {
   },
 };
 
-export const references: Type<readonly Reference[]> = list(reference);
+const AMOUNT_OF = /^([\d.]+ ?%?|all|any|one) of$/;
+
+/** Also `{80% of: [small, large]}`, which means `80% of small + large` and holds more names than a line does. */
+const referenceOfAnyLength: Type<Reference> = {
+  ...reference,
+  schema: {
+    anyOf: [
+      reference.schema,
+      {
+        type: "object",
+        patternProperties: { [AMOUNT_OF.source]: { type: "array", items: text.schema, minItems: 1 } },
+        additionalProperties: false,
+        minProperties: 1,
+        maxProperties: 1,
+      },
+    ],
+  },
+  read: (given) => {
+    const [key = "", ...others] = isMap(given.value) ? Object.keys(given.value) : [];
+    if (!AMOUNT_OF.test(key) || others.length > 0) return reference.read(given);
+    const { amount } = parseReference(`${key} x`);
+    const listed = given.at(key).read(names);
+    // A name that is wrong has been reported.
+    return listed && { names: listed.map(({ name }) => name), amount, path: given.path };
+  },
+};
+
+export const references: Type<readonly Reference[]> = list(referenceOfAnyLength);
 export const names: Type<readonly Name[]> = list(name);
 
 const isAmount = (written: unknown) => /^\d+%?$/.test(String(written));
