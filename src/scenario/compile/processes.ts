@@ -61,15 +61,15 @@ export function addProcesses(
       cause: compilation.cause(cause),
       lifetime,
       ...(isAgeing && { age }),
-      ...(aged && { aged }),
+      ...(aged && mean(aged) > 0 && { aged }),
       ...(renewed !== undefined && { renewed }),
       ...(atStart && { atStart }),
-      ...(noticed && { noticed }),
+      ...(noticed && (mean(noticed) > 0 || tested !== undefined) && { noticed }),
       ...(tested && { tested }),
       ...(repair === undefined
         ? resetOf(given, resetsAfter)
         : { repair, crew: compilation.crewOf(owner, by) }),
-      ...(owner === "host" && effect && { effect }),
+      ...(owner === "host" && effect && effect !== "down" && { effect }),
       ...(owner === "host" && slow && { slow }),
       diskLoss,
       warning,
@@ -99,9 +99,10 @@ function renewalOf(
   path: Path,
 ): FailureProcess["renewed"] {
   if (lifetime === undefined || isNever(lifetime) || isAgeing || renewed === "repair") return undefined;
-  if (renewed === undefined) {
-    const hasMemory = !isExponential(lifetime) || aged !== undefined;
-    return hasMemory && (owner === "host" || owner === "instance") ? "restart" : undefined;
+  const byDefault = owner === "host" || owner === "instance" ? "restart" : undefined;
+  if (renewed === undefined || renewed === byDefault) {
+    const hasMemory = !isExponential(lifetime) || (aged !== undefined && mean(aged) > 0);
+    return hasMemory ? byDefault : undefined;
   }
   const words = RENEWALS[owner];
   const changes = Object.keys(compilation.scenario.changes ?? {});

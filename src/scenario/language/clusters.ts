@@ -136,7 +136,7 @@ function typeOn(platform: Platform): ReturnType<typeof clusterOn> {
 export interface Cluster extends ValueOf<ReturnType<typeof clusterOn>> {
   readonly on: Platform;
   readonly policies: ClusterPolicies;
-  /** Nobody named its management: the platform brings its own. */
+  /** It has the default management, which the platform brings. */
   readonly isSelfManaged: boolean;
 }
 
@@ -163,7 +163,8 @@ export const cluster: Type<Cluster> = {
     const facts = { ...GENERAL, ...firstOf(on), ...on.cluster, ...(given.facts as Facts | undefined) };
     const keys = typeOn(on).read(given.with(facts, "platform default"));
     const policies = given.isRight ? clusterPolicies(given, on, keys) : ({} as ClusterPolicies);
-    return { ...keys, on, isSelfManaged: one.management === undefined, policies };
+    const isSelfManaged = one.management === undefined || Object.hasOwn(facts, "management");
+    return { ...keys, on, isSelfManaged, policies };
   },
 };
 

@@ -3,7 +3,7 @@
  * changes only that, `none` takes it away, and `from` puts those of field data in their place.
  */
 import { type Facts, fact } from "../../field-data/fact.ts";
-import { type Distribution, exponential, piecewiseHazard } from "../../kernel/distributions.ts";
+import { type Distribution, exponential, mean, piecewiseHazard } from "../../kernel/distributions.ts";
 import type { Warning } from "../../model/failures.ts";
 import { log1p } from "../../numerics/elementary.ts";
 import { HOUR, YEAR } from "../../text/units.ts";
@@ -102,7 +102,7 @@ const settings = {
     either(sharedFailures, word("another"), (written) => written !== "another"),
     "failures that several have in common; another: work on one (`when`) fails another one",
   ),
-  effect: optional(effect, "what it does; down unless given"),
+  effect: optional(effect, "what it does to hosts; by default down, or for a domain the effect of its kind"),
   warning: optional(
     map({
       share: optional(percentage, "share of the failures that are announced"),
@@ -213,7 +213,7 @@ function failureFrom(given: Given, values: ValueOf<typeof written>): Failure {
     ...(chance !== undefined &&
       (when === undefined
         ? { atStart: { chance, after } }
-        : { trigger: { chance, when, after, hitsAnother } })),
+        : { trigger: { chance, when, after: after && mean(after) > 0 ? after : undefined, hitsAnother } })),
     aged: lifetime && after,
     renewed,
     noticed,

@@ -27,10 +27,17 @@ export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
       const { written } = given;
       const { from: source, ...rest } = isMap(written) ? written : { from: written };
       if (typeof rest.times === "number") throw new Wrong(`write \`from: ${rest.times}x\``);
-      if (source === undefined) return own.read(given);
-      return own.read(failuresFrom(given.as(rest), source, kind));
+      const all = source === undefined ? given : failuresFrom(given.as(rest), source, kind);
+      return defaultsFirst(own.read(all), Object.keys(all.facts ?? {}));
     },
   };
+}
+
+/** The order of failures numbers their processes, so it must not depend on which default ones a scenario writes out. */
+function defaultsFirst<T>(failures: T, defaults: readonly string[]): T {
+  if (!isMap(failures)) return failures;
+  const names = [...defaults.filter((name) => Object.hasOwn(failures, name)), ...Object.keys(failures)];
+  return Object.fromEntries(names.map((name) => [name, failures[name]])) as T;
 }
 
 /** `lanl-2005`, `3x` the default ones, `3x lanl-2005`; `given` with these below what is written. */

@@ -2,7 +2,7 @@
 import { assumed, type Facts, type FactValue, fact, lay } from "../../field-data/fact.ts";
 import { isMap } from "../paths.ts";
 import { age, failuresOf } from "./failures.ts";
-import { type Given, Wrong } from "./given.ts";
+import { Given, Reading, Wrong } from "./given.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
 import { bandwidth, capacity, positiveDuration, size } from "./quantities.ts";
@@ -67,12 +67,15 @@ export function hostsOn(facts: Facts): Type<Hosts> {
   };
 }
 
-/** A host that crashed is back once it has booted: as soon as its `start` says, where a person says that. */
+/** A `start` other than the default is also the time that a crashed host takes to reboot. */
 function booting(facts: Facts, given: Given): Facts {
   const start = given.at("start");
   const { crash } = (facts.failures ?? {}) as Facts;
   // What is no time is reported where it stands, and once.
   if (start.written === undefined || crash === undefined || !start.accepts(time, start.written)) return facts;
+  const timeOf = (place: Given): string =>
+    JSON.stringify(new Given(new Reading(true), place.path, place.value).read(time));
+  if (timeOf(start) === timeOf(given.as({}).with(facts).at("start"))) return facts;
   const repair = fact(start.written as FactValue, "a reboot: `start`");
   return lay(facts, { failures: { crash: { repair } } });
 }

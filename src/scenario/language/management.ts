@@ -4,16 +4,16 @@
  */
 import { type Facts, fact, lay } from "../../field-data/fact.ts";
 import { PLATFORMS } from "../../platforms/index.ts";
-import { isMap, mapValues, type RawMap } from "../paths.ts";
+import { isMap, mapValues, type RawMap, valueAt } from "../paths.ts";
 
 const NAME = "management-plane";
 
 /** Facts from the top of a scenario, for what was written of it. */
-export function managementOf({ clusters }: RawMap): Facts {
+export function managementOf({ clusters, services }: RawMap): Facts {
   const shared = new Map<string, string>();
   let facts: Facts = {};
   for (const [cluster, written] of Object.entries(isMap(clusters) ? clusters : {})) {
-    if (!isMap(written) || written.management !== undefined) continue;
+    if (!isMap(written)) continue;
     const name = isMap(written.platform) ? Object.keys(written.platform)[0] : written.platform;
     const platform = PLATFORMS.find((known) => known.name === name);
     if (platform?.management === undefined) continue;
@@ -24,6 +24,9 @@ export function managementOf({ clusters }: RawMap): Facts {
       : { quorum: mapValues(quorum, (source) => fact(voters, source)) };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(facts, "services") ? `${cluster}-${NAME}` : NAME);
+    // The default name, written out, means the default unless the scenario defines a service of that name itself.
+    const isDefined = ["needs", "quorum"].some((key) => valueAt(services, [management, key]) !== undefined);
+    if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (isShared) shared.set(platform.name, management);
     facts = lay(facts, {
       clusters: {
