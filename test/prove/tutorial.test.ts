@@ -2,7 +2,7 @@
  * The tutorial's commands, run in its order in one folder, print what it shows: all of it, or the first lines if a number
  * follows `console`. What differs from run to run (times) is left out. UPDATE_ANSWERS=1 writes the blocks anew.
  */
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
@@ -15,8 +15,9 @@ const BLOCK = /```console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
 const isTiming = (line: string) => /per second|simulated|^years\.$/.test(line);
 
 test("docs/tutorial.md shows what is printed", async () => {
-  copyFileSync(`${REPOSITORY}/examples/tutorial/rooms.yaml`, inFolder("rooms.yaml"));
   const text = readFileSync(PATH, "utf8");
+  const [, init] = /^ {4}quorate (init .*)$/m.exec(text) ?? [];
+  expect((await quorate(init.split(" "), inFolder())).code).toBe(0);
   let shown = text;
   for (const [block, most, command] of text.matchAll(BLOCK)) {
     const { stdout, stderr } = await quorate(command.split(" "), inFolder());

@@ -1,0 +1,121 @@
+/** `quorate init --example` and `--sample`: copies of files that ship with the package. */
+import { lstatSync, readFileSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { packagePath } from "../package-path.ts";
+import { shellWord } from "../report/shell-word.ts";
+import { onDisk } from "../results/results-error.ts";
+import { WholeFile } from "../results/whole-file.ts";
+import { STREAM } from "../scenario/load/read-file.ts";
+import { type Example, examples } from "../starters/examples.ts";
+import { SAMPLES, type Sample } from "../starters/samples.ts";
+import { nearest } from "../text/nearest.ts";
+import { UsageError } from "../usage-error.ts";
+import { writeNamedFile } from "./running/write-file.ts";
+
+const HOW_TO_LIST = "quorate init --example lists all names";
+
+/** Prints the names and titles. A file without the name of an example is an error, because nothing is written to it. */
+export function listExamples(path: string | undefined): void {
+  if (path !== undefined) throw new UsageError(`--example needs a name; ${HOW_TO_LIST}`);
+  const all = examples();
+  const width = Math.max(...all.map(({ name }) => name.length));
+  const list = all.map(({ name, title }) => `  ${name.padEnd(width)}  ${title}`).join("\n");
+  process.stdout.write(`Bundled scenarios:\n\n${list}\n\nTo copy one: quorate init FILE --example NAME\n`);
+}
+
+export function copyExample(wanted: string, path: string | undefined, force: boolean): void {
+  const { name, title, text, hasVariants, inputs } = findExample(wanted);
+  const file = path ?? `${name}.yaml`;
+  const inputNames = inputs.map((input) => basename(input));
+  if (inputs.length > 0 && (file === "-" || STREAM.test(file))) {
+    throw new UsageError(
+      `${name} reads ${inputNames.join(", ")} from its folder; give a file name, not ${file}`,
+    );
+  }
+  if (inputNames.includes(basename(file))) {
+    throw new UsageError(`${file}: the example reads a file of this name; choose another name`);
+  }
+  if (file === "-") {
+    process.stdout.write(text);
+    return;
+  }
+  const copies = copyFiles(inputs, dirname(file), force, () => writeNamedFile(file, text, force));
+  const commands = ["validate", "run", ...(hasVariants ? ["compare"] : [])];
+  const lines = [
+    `${file}: ${title}`,
+    ...copies.map((copy) => `${copy}: the scenario reads this file.`),
+    "",
+    "Next:",
+    ...commands.map((command) => `  quorate ${command} ${shellWord(file)}`),
+  ];
+  process.stdout.write(`${lines.join("\n")}\n`);
+}
+
+export function copySample(sample: Sample, path: string | undefined, force: boolean): void {
+  if (path !== undefined) {
+    throw new UsageError(`--sample copies its files into the current folder; leave out ${shellWord(path)}`);
+  }
+  const sources = SAMPLES[sample].map((file) => packagePath(`examples/${file}`));
+  const copies = copyFiles(sources, ".", force);
+  process.stdout.write(
+    `Copied ${copies.join(", ")}.\nquorate ${sample} --help shows how to use the sample.\n`,
+  );
+}
+
+function findExample(wanted: string): Example {
+  const all = examples();
+  // The documentation refers to examples by path, as in scenarios/kind-laptop.yaml.
+  const stem = wanted.replace(/^scenarios\//, "").replace(/\.yaml$/, "");
+  const example = all.find(({ name }) => name === stem);
+  if (example !== undefined) return example;
+  const names = all.map(({ name }) => name);
+  const near = nearest(stem, names) ?? names.find((name) => stem !== "" && name.includes(stem));
+  const suggestion = near === undefined ? "" : `did you mean ${JSON.stringify(near)}? `;
+  throw new UsageError(`there is no example ${JSON.stringify(wanted)}; ${suggestion}${HOW_TO_LIST}`);
+}
+
+/**
+ * Copies files into a folder and returns their new paths. The copies keep temporary names until all of them are on disk and
+ * `beforeRename` has returned, so an error leaves the folder as it was.
+ */
+function copyFiles(
+  sources: readonly string[],
+  folder: string,
+  force: boolean,
+  beforeRename?: () => void,
+): string[] {
+  const copies = sources.map((source) => ({
+    path: join(folder, basename(source)),
+    bytes: readFileSync(source),
+  }));
+  const staged: WholeFile[] = [];
+  try {
+    for (const { path, bytes } of copies.filter((copy) => needsWriting(copy.path, copy.bytes, force))) {
+      const file = new WholeFile(path);
+      staged.push(file);
+      file.write(bytes);
+      file.finish();
+    }
+    beforeRename?.();
+    for (const file of staged) file.rename();
+  } finally {
+    for (const file of staged) file.abort();
+  }
+  return copies.map(({ path }) => path);
+}
+
+/** False if the file already has this content. Throws a UsageError if something else is there and must not be replaced. */
+function needsWriting(path: string, bytes: Buffer, force: boolean): boolean {
+  return onDisk(path, "written", () => {
+    if (!statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory()) {
+      throw new UsageError(`${dirname(path)}: there is no such folder`);
+    }
+    const existing = lstatSync(path, { throwIfNoEntry: false });
+    if (existing === undefined) return true;
+    if (!existing.isFile())
+      throw new UsageError(`${path}: this exists and is not a regular file; move it away`);
+    if (existing.size === bytes.length && readFileSync(path).equals(bytes)) return false;
+    if (!force) throw new UsageError(`${path}: there is such a file already; --force replaces it`);
+    return true;
+  });
+}
