@@ -1,42 +1,23 @@
-import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+/** The package works when it is installed from git and from a tarball. Every sample runs all of these tests. */
 import { expect, test } from "vitest";
-import { REPOSITORY, writeScenario } from "../end-to-end/quorate.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { expectWorking, gitUrl, install, installed, newFolder, shell } from "./installation.ts";
 
-const inFolder = useTemporaryFolder();
+test("from git, global", async () => expectWorking(await install(await gitUrl(), "global")));
 
-/** Lays the packed package out as `npm install --global` does, its dependencies being those of this repository. */
-function install(): string {
-  // Without scripts: it is built already.
-  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", inFolder()], {
-    cwd: REPOSITORY,
-    stdio: "ignore",
-  });
-  const archive = readdirSync(inFolder()).find((name) => name.endsWith(".tgz"));
-  if (archive === undefined) throw new Error("npm pack made no archive");
-  const modules = inFolder("lib", "node_modules");
-  mkdirSync(`${modules}/quorate`, { recursive: true });
-  execFileSync("tar", ["xzf", inFolder(archive), "-C", `${modules}/quorate`, "--strip-components=1"]);
-  for (const name of readdirSync(`${REPOSITORY}/node_modules`)) {
-    if (!name.startsWith(".")) symlinkSync(`${REPOSITORY}/node_modules/${name}`, `${modules}/${name}`);
-  }
-  mkdirSync(inFolder("bin"));
-  symlinkSync("../lib/node_modules/quorate/dist/src/cli/main.js", inFolder("bin", "quorate"));
-  return inFolder("bin", "quorate");
-}
+test("from a tarball, local", async () => expectWorking(await installed()));
 
-test("the packed package runs when installed elsewhere and called through a link", () => {
-  const program = install();
-  expect(readFileSync(program, "utf8")).toMatch(/^#!\/usr\/bin\/env node\n/);
-  const file = writeScenario(inFolder("small.yaml"));
-  const run = (...args: string[]) =>
-    execFileSync(process.execPath, [program, ...args], { cwd: inFolder(), encoding: "utf8" });
-  const { version } = JSON.parse(readFileSync(`${REPOSITORY}/package.json`, "utf8"));
-  expect(run("--version").trim()).toBe(version);
-  const args = ["run", file, "-n", "3", "--json", "-q"];
-  const { metrics, replications } = JSON.parse(run(...args));
-  expect(replications).toEqual({ asked: 3, finished: 3 });
-  expect(run("play", file, "-o", "site.html")).toContain("site.html");
-  expect(metrics.length).toBeGreaterThan(0);
+test("the installed package imports its RVTools workbook and runs the result", async () => {
+  const { bin, project } = await installed();
+  const folder = newFolder();
+  await shell(
+    `quorate import '${project}/node_modules/quorate/examples/importing/rvtools.xlsx'`,
+    folder,
+    bin,
+  );
+  const output = await shell("quorate run scenario.yaml -n 20 --method plain --json -q", folder, bin);
+  const { replications, metrics } = JSON.parse(output);
+  expect(replications).toMatchObject({ asked: 20, finished: 20 });
+  const availabilities = metrics.filter(({ metric }) => metric === "availability");
+  expect(availabilities.length).toBeGreaterThan(0);
+  for (const { estimate } of availabilities) expect(estimate).toBeGreaterThan(0.99);
 });
