@@ -5,6 +5,8 @@ declare module "vitest" {
   interface ProvidedContext {
     /** Set in vitest.config.ts and prove/vitest.config.ts. */
     thoroughness: number;
+    /** True in `npm run prove`, also in a sample of it. */
+    isProving?: boolean;
   }
 }
 
@@ -13,4 +15,4 @@ export function cases(count: number): number {
 }
 
 /** A test of `npm run prove` alone, beside one in `npm test` that notices the same faults of what has many forms. */
-export const provedTest = test.runIf(inject("thoroughness") > 1);
+export const provedTest = test.runIf(inject("isProving"));

@@ -1,4 +1,4 @@
-/** 100,000 mutated scenarios, CSV files and folders of runs, through the commands (fuzz/). The first test is the sample of CI. */
+/** 100,000 mutated scenarios, CSV files and folders of runs, through the commands (fuzz/). Each test is short enough for a sample. */
 import { expect, test } from "vitest";
 import { found } from "../found.ts";
 import { tried } from "../fuzzed.ts";
@@ -6,7 +6,7 @@ import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-const ENDS = [0, 1000, ...Array.from({ length: 10 }, (_, i) => 10_000 * (i + 1))];
+const ENDS = Array.from({ length: 101 }, (_, i) => 1000 * i);
 
 test.each(ENDS.slice(1).map((to, i) => [ENDS[i], to]))("cases %i to %i", async (from, to) => {
   const { finds, accepted, seconds } = await tried(from, to, inFolder());

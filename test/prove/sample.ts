@@ -1,12 +1,14 @@
-/**
- * `SAMPLE=12 npm run prove` runs the first of every twelve tests of each file, and so some of every kind: what is run on every
- * change, where there is no time for all. Of the notebooks it runs all: most of their time is spent before the first.
- */
-import { beforeEach } from "vitest";
+/** Skips the tests that are not in the sample of `SAMPLE=12 npm run prove` (rotation.ts). */
+import { beforeEach, inject, type RunnerTask } from "vitest";
+import { isSampled } from "./rotation.ts";
 
-const every = Number(process.env.SAMPLE ?? 1);
-let index = 0;
+const testsIn = (task: RunnerTask): RunnerTask[] =>
+  task.type === "suite" ? task.tasks.flatMap(testsIn) : [task];
+
+const sample = inject("sample");
 
 beforeEach(({ skip, task }) => {
-  skip(index++ % every !== 0 && !task.file.name.includes("notebooks"), "not in the sample");
+  if (sample === undefined) return;
+  const tests = testsIn(task.file);
+  skip(!isSampled(sample, task.file.name, tests.indexOf(task), tests.length), "not in the sample");
 });

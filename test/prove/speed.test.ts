@@ -3,8 +3,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { found } from "../found.ts";
 
-// A sample is run on machines that others use too.
-test.skipIf(process.env.SAMPLE !== undefined)("nothing has become slow", () => {
+test("nothing has become slow", () => {
   const { status, stdout, stderr } = spawnSync(process.execPath, ["dist/bench/main.js", "--quick"], {
     encoding: "utf8",
   });

@@ -1,10 +1,12 @@
 /**
  * `npm run prove`: the tests beside this file and the notebooks, which take minutes, and once more those that compare with exact
- * values or count how often something holds, with ten times as many random cases.
+ * values or count how often something holds, with ten times as many random cases. `SAMPLE=12` runs a sample (rotation.ts).
  */
+import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import tests from "../../vitest.config.ts";
+import { LONG, longFileOf, sampleOf } from "./rotation.ts";
 
 const FOLDERS = [
   "prove",
@@ -21,22 +23,31 @@ const FOLDERS = [
   "statistics",
 ];
 
-/** One file takes as long as all others. */
+const sample = sampleOf(process.env);
+
+/** The files that take longest start first, so that the others fill the remaining cores. */
+const FIRST = [sample ? longFileOf(sample) : "test/prove/answers.test.ts", "test/prove/package.test.ts"];
+
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLongest = ({ moduleId }: TestSpecification) => moduleId.endsWith("/answers.test.ts");
-    const others = await super.sort(files.filter((file) => !isLongest(file)));
-    return [...files.filter(isLongest), ...others];
+    const isFirst = ({ moduleId }: TestSpecification) => FIRST.some((file) => moduleId.endsWith(file));
+    const others = await super.sort(files.filter((file) => !isFirst(file)));
+    return [...files.filter(isFirst), ...others];
   }
 }
 
-/** Each needs the machine for itself. */
+/** These measure time, so each needs the machine for itself. A sample leaves them out, because it runs on shared machines. */
 const FRAMES = "test/prove/browser/frames.test.ts";
 const SPEED = "test/prove/speed.test.ts";
 
-/** A sample (sample.ts) leaves out what `npm test` has looked at already, and files whose first test alone takes minutes. */
-const IS_SAMPLE = process.env.SAMPLE !== undefined;
-const LONG = "test/prove/{batch,intervals,memory,plain-and-branches,sweeping,tutorial}.test.ts";
+const filesIn = (folders: string[]) => folders.map((folder) => `test/${folder}/**/*.test.ts`);
+
+/** The files with a test that `npm test` leaves out (../cases.ts). */
+function filesWithProvedTests(): string[] {
+  return readdirSync("test", { recursive: true, encoding: "utf8" })
+    .map((file) => `test/${file}`)
+    .filter((file) => file.endsWith(".test.ts") && readFileSync(file, "utf8").includes("provedTest"));
+}
 
 /** Files that are run when those of a lower `groupOrder` are done. */
 function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
@@ -53,24 +64,31 @@ function project(name: string, groupOrder: number, include: string[], exclude: s
       setupFiles: ["test/prove/sample.ts"],
       testTimeout: 1_800_000,
       hookTimeout: 1_800_000,
-      provide: { thoroughness: 10 },
+      provide: { thoroughness: sample ? 1 : 10, isProving: true, sample },
     },
   };
+}
+
+function projects() {
+  if (sample === undefined) {
+    return [
+      project("right", 1, filesIn(FOLDERS), [SPEED, FRAMES]),
+      project("fast", 2, [SPEED], []),
+      project("smooth", 3, [FRAMES], []),
+    ];
+  }
+  const long = longFileOf(sample);
+  console.log(
+    `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
+  );
+  const include = [...filesIn(["prove", "notebooks"]), ...filesWithProvedTests()];
+  return [project("sample", 1, include, [SPEED, FRAMES, ...LONG.filter((file) => file !== long)])];
 }
 
 export default defineConfig({
   test: {
     globalSetup: tests.test?.globalSetup,
-    projects: [
-      project(
-        "right",
-        1,
-        (IS_SAMPLE ? ["prove", "notebooks"] : FOLDERS).map((folder) => `test/${folder}/**/*.test.ts`),
-        IS_SAMPLE ? [SPEED, FRAMES, LONG] : [SPEED, FRAMES],
-      ),
-      project("fast", 2, [SPEED], []),
-      project("smooth", 3, [FRAMES], []),
-    ],
+    projects: projects(),
     sequence: { sequencer: LongestFirst },
     reporters: ["default", "test/prove/findings.ts"],
   },

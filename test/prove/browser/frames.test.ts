@@ -16,8 +16,7 @@ const FRAMES_A_SECOND = `new Promise((resolve) => {
   requestAnimationFrame(frame);
 })`;
 
-// A sample is run on machines that others use too.
-test.skipIf(process.env.SAMPLE !== undefined || browserIsMissing("chromium")).each([
+test.skipIf(browserIsMissing("chromium")).each([
   [20, 60, scenario("opencenter-vsphere")],
   [200, 60, scenario("two-hundred-servers-openstack")],
   [4000, 30, site("openstack", { hosts: 4000, vms: 12_000, days: 365 })],
