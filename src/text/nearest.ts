@@ -18,7 +18,11 @@ export function nearest(wrong: string, names: Iterable<string>): string | undefi
 /** "did you mean x?", or the names there are. */
 export function suggestion(wrong: string, names: readonly string[]): string {
   const near = nearest(wrong, names);
-  if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
+  return near === undefined ? listed(names) : `did you mean ${JSON.stringify(near)}?`;
+}
+
+/** The names there are, or the first of them. */
+export function listed(names: readonly string[]): string {
   if (names.length === 0) return "there is none";
   const shown = names.slice(0, 25).join(", ");
   return `known here: ${shown}${names.length > 25 ? ", ..." : ""}`;

@@ -124,33 +124,39 @@ export function dimensionName(dimension: Dimension): string {
 }
 
 /** SI value of a text, or what is wrong with it. */
-export type Parsed = { readonly value: number } | { readonly problem: string };
+export type Parsed = { readonly value: number } | Unreadable;
+
+export interface Unreadable {
+  readonly problem: string;
+  /** The text that `problem` suggests. The caller knows whether it is within range. */
+  readonly instead?: string;
+}
 
 /** Characters of an amount: the patterns below take more than proportional time. */
 const LONGEST = 100;
 
 /** Reads `text` as a number with a unit of `dimension`; the value is in SI (s, bytes, bytes/s, fraction, 1/s). */
-export function parseUnit(text: string, dimension: Dimension): Parsed {
+export function parseUnit(text: string, dimension: Dimension, usualUnit?: string): Parsed {
   const { name, example, units } = DIMENSIONS[dimension];
   if (text.length > LONGEST) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
-  if (dimension === "duration" && hours !== undefined)
-    return {
-      problem: `write ${Number(hours)}h${minutes === "00" ? "" : `${minutes}m`}: times count from the beginning, which is midnight`,
-    };
+  if (dimension === "duration" && hours !== undefined) {
+    const instead = `${Number(hours)}h${minutes === "00" ? "" : `${minutes}m`}`;
+    return { problem: `write ${instead}: times count from the beginning, which is midnight`, instead };
+  }
   if (dimension === "duration" && /^\s*(mon|tues|wednes|thurs|fri|satur|sun)day\b/i.test(text))
-    return { problem: "write 0s for now, 3d for three days later: times count from the beginning" };
+    return { problem: "times count from the beginning: for three days later write 3d" };
   const [, part, whole] = /^\s*(\d+)\s*(?:\/|in)\s*(\d+)\s*$/.exec(text) ?? [];
   if (dimension === "percentage" && Number(whole) > 0) return { value: Number(part) / Number(whole) };
   const match = NUMBER_AND_UNIT.exec(abbreviated(text));
   const wanted = `${name} is a number and a unit: ${example}`;
   if (match === null) return { problem: `${quote(text)} is not ${name}; ${wanted}` };
   const [, number, unit] = match;
-  if (unit === undefined) return { problem: bareNumber(Number(number), dimension) };
+  if (unit === undefined) return bareNumber(Number(number), dimension, usualUnit);
   const [, first, rest] = /^([a-z]+)\s*(\d.*)$/.exec(unit) ?? [];
   if (dimension === "duration" && rest !== undefined) return sum(`${number}${first}`, rest);
   const factor = units.get(unit);
-  if (factor === undefined) return { problem: wrongUnit(text, unit, dimension) };
+  if (factor === undefined) return wrongUnit(text, number, unit, dimension);
   const value = Number(number) * factor;
   if (!Number.isFinite(value)) return { problem: `${quote(text)} is too large` };
   return { value: dimension === "percentage" ? Number(number) / 100 : value };
@@ -158,34 +164,45 @@ export function parseUnit(text: string, dimension: Dimension): Parsed {
 
 /** `1h30m` */
 function sum(first: string, rest: string): Parsed {
-  const [one, other] = [parseUnit(first, "duration"), parseUnit(rest, "duration")];
+  // In `1h30` the last number is in the next smaller unit.
+  const smaller = { d: "h", h: "m" }[first.slice(-1)];
+  const [one, other] = [parseUnit(first, "duration"), parseUnit(rest, "duration", smaller)];
   if ("problem" in one) return one;
-  return "problem" in other ? other : { value: one.value + other.value };
+  if ("value" in other) return { value: one.value + other.value };
+  if (other.instead === undefined) return other;
+  const instead = `${first}${other.instead}`;
+  return { problem: `${quote(rest)} has no valid unit; did you mean ${instead}?`, instead };
 }
 
 /** What to say about a number without a unit where one is needed. */
-export function bareNumber(value: number, dimension: Dimension, usualUnit?: string): string {
+export function bareNumber(value: number, dimension: Dimension, usualUnit?: string): Unreadable {
   const { name, usualUnit: usual, example } = DIMENSIONS[dimension];
+  if (!Number.isFinite(value)) return { problem: `${value} is not ${name}: ${example}` };
   if (dimension === "percentage" && value > 0 && value < 1) {
-    return `${value} has no unit; did you mean ${Number((value * 100).toPrecision(12))}%?`;
+    const instead = `${Number((value * 100).toPrecision(12))}%`;
+    return { problem: `${value} has no unit; did you mean ${instead}?`, instead };
   }
-  return `${value} has no unit; did you mean ${value}${usualUnit ?? usual}? (${name}: ${example})`;
+  const instead = `${value}${usualUnit ?? usual}`;
+  return { problem: `${value} has no unit; did you mean ${instead}? (${name}: ${example})`, instead };
 }
 
-function wrongUnit(text: string, unit: string, dimension: Dimension): string {
+function wrongUnit(text: string, number: string, unit: string, dimension: Dimension): Unreadable {
   const { name, example, units } = DIMENSIONS[dimension];
-  // 16Gi is how Kubernetes writes 16GiB.
-  const alike = [unit, `${unit}B`, `${unit}bps`].map((one) => one.toLowerCase());
+  // 16Gi is how Kubernetes writes 16GiB. Gb/s are bits, although GB/s differs only in case.
+  const spelled = unit.replace(/(?<=^[kMGT])b\/s$/, "bit/s");
+  const alike = [spelled, `${unit}B`, `${unit}bps`].map((one) => one.toLowerCase());
   const sameButForCase = [...units.keys()].find((known) => alike.includes(known.toLowerCase()));
   if (sameButForCase !== undefined) {
-    return `"${unit}" is not a unit; did you mean ${text.trim().replace(unit, sameButForCase)}?`;
+    const instead = `${number}${sameButForCase}`;
+    const meant = dimension === "duration" && unit === "M" ? `${number} months or ${number}min` : instead;
+    return { problem: `"${unit}" is not a unit; did you mean ${meant}?`, instead };
   }
   for (const [other, info] of Object.entries(DIMENSIONS)) {
     if (other !== dimension && info.units.has(unit)) {
-      return `${quote(text)} is ${info.name}, but ${name} is needed: ${example}`;
+      return { problem: `${quote(text)} is ${info.name}, but ${name} is needed: ${example}` };
     }
   }
-  return `${quote(text)} is not ${name}; write a number and a unit: ${example}`;
+  return { problem: `${quote(text)} is not ${name}; write a number and a unit: ${example}` };
 }
 
 function quote(text: string): string {

@@ -66,9 +66,16 @@ export function missingMemory({ clusters }: Scenario, model: Model): Finding[] {
   return model.clusters.flatMap((cluster) => {
     const { memory_bytes: there, asked_memory_bytes: asked } = capacityOf(model, cluster);
     if (asked <= there || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY) return [];
+    // A lower factor would reserve more memory than there is, which is an error.
+    const reserved = cluster.instances.reduce(
+      (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
+      0,
+    );
+    const factor = Math.ceil((10 * asked) / (there - reserved)) / 10;
+    const intended = there > reserved ? `; if that is intended, write overcommit: {memory: ${factor}}` : "";
     return {
       path: ["clusters", cluster.name, "instances"],
-      message: `they have ${(asked / there).toPrecision(2)} times the memory of their hosts, and all are started; overcommit: {memory: 1} starts as many as there is memory for`,
+      message: `they have ${(asked / there).toPrecision(2)} times the memory of their hosts, and all are started${intended}`,
       atKey: true,
     };
   });
@@ -76,7 +83,8 @@ export function missingMemory({ clusters }: Scenario, model: Model): Finding[] {
 
 /** Room that a person keeps free for lost hosts, where only reservations count and there are none. */
 export function uselessSpare({ values }: Resolved, model: Model): Finding[] {
-  return model.clusters.flatMap(({ name, admission, instances }) => {
+  return model.clusters.flatMap((cluster) => {
+    const { name, admission, instances } = cluster;
     const path = ["clusters", name, "spare"];
     const isSaid = values.some((value) => value.path === pathText(path) && value.origin === "set by you");
     const groups = new Set(instances.map((instance) => model.groups[model.instances[instance].group]));
@@ -84,8 +92,9 @@ export function uselessSpare({ values }: Resolved, model: Model): Finding[] {
       ({ reservedCpu, reservedMemory }) => reservedCpu + reservedMemory > 0,
     );
     if (!isSaid || isReserved || admission.policy !== "percentage") return [];
-    const message =
-      "this keeps room for what is reserved, and nothing is: overcommit: {memory: 1} reserves the memory of all instances";
+    const { memory_bytes: there, asked_memory_bytes: asked } = capacityOf(model, cluster);
+    const remedy = asked <= there ? ": overcommit: {memory: 1} reserves the memory of all instances" : "";
+    const message = `this keeps room for what is reserved, and nothing is${remedy}`;
     return [{ path, message }];
   });
 }

@@ -24,7 +24,7 @@ export function twoReadings({ scenario, values }: Resolved): Finding[] {
       }
       // Of more than there are groups only their members can be meant.
       if (!/^\d/.test(text) || amount.isShare || names.length < 2 || amount.value > names.length) return [];
-      const groups = names.map((name) => `${name}-works: {needs: 80% of ${name}}`);
+      const groups = names.map((name) => `${name.replace("/", "-")}-works: {needs: 80% of ${name}}`);
       const message = `any ${amount.value} of these ${all} is enough, wherever it is; to count groups make each a service: ${groups.join(", ")}`;
       return [
         {

@@ -21,7 +21,7 @@ describe("amounts of money", () => {
   test.each([
     ["180000", "180000 has no currency; did you mean 180000 USD/y, or 180000 USD if it is paid once?"],
     ["180 KUSD/y", '"KUSD" is not a currency; did you mean "kUSD"?'],
-    ["10.000 EUR/h", "write 10000 EUR, without a dot"],
+    ["10.000 EUR/h", "write 10000 EUR/h, without a dot"],
     ["180 usd", '"usd" is not a currency; did you mean "USD"?'],
     ["180 dollars", "three capital letters"],
     ["$180", "is not an amount of money; write a number, a currency and perhaps a time: 180 kUSD/y"],

@@ -72,8 +72,8 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
   ["two documents", "people:\n", "«---\npeople:\n", /one scenario: take this line away/],
   ["a list behind of", "1 of feed", "1 of «[feed, net]", /write 1 of feed \+ battery, without/],
   ["all without of", "50% of web, api", "«all web, api", /write all of web/],
-  ["a majority", "50% of web, api", "«majority of cp, api", /quorum: {cp: cp}/],
-  ["how long it can be missing", "needs: net", "needs: «net for 20m", /there: net: {lasts: 20m}/],
+  ["a majority", "50% of web, api", "«majority of cp, api", /quorum: {voters: cp}/],
+  ["how long it can be missing", "needs: net", "needs: «net for 20m", /as `lasts: 20m`, and here write net/],
   ["any of several", "[50% of web, api]", "«{anyOf: [web, cp]}", /write 1 of web \+ cp/],
   [
     "a family by its name",
@@ -107,12 +107,12 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
   ["how many of how many", "50% of web", "«2 of 4 web", /write 2 of web/],
   ["how many without of", "50% of web, api", "«2 web, api", /write 2 of web/],
   ["amounts by name", "[50% of web, api]", "«{web: 50%, api: 1}", /write \[50% of web, 1 of api\]/],
-  ["one or the other", "1 of feed", "«feed or net", /write 1 of feed \+ battery/],
+  ["one or the other", "1 of feed", "«feed-1 or feed-2", /write 1 of feed-1 \+ feed-2/],
   [
     "settings beside the choice",
     "management: none",
     "management: none\n    storage: «{type: vsan, copies: 3}",
-    /{vsan: {...}}/,
+    /{vsan: {copies: 3}}/,
   ],
   [
     "a witness at no place",
@@ -154,7 +154,7 @@ clusters:
     "another host without work",
     "{mtbf: 1y, repair: 10m,",
     "{chance: 1%, hits: «another, repair: 10m,",
-    /\{chance: 1%, when: patches, hits: another\}/,
+    /\{chance: 1%, when: patches, hits: another, repair: 1h\}/,
   ],
   [
     "another host than the one that failed",

@@ -156,7 +156,7 @@ describe("what people wrote is answered with the line that is right", () => {
     ],
     [["domains", "rack", "failures", "outage"], "every", "2y", "mtbf: 2y"],
     [["domains", "rack", "failures", "outage"], "rate", "8% per year", "afr: 8% per year"],
-    [["clusters", "prod", "instances", "web"], "zone", [2, 2, 1], "spread: zone"],
+    [["clusters", "prod", "instances", "web"], "rack", [2, 2, 1], "spread: rack"],
     [["clusters", "prod", "hosts", "host"], "domain", "rack-1", "in: rack-1"],
   ] as [Path, string, unknown, string][])("%j %s: %j", (at, key, value, line) => {
     expect(checkRemedy(at, key, value)).toBe(line);
@@ -253,9 +253,7 @@ describe("what no single line says is said in words, each of which is right", ()
 
   test("instances per place", () => {
     const message = wrong(`clusters: {edge: {${edge}, instances: {vm: {per: host}}}}`);
-    const [, line] = /write (count: 3, apart: host)/.exec(message) ?? [];
-    expect(wrong(`clusters: {edge: {platform: proxmox, hosts: {pve: 3}, instances: {vm: {${line}}}}}`)).toBe(
-      "",
-    );
+    const [, line] = /write (count: 2, apart: host)/.exec(message) ?? [];
+    expect(wrong(`clusters: {edge: {${edge}, instances: {vm: {${line}}}}}`)).toBe("");
   });
 });

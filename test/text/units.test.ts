@@ -56,8 +56,8 @@ describe("numbers with units", () => {
     ["5S", "duration", /did you mean 5s/],
     ["512gib", "size", /did you mean 512GiB/],
     ["30", "duration", /no unit; did you mean 30s/],
-    ["Monday", "duration", /write 0s for now, 3d/],
-    ["1h30", "duration", /30 has no unit/],
+    ["Monday", "duration", /for three days later write 3d/],
+    ["1h30", "duration", /did you mean 1h30m/],
     ["25g", "bandwidth", /did you mean 25Gbps/],
     ["fast", "bandwidth", /is not a bandwidth/],
     ["1e400s", "duration", /too large/],
@@ -67,8 +67,8 @@ describe("numbers with units", () => {
   });
 
   test("a bare fraction is taken for a percentage without its sign", () => {
-    expect(bareNumber(0.9995, "percentage")).toContain("99.95%");
-    expect(bareNumber(2, "duration", "h")).toContain("2h");
+    expect(bareNumber(0.9995, "percentage").problem).toContain("99.95%");
+    expect(bareNumber(2, "duration", "h").problem).toContain("2h");
   });
 
   test("examples are valid and match the pattern given to editors", () => {

@@ -9,14 +9,9 @@ const KEYS: Readonly<Record<string, string>> = {
   replications: `${AT_RUN}: quorate run FILE --replications 400`,
   precision: `${AT_RUN}: quorate run FILE --precision 10%`,
   demandStep: "take it away: load changes every hour",
-  randomFaults: "write `only: script`",
-  crews: "write `people: {engineers: {count: 2}}`",
-  crew: "write `by: engineers`",
   size: "write `count`",
   units: "write `count`",
   ageing: "write `afr: [12%, 8%, 15%]`, by year of age",
-  diskLoss: "write `effect: {90%: down, 10%: destroyed}`",
-  losesDisks: "write `effect: destroyed`",
   slow: "write `effect: {slow: {network: 50%}}`",
   commonCause: "write `hits: {beta: 10%}`",
   commonCauses: "say it of the failure: `chance: 10%, when: feed`, or `hits: {10%: rack}`",
@@ -47,14 +42,31 @@ const KEYS: Readonly<Record<string, string>> = {
   placement: "write `overcommit: {cpu: 4, memory: 1}`",
   maintenance:
     "of hosts write `changes: {patches: {to: prod, every: 30d}}`, beside the clusters; of anything else `failures: {work: {lifetime: 180d, repair: 10m}}`",
-  method: "write its name alone: `recovery: masakari`",
 };
 
-/** What to write for a key that 0.1.0 had; undefined for any other. */
-export function insteadOf(key: string, value: unknown): string | undefined {
-  if (key === "requires") return `write \`needs: ${needsOf(value)}\``;
-  if (key === "level") return `write \`kind: ${kindOf({ level: value })}\`, or nothing if the name says it`;
-  return Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
+const IS_DEFAULT = "remove it: this is the default";
+
+/** Keys whose replacement depends on their value. */
+const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
+  requires: (terms) => `write \`needs: ${needsOf(terms)}\``,
+  level: (level) => `write \`kind: ${kindOf({ level })}\`, or nothing if the name says it`,
+  randomFaults: (isOn) => (isOn === true ? IS_DEFAULT : "write `only: script`"),
+  losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : "write `effect: destroyed`"),
+  crew: (name) => `write \`by: ${typeof name === "string" ? name : "nobody"}\``,
+  crews: (crews) => {
+    const all = Object.entries(isMap(crews) ? crews : { engineers: {} });
+    const people = all.map(([name, crew]) => `${name}: {count: ${(isMap(crew) && crew.size) || 1}}`);
+    return `write \`people: {${people.join(", ")}}\``;
+  },
+  diskLoss: (share) =>
+    `write \`effect: {${typeof share === "string" ? share : "10%"}: destroyed, rest: down}\``,
+  method: (name) => `write its name alone: \`recovery: ${name}\``,
+};
+
+/** What to write for a key that 0.1.0 had; undefined for any other. Examples refer to `cluster`. */
+export function insteadOf(key: string, value: unknown, cluster = "prod"): string | undefined {
+  if (Object.hasOwn(BY_VALUE, key)) return BY_VALUE[key](value);
+  return Object.hasOwn(KEYS, key) ? KEYS[key].replace("to: prod", () => `to: ${cluster}`) : undefined;
 }
 
 /** `[{instances: worker, atLeast: 80%}]` as `80% of worker`. */

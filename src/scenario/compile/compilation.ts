@@ -10,18 +10,17 @@ import type { Quorum } from "../../model/quorums.ts";
 import type { Rule } from "../../model/rules.ts";
 import type { Service } from "../../model/services.ts";
 import type { Store } from "../../model/stores.ts";
-import { suggestion } from "../../text/nearest.ts";
 import type { Domain as GivenDomain } from "../language/domains.ts";
 import type { Failure } from "../language/failures.ts";
 import { type Finding, REMEDIES_MAX } from "../language/given.ts";
-import { kindOfName } from "../language/kinds.ts";
-import { type Name, remedyFor } from "../language/reference.ts";
+import type { Name } from "../language/reference.ts";
 import type { Scenario } from "../language/scenario.ts";
 import { type Path, pathText } from "../paths.ts";
 import { around } from "./domains.ts";
 import type { Limits } from "./limits.ts";
 import { Names } from "./names.ts";
 import { nestGroups } from "./nesting.ts";
+import { type Candidates, remedyForName, withWords } from "./unknown-names.ts";
 
 /** More failures of one part than this within the horizon is taken for a wrong unit. */
 const MOST_FAILURES = 1e6;
@@ -116,19 +115,25 @@ export class Compilation {
     return new Map(all);
   }
 
-  /** Reports a name that is not there, with the one probably meant. */
-  reportUnknown(path: Path, kind: string, name: string, known: Iterable<string>): void {
+  /** Reports a name that is not there, with a suggestion from the names that are valid at `path`. `written` is the whole value. */
+  reportUnknown(
+    path: Path,
+    kind: string,
+    name: string,
+    known: readonly string[] | (() => Candidates),
+    written = name,
+  ): void {
+    const message = `there is no ${kind} ${JSON.stringify(name)}`;
+    // Each of thousands of hosts can ask for the same name.
+    const key = `${pathText(path)}: ${message}`;
+    if (this.#reported.has(key)) return;
     if (this.findings.length >= REMEDIES_MAX) {
-      this.report(path, `there is no ${kind} ${JSON.stringify(name)}`);
+      this.report(path, message);
       return;
     }
-    const names = [...known];
-    // `az` is another word for zones.
-    const place = names.find((one) => one === kindOfName(name));
-    const remedy =
-      remedyFor(name) ??
-      (place === undefined ? suggestion(name, names) : `did you mean ${JSON.stringify(place)}?`);
-    this.report(path, `there is no ${kind} ${JSON.stringify(name)}; ${remedy}`);
+    this.#reported.add(key);
+    const candidates = typeof known === "function" ? known() : withWords(known);
+    this.report(path, `${message}; ${remedyForName(name, written, path, candidates)}`);
   }
 
   /** Index of a cause, added when new. */

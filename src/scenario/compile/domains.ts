@@ -1,6 +1,7 @@
 /** Domains: expanding counts, what is in what, and what needs what. */
 import { mean } from "../../kernel/distributions.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
+import type { Effect } from "../../model/effects.ts";
 import type { Domain as Given } from "../language/domains.ts";
 import { KINDS } from "../language/kinds.ts";
 import { NO_PLACE, type Places } from "../language/places.ts";
@@ -9,10 +10,12 @@ import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
 import { checkDepth } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
+import type { Found } from "./names.ts";
 import { hostsCalled, numberOf, type ToldHost } from "./per.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
+import { withWords } from "./unknown-names.ts";
 
 /** A requirement of its own costs as much as so many domains in one. */
 const WHOLE = 10;
@@ -63,7 +66,8 @@ function declare(compilation: Compilation, name: string, given: Given): Declared
   const { domains, names, givenDomains, ownDomains, scenario } = compilation;
   const { count, kind: level, per, start } = given;
   const hosts = per === undefined ? [] : hostsCalled(scenario, per.name);
-  const isOne = count === undefined && per === undefined;
+  const numbers = (given.in?.told ?? []).map(({ members }) => (typeof members === "number" ? members : 0));
+  const isOne = count === undefined && per === undefined && numbers.reduce((sum, n) => sum + n, 0) <= 1;
   const members = membersOf(numberOf(scenario, given), given.in, (number) =>
     isOne ? name : `${name}-${number}`,
   );
@@ -104,15 +108,18 @@ function place(compilation: Compilation, { name, given, hosts, members, indices 
   const { per, count } = given;
   const places = per === undefined || hosts.length > 0 ? given.in : { dealt: [per] };
   for (const one of (count !== undefined && places?.dealt) || []) {
-    const there = compilation.names.indicesOf(one.name, ["domain"]).length;
+    const found = compilation.names.indicesOf(one.name, ["domain"]);
+    const there = found.length;
     if (there > members.length)
       compilation.report(
         ["domains", name, "count"],
-        `${members.length} are too few for ${there} of ${JSON.stringify(one.name)}; for ${count} in each write per: ${one.name}, else say where they are: {${one.name}-1: ${count}}`,
+        `${members.length} are too few for ${there} of ${JSON.stringify(one.name)}; for ${count} in each write per: ${one.name}, else say where they are: {${compilation.domains[found[0]].name}: ${count}}`,
       );
   }
   members.forEach((member, i) => {
-    const inside = placesOf(compilation, places, member, count !== undefined || per !== undefined);
+    const isCounted = count !== undefined || per !== undefined;
+    const canHold = (domain: number) => canDependOn(compilation, given, domain, ["down"]);
+    const inside = placesOf(compilation, places, member, isCounted, canHold);
     const requirements = inside.map((domain) => standingIn(compilation, domain));
     addRequirements(compilation, name, indices[i], requirements);
   });
@@ -133,7 +140,10 @@ function addNeeds(compilation: Compilation, { name, given, hosts, indices }: Dec
         ? compilation.domains[index].requirements.flatMap((one) => one.domains)
         : placesOf(compilation, host.places, host.member, true);
     const places = around(compilation, inside);
-    const own = needsOf(compilation, needs, places);
+    const effects: Effect[] = effect === "stall" ? ["down", "cut-off"] : ["down"];
+    const own = needsOf(compilation, needs, places, [], (domain) =>
+      canDependOn(compilation, given, domain, effects),
+    );
     const networks = own.filter((one) => one.effect === "cut-off" && effect === "stall");
     if (networks.length > 0) compilation.reachedOver.set(index, networks);
     // Only what takes nothing down can share them: what gives power or cooling would need itself.
@@ -144,6 +154,16 @@ function addNeeds(compilation: Compilation, { name, given, hosts, indices }: Dec
     ];
     addRequirements(compilation, name, index, lastWord(all));
   });
+}
+
+/** Whether another domain is worth suggesting as one that `given` is in or needs. */
+function canDependOn(
+  { givenDomains }: Compilation,
+  given: Given,
+  domain: number,
+  effects: readonly Effect[],
+): boolean {
+  return givenDomains[domain] !== given && effects.includes(effectOf(givenDomains[domain]).effect);
 }
 
 /** What these places need, the nearest first. */
@@ -178,22 +198,28 @@ function addRequirements(
   for (const one of requirements) domains[domain].requirements.push(one);
 }
 
-/** The domains that a member is in, directly. `isCounted` is false for a thing of its own, which cannot be dealt out. */
+/** The domains that a member is in, directly. `isCounted` is false for a thing of its own, which cannot be dealt out. `suits` limits suggestions. */
 export function placesOf(
   compilation: Compilation,
   places: Places | undefined,
   { index, of, place }: Member,
   isCounted: boolean,
+  suits: (domain: number) => boolean = () => true,
 ): number[] {
   if (place?.name === NO_PLACE) return [];
   const all = place === undefined ? (places?.dealt ?? []) : [place];
   return all.flatMap((one) => {
-    const found = compilation.names.find(one, ["domain"], "domain")?.indices;
+    const found = compilation.names.find(one, ["domain"], "domain", {
+      suits: ({ indices }) => (isCounted || indices.length === 1) && indices.every(suits),
+    })?.indices;
     if (found === undefined) return [];
     if (found.length > 1 && !isCounted) {
+      const remedy = found.every(suits)
+        ? `name one (${compilation.domains[found[0]].name}), have one per: ${one.name}, or say that it needs 1 of ${one.name}`
+        : "this domain cannot be in them";
       compilation.report(
         one.path,
-        `${JSON.stringify(one.name)} stands for ${found.length} domains; name one (${one.name}-1), have one per: ${one.name}, or say that it needs 1 of ${one.name}`,
+        `${JSON.stringify(one.name)} stands for ${found.length} domains; ${remedy}`,
       );
       return [];
     }
@@ -207,17 +233,26 @@ export function around({ domains }: Compilation, inside: readonly number[]): num
   return [...reach(inside, outerIn(domains))];
 }
 
-/** What something needs that stands in these places, the nearest first, and has some domains of its own. */
+/** What something needs that stands in these places, the nearest first, and has some domains of its own. `suits` limits suggestions. */
 export function needsOf(
   compilation: Compilation,
   needs: readonly Reference[],
   places: readonly number[],
   own: readonly number[] = [],
+  suits: (domain: number) => boolean = () => true,
 ): Requirement[] {
   const { names: known, givenDomains } = compilation;
   return needs.flatMap((reference) => {
     const { names, path, amount } = reference;
-    const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain")?.indices);
+    const fits = ({ indices }: Found, isSome: boolean): boolean => {
+      const all = [...names.flatMap((name) => known.indicesOf(name, ["domain"])), ...indices];
+      const lasting = all.filter((domain) => givenDomains[domain].kind !== "battery");
+      return (
+        indices.every(suits) && lasting.length > 0 && !(isSome && unlike(compilation, lasting).length > 0)
+      );
+    };
+    const asking = { reference, suits: fits };
+    const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain", asking)?.indices);
     if (sets.includes(undefined)) return [];
     const near = sets.flatMap((set = []) => {
       const mine = own.filter((domain) => holds(set, domain));
@@ -231,11 +266,13 @@ export function needsOf(
     if (lasting.length === 0) {
       const carried = givenDomains[near[0]].needs?.[0].names ?? ["feed"];
       const both = [...carried, ...names].join(" + ");
-      compilation.report(path, `a battery stands in for something else: 1 of ${both}`);
+      const isDeclared = carried.every((name) => known.has(name, ["domain"]));
+      const missing = isDeclared ? "" : `; also add \`domains: {${carried[0]}: {kind: feed}}\``;
+      compilation.report(path, `a battery stands in for something else: 1 of ${both}${missing}`);
       return [];
     }
     if (amount === undefined) return lasting.map((domain) => requirement(compilation, 1, [domain]));
-    checkAlike(compilation, lasting, path);
+    for (const problem of unlike(compilation, lasting)) compilation.report(path, problem);
     const needed = requirement(compilation, known.needOf(reference, lasting.length), lasting, batteries[0]);
     return [batteries.length === 0 ? needed : { ...needed, batteries }];
   });
@@ -270,17 +307,18 @@ export function nearOnes(
   return all;
 }
 
-/** Domains that stand in for each other must do the same by their loss. */
-function checkAlike(compilation: Compilation, some: readonly number[], path: Path): void {
-  const given = [...new Set(some.map((domain) => compilation.givenDomains[domain]))];
+/** Domains that stand in for each other must do the same by their loss; returns how these differ. */
+function unlike({ givenDomains }: Compilation, some: readonly number[]): string[] {
+  const given = [...new Set(some.map((domain) => givenDomains[domain]))];
   const effects = new Set(given.map((one) => effectOf(one).effect));
+  const problems: string[] = [];
   if (effects.size > 1)
-    compilation.report(
-      path,
+    problems.push(
       `domains that stand in for each other must have one effect, not ${[...effects].join(" and ")}`,
     );
   if (new Set(given.map((one) => JSON.stringify([carriedBy(one), effectOf(one).slow]))).size > 1)
-    compilation.report(path, "domains that stand in for each other must last alike, and be slow alike");
+    problems.push("domains that stand in for each other must last alike, and be slow alike");
+  return problems;
 }
 
 /** What all of these domains, which are alike, do to whoever needs so many of them; a battery may carry it meanwhile. */
@@ -310,21 +348,35 @@ export function isCalled({ domains, names }: Compilation, word: string): (domain
   return (domain) => domains[domain].level === word || found.has(domain);
 }
 
-/** Reports things that are at no place of a name or kind; `places` are those they are at. */
+/** Reports things that are at no place of a name or kind; `places` are those they are at, `kinds` the kinds of place that are valid for them. */
 export function checkPlaced(
   compilation: Compilation,
   places: readonly (number | undefined)[],
   called: string,
   path: Path,
   things: "hosts" | "members",
+  kinds: () => readonly string[],
 ): void {
   const homeless = places.filter((place) => place === undefined).length;
-  const kinds = new Set(compilation.domains.map(({ level }) => level));
-  const known = [things === "hosts" ? "host" : "all", ...kinds];
   if (homeless === 0) return;
   if (homeless < places.length)
     compilation.report(path, `${homeless} of ${places.length} ${things} are in no ${called}`);
-  else compilation.reportUnknown(path, `kind of place the ${things} are in called`, called, known);
+  else
+    compilation.reportUnknown(path, `kind of place the ${things} are in called`, called, () =>
+      withWords([things === "hosts" ? "host" : "all", ...kinds()]),
+    );
+}
+
+/** The kinds of which each thing is in a domain, or in exactly one if `isSingle`; `around` has the domains of each thing. */
+export function sharedKinds(
+  { domains }: Compilation,
+  around: readonly Iterable<number>[],
+  isSingle = false,
+): string[] {
+  const levels = around.map((all) => [...all].map((domain) => domains[domain].level));
+  const isIn = (kind: string, own: readonly string[]) =>
+    own.includes(kind) && !(isSingle && own.indexOf(kind) !== own.lastIndexOf(kind));
+  return [...new Set(levels[0])].filter((kind) => levels.every((own) => isIn(kind, own)));
 }
 
 /** All domains a domain is in or needs, directly and through others. */

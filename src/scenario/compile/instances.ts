@@ -9,9 +9,10 @@ import type { Cluster } from "../language/clusters.ts";
 import { type Instances, PRIORITIES } from "../language/instances.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
+import { around, isCalled } from "./domains.ts";
 import { type Group, groupsOf } from "./groups.ts";
 import { addProcesses } from "./processes.ts";
-import { isArray, storesOf } from "./stores.ts";
+import { isArray, reportUnknownStorage, storesOf } from "./stores.ts";
 
 /** CPU shares per vCPU. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
@@ -54,10 +55,7 @@ export function addInstances(
     if (pool !== undefined && !pools.includes(pool))
       compilation.reportUnknown([...path, "pool"], "pool", pool, pools);
     if (per !== undefined && !Object.hasOwn(scenario.services ?? {}, per))
-      compilation.report(
-        [...path, "per"],
-        `there is no service ${JSON.stringify(per)}; if it is a place and each has one write count: 3, apart: ${per}`,
-      );
+      reportUnknownService(compilation, [...path, "per"], per, hosts);
     const reserved = { reservedCpu: reservedCpu[i], reservedMemory: reservedMemory[i] };
     const compiled = { ...makeGroup(compilation, frame, group), ...reserved };
     checkFits(compilation, frame, compiled, path);
@@ -161,24 +159,40 @@ function recoveryOf({ on }: Cluster, { policies, values }: Chosen): GroupRecover
   };
 }
 
+/** Instances are `per` a service; one in each place is written with `count` and `apart`. */
+function reportUnknownService(
+  compilation: Compilation,
+  path: Path,
+  per: string,
+  hosts: readonly number[],
+): void {
+  const isMeant = isCalled(compilation, per);
+  const places = hosts.map((host) => {
+    const inside = compilation.hosts[host].requirements.flatMap(({ domains }) => domains);
+    return per === "host" ? host : around(compilation, inside).find(isMeant);
+  });
+  if (places.includes(undefined))
+    compilation.reportUnknown(path, "service", per, Object.keys(compilation.scenario.services ?? {}));
+  else
+    compilation.report(
+      path,
+      `there is no service ${JSON.stringify(per)}; if it is a place and each has one write count: ${new Set(places).size}, apart: ${per}`,
+    );
+}
+
 type DiskPlace = Pick<InstanceGroup, "storage" | "store" | "hangsWithHost">;
 
 /** Disks are on the cluster's own array, which its hosts need; in the host; or in a store, of which an array can be one. */
 function diskPlace(compilation: Compilation, { cluster, stores }: Frame, storage: Storage): DiskPlace {
   const { names } = compilation;
-  const { name, path } = storage;
+  const { name } = storage;
   const number = stores.get(name);
   if (number !== undefined)
     return { storage: "store", store: number, hangsWithHost: !isArray(storage, names) };
   const isShared = name === "shared" || isArray(storage, names);
   if (isShared) return { storage: "shared", store: -1, hangsWithHost: true };
   if (name === "local") return { storage: "local", store: -1, hangsWithHost: false };
-  if (name !== "empty") {
-    const { on } = cluster;
-    const known = ["shared", "local", "empty", ...Object.keys(on.storage), "replicated"];
-    const arrays = Object.keys(compilation.scenario.domains ?? {});
-    compilation.reportUnknown(path, "storage", name, [...known, ...arrays]);
-  }
+  if (name !== "empty") reportUnknownStorage(compilation, cluster, storage);
   return { storage: "ephemeral", store: -1, hangsWithHost: false };
 }
 
@@ -211,7 +225,7 @@ function reservationsOf(
     for (const group of sharing) {
       const i = members.indexOf(group);
       const size = group.given[kind];
-      each[i] = Math.max(each[i], Math.min(size, (Math.max(0, guaranteed - taken) * size) / weight));
+      each[i] = Math.max(each[i], Math.min(size, (Math.max(0, guaranteed - taken) * size) / (weight || 1)));
     }
     total += Math.max(guaranteed, taken);
   }

@@ -5,6 +5,7 @@
 import type { Part } from "../../model/services.ts";
 import type { Name, Reference } from "../language/reference.ts";
 import type { Compilation } from "./compilation.ts";
+import type { Candidates } from "./unknown-names.ts";
 
 export type PartKind = Part["kind"];
 
@@ -19,8 +20,10 @@ export interface Found {
 interface Asking {
   /** A service, which does not mean itself. */
   readonly asker?: string;
-  /** So many of them are wanted. */
-  readonly isSome?: boolean;
+  /** The reference that the name is a part of. */
+  readonly reference?: Reference;
+  /** Limits suggestions to what is valid at the key; `isSome` if an amount precedes the names. */
+  readonly suits?: (found: Found, isSome: boolean) => boolean;
 }
 
 const KINDS: Readonly<Record<PartKind, string>> = {
@@ -82,31 +85,68 @@ export class Names {
     words: string,
     asking: Asking = {},
   ): Found | undefined {
-    const { asker, isSome = false } = asking;
-    const all = this.#called(name, kinds);
-    const promised = ["service", "quorum"].flatMap(
-      (kind) => all.find((one) => one.kind === kind && !(kind === "service" && name === asker)) ?? [],
-    );
-    const parts = all.filter(({ kind }) => kind !== "service" && kind !== "quorum");
-    if (promised.length > 0 && (!isSome || parts.length === 0)) return promised[0];
+    const { asker, reference } = asking;
+    const isSome = reference?.amount !== undefined;
+    const parts = this.#meanings(name, kinds, asker, isSome);
     if (parts.length === 1) return parts[0];
     if (parts.length === 0) {
-      this.#compilation.reportUnknown(path, words, name, this.#namesOf(kinds));
+      const candidates = () => this.candidates(kinds, asking);
+      this.#compilation.reportUnknown(path, words, name, candidates, reference && textOf(reference));
       return undefined;
     }
-    const full = [...this.#known.keys()].filter((one) => one.endsWith(`/${name}`));
+    const full = [...this.#known.keys()].filter((one) => one.endsWith(`/${name}`) && this.has(one, kinds));
     const which = full.length > 1 ? `write ${full.join(isSome ? " + " : " or ")}` : "rename one of them";
     const both = [...new Set(parts.map(({ kind }) => KINDS[kind]))].join(" and ");
     this.#compilation.report(path, `${JSON.stringify(name)} is the name of ${both}; ${which}`);
     return undefined;
   }
 
+  /** What a name can stand for; it resolves if there is exactly one meaning. */
+  #meanings(name: string, kinds: readonly PartKind[], asker: string | undefined, isSome: boolean): Found[] {
+    const all = this.#called(name, kinds);
+    const promised = ["service", "quorum"].flatMap(
+      (kind) => all.find((one) => one.kind === kind && !(kind === "service" && name === asker)) ?? [],
+    );
+    const parts = all.filter(({ kind }) => kind !== "service" && kind !== "quorum");
+    return promised.length > 0 && (!isSome || parts.length === 0) ? [promised[0]] : parts;
+  }
+
+  /** What can be suggested among things of these kinds: only names that resolve, and that suit the key. */
+  candidates(kinds: readonly PartKind[], { asker, reference, suits = () => true }: Asking = {}): Candidates {
+    const hasAmount = reference?.amount !== undefined;
+    const resolved = (name: string, isSome: boolean): Found[] => {
+      const meanings = this.#meanings(name, kinds, asker, isSome);
+      return meanings.length === 1 ? meanings : [];
+    };
+    const accepts = (names: readonly string[], isSome: boolean): boolean => {
+      const found = names.flatMap((name) => resolved(name, isSome || hasAmount));
+      if (found.length < names.length) return false;
+      const kindsFound = [...new Set(found.map(({ kind }) => kind))];
+      return kindsFound.every((kind) => {
+        const indices = found.flatMap((one) => (one.kind === kind ? one.indices : []));
+        return suits({ kind, indices }, isSome || hasAmount);
+      });
+    };
+    const all = [...new Set(this.#namesOf(kinds))];
+    return {
+      all,
+      names: all.filter((name) => accepts([name], false)),
+      membersOf: (name) =>
+        resolved(name, true).flatMap(({ kind, indices }) =>
+          indices.map((index) => this.#single.get(`${kind} ${index}`) ?? name),
+        ),
+      accepts,
+      canVote: (name) => this.#meanings(name, ["instance", "host", "domain"], asker, true).length === 1,
+    };
+  }
+
   /** As short as they are clear, and without the single ones of those that are counted. */
   *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
     for (const [name, kind] of this.#known) {
-      if (!kinds.includes(kind) || /-\d+$/.test(name)) continue;
+      const group = name.replace(/-\d+$/, "");
+      if (!kinds.includes(kind) || (group !== name && this.#known.has(group))) continue;
       const short = name.slice(name.indexOf("/") + 1);
-      yield this.#found.get(asCompared(short))?.length === 1 ? short : name;
+      yield this.#called(short, kinds).length === 1 ? short : name;
     }
   }
 
@@ -132,8 +172,8 @@ export class Names {
     asker?: string,
   ): { need: number; parts: Part[] } | undefined {
     const { names, path } = reference;
-    const isSome = reference.amount !== undefined;
-    const found = names.flatMap((name) => this.#find({ name, path }, kinds, words, { asker, isSome }) ?? []);
+    const asking = { asker, reference };
+    const found = names.flatMap((name) => this.#find({ name, path }, kinds, words, asking) ?? []);
     if (found.length < names.length) return undefined;
     for (const { indices } of found) this.#compilation.limits.take("ties", indices.length, path);
     const parts = found.flatMap(({ kind, indices }) => indices.map((index) => ({ kind, index })));
@@ -154,6 +194,12 @@ export class Names {
     if (need > all) this.#compilation.report(path, `${need} cannot be there of ${all}`);
     return need;
   }
+}
+
+function textOf({ names, amount }: Reference): string {
+  if (amount === undefined) return names.join(" + ");
+  const need = amount.isShare ? `${Number((100 * amount.value).toPrecision(12))}%` : amount.value;
+  return `${need} of ${names.join(" + ")}`;
 }
 
 /** `rack 2` and `rack-02` are `rack-2`. */

@@ -63,7 +63,9 @@ export function checkNesting(compilation: Compilation): void {
       const group = nestGroups.get(names[0]);
       const user = group && users.get(group);
       if (group === undefined) {
-        const known = [...nestGroups.keys()].filter((name) => name.includes("/"));
+        const known = [...nestGroups.keys()].filter(
+          (name) => name.includes("/") && !name.startsWith(`${cluster}/`),
+        );
         compilation.reportUnknown(path, "group of instances", names[0], known);
       } else if (user !== undefined) {
         const message = `the instances of ${JSON.stringify(group.name)} are the hosts of ${user} already`;

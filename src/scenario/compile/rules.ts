@@ -4,7 +4,7 @@ import type { Instances } from "../language/instances.ts";
 import type { Name } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import type { Compilation } from "./compilation.ts";
-import { checkPlaced, isCalled } from "./domains.ts";
+import { checkPlaced, isCalled, sharedKinds } from "./domains.ts";
 import type { Group } from "./groups.ts";
 import type { Found } from "./names.ts";
 
@@ -108,7 +108,13 @@ export function placesOf(
       path,
       `hosts that are instances move and are in no ${over}; keep the instances they are apart by ${over}, and these by host`,
     );
-  else checkPlaced(compilation, at, over, path, "hosts");
+  else
+    checkPlaced(compilation, at, over, path, "hosts", () =>
+      sharedKinds(
+        compilation,
+        hosts.map((host) => domainsOfHost[host]),
+      ),
+    );
   return { placeOfHost, places: numbers.size };
 }
 
@@ -150,18 +156,37 @@ function someHostsAt(compilation: Compilation, scope: RuleScope, place: Name): n
   return some ?? [];
 }
 
-/** Hosts of the cluster that a name stands for, or that are in a domain, and the domains; undefined, and reported, if it is none. */
+/** How many of these hosts are in each domain. */
+function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[]): Map<number, number> {
+  const counts = new Map<number, number>();
+  for (const host of hosts)
+    for (const domain of domainsOfHost[host]) counts.set(domain, (counts.get(domain) ?? 0) + 1);
+  return counts;
+}
+
+/**
+ * Hosts of the cluster that a name stands for, or that are in a domain, and the domains; undefined, and reported, if it is none.
+ * `suits` limits suggestions by how many hosts and domains a name stands for.
+ */
 export function hostsAt(
   compilation: Compilation,
   { cluster, hosts }: RuleScope,
   place: Name,
+  suits: (hosts: number, domains: number) => boolean = (count) => count > 0,
 ): { hosts: number[]; domains: readonly number[] } | undefined {
   const { names } = compilation;
+  const isOwn = (host: number) => host >= hosts[0] && host < hosts[0] + hosts.length;
+  let hostsIn: Map<number, number> | undefined;
+  const fits = ({ kind, indices }: Found): boolean => {
+    if (kind === "host") return suits(indices.filter(isOwn).length, 0);
+    hostsIn ??= hostsByDomain(compilation, hosts);
+    const count = indices.reduce((sum, domain) => sum + (hostsIn?.get(domain) ?? 0), 0);
+    return suits(count, indices.length);
+  };
   const full = `${cluster}/${place.name}`;
   const inCluster = names.has(full, ["host"]) ? { ...place, name: full } : place;
-  const found = names.find(inCluster, ["host", "domain"], "host, group of hosts or domain");
+  const found = names.find(inCluster, ["host", "domain"], "host, group of hosts or domain", { suits: fits });
   if (found === undefined) return undefined;
-  const isOwn = (host: number) => host >= hosts[0] && host < hosts[0] + hosts.length;
   return {
     hosts: [...new Set(hostsOf(compilation, found))].filter(isOwn).sort((a, b) => a - b),
     domains: found.kind === "host" ? [] : found.indices,

@@ -157,7 +157,7 @@ function promised(
   if (yearly.length > 0 && horizon - warmUp < YEAR)
     compilation.report(
       ["services", service, "objective"],
-      "`years` needs histories of a year at least, after any warm-up: horizon: 1y",
+      `\`years\` needs histories of a year at least, after any warm-up: horizon: ${1 + Math.ceil(warmUp / YEAR)}y`,
     );
   return {
     objective: all.find((one) => typeof one === "number") ?? Number.NaN,

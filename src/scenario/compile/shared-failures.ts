@@ -6,7 +6,7 @@ import { exponential, isExponential, mean } from "../../kernel/distributions.ts"
 import type { SharedFailures } from "../language/hits.ts";
 import type { Path } from "../paths.ts";
 import { type Compilation, NEVER, type ProcessGroup } from "./compilation.ts";
-import { allAround, checkPlaced, isCalled } from "./domains.ts";
+import { allAround, checkPlaced, isCalled, sharedKinds } from "./domains.ts";
 import { positionsBy } from "./positions-by.ts";
 
 type SharedGroup = ProcessGroup & { readonly hits: SharedFailures };
@@ -156,25 +156,28 @@ export function ownersOf({ scenario }: Compilation, path: Path): string {
 /** All that share the failures, or those in each domain of a name or kind. */
 function groupsOf(
   compilation: Compilation,
-  { processes, hits: { among }, path: described, failure }: SharedGroup,
+  { processes, hits: { among, beta }, path: described, failure }: SharedGroup,
   path: Path,
 ): Group[] {
   const all = `${ownersOf(compilation, described)} ${failure}`;
   if (among === "all") return [{ processes, called: (kind) => `${all} ${kind}` }];
   if (["instance", "service"].includes(compilation.processes[processes[0]].owner)) {
-    compilation.report(path, "instances and services have no place of their own: write {10%: all}");
+    const remedy =
+      beta === undefined ? 'remove "among"' : `write {${Number((100 * beta).toPrecision(12))}%: all}`;
+    compilation.report(path, `instances and services have no place of their own: ${remedy}`);
     return [];
   }
   const { domains, domainsOfHost } = compilation;
   const isMeant = isCalled(compilation, among);
-  const placesOf = processes.map((process) => {
+  const around = processes.map((process) => {
     const { owner, subject } = compilation.processes[process];
-    return [...(owner === "host" ? domainsOfHost[subject] : allAround(domains, subject))].filter(isMeant);
+    return [...(owner === "host" ? domainsOfHost[subject] : allAround(domains, subject))];
   });
+  const placesOf = around.map((all) => all.filter(isMeant));
   const at = [...path, "among"];
   const first = placesOf.map(([place]) => place);
   const torn = placesOf.filter((places) => places.length > 1).length;
-  checkPlaced(compilation, first, among, at, "members");
+  checkPlaced(compilation, first, among, at, "members", () => sharedKinds(compilation, around, true));
   if (torn > 0) compilation.report(at, `${torn} of ${placesOf.length} members are in several of ${among}`);
   if (placesOf.some((places) => places.length !== 1)) return [];
   return [...positionsBy(placesOf, ([place]) => place)].map(([place, members]) => ({

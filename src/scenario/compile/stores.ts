@@ -3,14 +3,47 @@ import type { Part } from "../../model/services.ts";
 import type { Store } from "../../model/stores.ts";
 import type { Storage } from "../language/choices.ts";
 import type { Cluster } from "../language/clusters.ts";
-import type { Name } from "../language/reference.ts";
+import { isAmount, type Name, phraseOf } from "../language/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import type { Names } from "./names.ts";
 import { hostsAt, placesOf, type RuleScope } from "./rules.ts";
+import { type Candidates, namesOfPhrase, withWords } from "./unknown-names.ts";
 
 /** Whether disks are on an array outside the hosts: a domain of that name. */
 export function isArray({ name, isName }: Storage, names: Names): boolean {
   return isName && names.has(name, ["domain"]);
+}
+
+/** Reports a `storage` that is neither an array nor one of the words that the cluster's platform knows. */
+export function reportUnknownStorage(compilation: Compilation, cluster: Cluster, storage: Storage): void {
+  const { name, path } = storage;
+  const isOfCluster = storage === cluster.storage;
+  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
+  // A group of instances is on a single array, and only a whole cluster on one that is reached over a network.
+  const isValid = (domain: number) =>
+    compilation.domains[domain].effect === "stall" && (isOfCluster || !compilation.reachedOver.has(domain));
+  const arrays = () =>
+    compilation.names.candidates(["domain"], {
+      suits: ({ indices }) => indices.every(isValid) && (isOfCluster || indices.length === 1),
+    });
+  const redundant = isOfCluster ? redundantArrays(name, arrays) : undefined;
+  if (redundant !== undefined) {
+    const remedy = `write \`storage: shared\`, and \`needs: ${redundant}\` on each group of hosts`;
+    compilation.report(path, `"storage" takes one name; for arrays that stand in for each other ${remedy}`);
+    return;
+  }
+  compilation.reportUnknown(path, "storage", name, () => withWords(words, arrays()));
+}
+
+/** The reference for `1 of array` or `array-a or array-b`, if it means some of several arrays. */
+function redundantArrays(written: string, arrays: () => Candidates): string | undefined {
+  const phrase = phraseOf(written);
+  if (phrase?.amount === undefined || !isAmount(phrase.amount) || phrase.amount === "all") return undefined;
+  const candidates = arrays();
+  const names = namesOfPhrase(phrase, candidates);
+  if (names === undefined || !candidates.accepts(names, true)) return undefined;
+  const count = names.flatMap((name) => candidates.membersOf(name)).length;
+  return count < 2 || Number(phrase.amount) > count ? undefined : `${phrase.amount} of ${names.join(" + ")}`;
 }
 
 /** Each once: what the cluster names, and what its groups do; all its hosts need the cluster's own array, so that is none. */
@@ -25,7 +58,12 @@ export function storesOf({ storage, instances = {} }: Cluster, names: Names): St
 export function witnessOf(compilation: Compilation, scope: RuleScope, { store }: Storage): Part | undefined {
   const { witness } = store ?? {};
   if (witness === undefined) return undefined;
-  const found = hostsAt(compilation, scope, witness);
+  const found = hostsAt(
+    compilation,
+    scope,
+    witness,
+    (hosts, domains) => hosts === 1 || (hosts === 0 && domains === 1),
+  );
   if (found === undefined) return undefined;
   const { hosts, domains } = found;
   const [host] = hosts;
@@ -39,7 +77,7 @@ export function witnessOf(compilation: Compilation, scope: RuleScope, { store }:
       witness.path,
       domains.length === 0
         ? `no host of the cluster is in ${JSON.stringify(witness.name)}`
-        : `${JSON.stringify(witness.name)} stands for ${domains.length} domains; name one (${witness.name}-1)`,
+        : `${JSON.stringify(witness.name)} stands for ${domains.length} domains; name one (${compilation.domains[domains[0]].name})`,
     );
   return host === undefined ? { kind: "domain", index: domains[0] } : { kind: "host", index: host };
 }
@@ -66,13 +104,13 @@ export function compileStore(
   if ((isTold || witnesses > 0) && places > 0 && pieces > places) {
     const what =
       pieces === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
-    const remedy = pieces === replicas ? "" : "; is one elsewhere, say where: witness: small-site";
+    const remedy =
+      pieces === replicas || replicas > places ? "" : "; is one elsewhere, say where: witness: small-site";
     compilation.report(
       path,
       `${replicas} copies${what} need ${pieces} places of their own, and there are ${places}${remedy}`,
     );
-  }
-  if (places > 0 && need > places + (witnessAt === undefined ? 0 : 1))
+  } else if (places > 0 && need > places + (witnessAt === undefined ? 0 : 1))
     compilation.report(
       path,
       `${need} pieces cannot be reachable on ${places} places; say copies: ${places}, or less`,
@@ -85,7 +123,7 @@ function arrayOf(compilation: Compilation, array: Name): number {
   if (found.length > 1)
     compilation.report(
       array.path,
-      `${JSON.stringify(array.name)} stands for ${found.length} arrays; name one (${array.name}-1)`,
+      `${JSON.stringify(array.name)} stands for ${found.length} arrays; name one (${compilation.domains[found[0]].name})`,
     );
   return found[0] ?? 0;
 }

@@ -5,8 +5,10 @@ import type { Name } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { around, nearOnes } from "./domains.ts";
+import type { Found, PartKind } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
 import { ownersOf } from "./shared-failures.ts";
+import { withWords } from "./unknown-names.ts";
 
 /** Adds common causes for each; those that a change sets off are its mistakes. Failure processes must be complete. */
 export function addTriggers(compilation: Compilation): void {
@@ -49,10 +51,15 @@ export function addTriggers(compilation: Compilation): void {
 }
 
 /** Domains and hosts are meant before instances. */
-function setOffBy({ names }: Compilation, when: Name) {
+function setOffBy(compilation: Compilation, when: Name): Found | undefined {
+  const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
   const words = "domain, host, group of hosts, instance, cluster or change";
-  return names.find(when, isHardware ? ["domain", "host"] : ["domain", "host", "instance"], words);
+  const kinds: PartKind[] = isHardware ? ["domain", "host"] : ["domain", "host", "instance"];
+  if (names.has(when.name, kinds)) return names.find(when, kinds, words);
+  const changes = Object.keys(scenario.changes ?? {});
+  compilation.reportUnknown(when.path, words, when.name, () => withWords(changes, names.candidates(kinds)));
+  return undefined;
 }
 
 /** The instances of a name that are `per` the service whose process this is. */

@@ -25,6 +25,7 @@ import {
   count,
   either,
   flag,
+  flowText,
   type JsonSchema,
   keysOf,
   map,
@@ -56,7 +57,11 @@ const CALLED: Readonly<Record<string, string>> = {
 };
 
 /** The name chosen, and where its settings are. Throws Wrong for what is no choice. */
-function chosenIn(given: Given, known: readonly string[]): { name: string; inside?: Given } {
+function chosenIn(
+  given: Given,
+  types: Readonly<Record<string, Type<unknown>>>,
+): { name: string; inside?: Given } {
+  const known = Object.keys(types);
   const written = isMap(given.value) ? given.value : (CALLED[String(given.value)] ?? given.value);
   const names = isMap(written) ? Object.keys(written) : [written];
   const [name] = names;
@@ -64,12 +69,20 @@ function chosenIn(given: Given, known: readonly string[]): { name: string; insid
     isMap(written) &&
     !known.includes(String(name)) &&
     Object.values(written).find((one) => known.includes(String(one)));
-  if (said) throw new Wrong(`write ${names.length === 1 ? said : `{${said}: {...}}`}`);
-  if (isMap(written) && typeof name === "string" && Object.hasOwn(POLICY_SETTINGS.recovery, name)) {
+  if (said) {
+    const choice = String(said);
+    const inside = Object.fromEntries(Object.entries(written).filter(([, value]) => value !== said));
+    if (names.length === 1) throw new Wrong(`write ${choice}`);
+    if (given.at(choice).accepts(types[choice], inside))
+      throw new Wrong(`write ${flowText({ [choice]: inside })}`);
+    const keys = Object.keys(types[choice].settings ?? {});
     throw new Wrong(
-      `${shown(name)} is the platform's. If you measured the whole: {${known[0]}: {takes: 8m}}`,
+      `${keys.length === 0 ? "it has no settings" : `its settings (${keys.join(", ")}) go in a map below its name`}; without them write ${choice}`,
     );
   }
+  const timed = known.find((choice) => types[choice].settings?.takes !== undefined);
+  if (timed && isMap(written) && typeof name === "string" && Object.hasOwn(POLICY_SETTINGS.recovery, name))
+    throw new Wrong(`${shown(name)} is the platform's. If you measured the whole: {${timed}: {takes: 8m}}`);
   if (typeof name !== "string" || names.length !== 1)
     throw new Wrong(
       `one of ${known.join(", ")} is needed, and what is set stands inside: {${known[0]}: {...}}`,
@@ -94,7 +107,7 @@ export function choiceOf(choices: Choices): Type<Chosen> {
     words: Object.keys(choices).join(", "),
     schema: schemaOf(types),
     read: (given) => {
-      const { name, inside } = chosenIn(given, Object.keys(choices));
+      const { name, inside } = chosenIn(given, types);
       const { does: _, settings: options = {}, ...policies } = choices[name];
       const values = (inside ?? given.as({}).at(name)).read(types[name]) as RawMap | undefined;
       const written = isMap(inside?.written) ? inside.written : {};
@@ -232,7 +245,7 @@ export function storageOn(own: Readonly<Record<string, Store>>): Type<Storage> {
         throw new Wrong(
           `arrays are domains: \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`; here a name is enough: ${arrays[0]}`,
         );
-      const { name, inside: chosen } = chosenIn(given, known);
+      const { name, inside: chosen } = chosenIn(given, types);
       const values = (chosen ?? given.as({}).at(name)).read(types[name]);
       // What is wrong is reported; what would follow from it is not.
       if (values === undefined || !given.isRight) return { name, ...common };

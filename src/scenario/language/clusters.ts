@@ -15,12 +15,12 @@ import {
   counted,
   either,
   flag,
+  flowText,
   map,
   named,
   optional,
   required,
   setting,
-  shortText,
   shown,
   type Type,
   text,
@@ -169,15 +169,15 @@ export const cluster: Type<Cluster> = {
 };
 
 /** Each cluster has a name; what several have in common YAML repeats. */
-function oneByOne(name: string, { platform, hosts }: RawMap, per: unknown): string {
+function oneByOne(name: string, { platform = "plain", hosts }: RawMap, per: unknown): string {
   const groups = Object.entries(isMap(hosts) ? hosts : { esx: 3 });
   const hostsIn = (number: number) =>
     groups.map(([group, written]) => {
       const own = isMap(written) ? written : { count: written };
       return [group, per === undefined ? written : { ...own, in: `${per}-${number}` }];
     });
-  const [first, second] = [1, 2].map((number) => shortText({ hosts: Object.fromEntries(hostsIn(number)) }));
-  return `write each by its name: ${name}-1: &${name} {platform: ${shortText(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
+  const [first, second] = [1, 2].map((number) => flowText({ hosts: Object.fromEntries(hostsIn(number)) }));
+  return `write each by its name: ${name}-1: &${name} {platform: ${flowText(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
 }
 
 /** What a platform does unless told stands first. */

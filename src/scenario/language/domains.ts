@@ -55,7 +55,8 @@ export const domain: Type<Domain> = {
   words: "a domain: {} as its kind is, or a map of count, in, needs, failures, ...",
   read: (given) => {
     const kind = kindOf(given);
-    if (Array.isArray(given.written))
+    const isName = (item: unknown) => typeof item === "string" && /^\w[\w .-]*$/.test(item);
+    if (Array.isArray(given.written) && given.written.length > 0 && given.written.every(isName))
       throw new Wrong(
         `write each by its name: ${given.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
       );

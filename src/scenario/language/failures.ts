@@ -15,7 +15,7 @@ import { type SharedFailures, sharedFailures } from "./hits.ts";
 import { moreOften, timesIn } from "./more-often.ts";
 import { duration, interval, orUnknown, percentage, positiveDuration, quantity } from "./quantities.ts";
 import { type Name, name } from "./reference.ts";
-import { time } from "./time.ts";
+import { time, lifetime as timeToFailure } from "./time.ts";
 import {
   count,
   either,
@@ -68,7 +68,9 @@ const rate: Type<number> = {
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },
   read: (given) => {
     const written = typeof given.written === "string" && given.written.replace(/ (a|per) year$/, "");
-    const share = anyRate.read(written ? given.as(written) : given);
+    // With a unit, 100 and more would be rejected next.
+    const bare = Number(given.written) >= 100 && `${given.written}%`;
+    const share = anyRate.read(bare || written ? given.as(bare || written) : given);
     if (share < 1) return share;
     throw new Wrong(
       `a share of less than 100% fails in a year; as a rate it is mtbf: ${Number((365 / share).toPrecision(3))}d`,
@@ -83,7 +85,7 @@ const settings = {
     "share that fails in a year; several: in the first year of age, the second, ..., the last goes on",
   ),
   fit: optional({ ...number(1e-9, 1e12), schema: orUnknown("number") }, "failures per 1e9 hours"),
-  lifetime: optional(time, "time until the failure, from when it was last new"),
+  lifetime: optional(timeToFailure, "time until the failure, from when it was last new"),
   renewed: optional(
     text,
     "lifetime: what makes it new besides its repair: restart (so of hosts and instances), migration as well, a change by name; or only its repair",
@@ -205,7 +207,9 @@ function failureFrom(given: Given, values: ValueOf<typeof written>): Failure {
     );
   const hitsAnother = hits === "another";
   if (hitsAnother && when === undefined)
-    given.report("another than the one worked on: {chance: 1%, when: patches, hits: another}", ["hits"]);
+    given.report("another than the one worked on: {chance: 1%, when: patches, hits: another, repair: 1h}", [
+      "hits",
+    ]);
   const { share = 1, ahead, severity } = warning ?? {};
   return {
     ...effect,

@@ -1,7 +1,7 @@
 /** Failures by the name of field data, in the place of the default ones: `lanl-2005`, `{from: lanl-2005, psu: ...}`. */
 import { type Facts, isFact } from "../../field-data/fact.ts";
 import { FIELD_DATA } from "../../field-data/index.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { listed, suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type Given, Wrong } from "./given.ts";
 import { moreOften, timesIn } from "./more-often.ts";
@@ -10,7 +10,7 @@ import { shown, type Type } from "./type.ts";
 
 /** `own`: failures by name of a kind of thing; `kind`: "host", "instance", "service", "change", or that of domains. */
 export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
-  const data = FIELD_DATA.filter(({ kinds }) => Object.hasOwn(kinds, kind)).map((one) => one.name);
+  const data = namesFor(kind);
   const from = {
     anyOf: [
       { enum: ["none", ...data] },
@@ -26,7 +26,7 @@ export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
     read: (given) => {
       const { written } = given;
       const { from: source, ...rest } = isMap(written) ? written : { from: written };
-      if (typeof rest.times === "number") throw new Wrong(`write \`from: ${rest.times}x\``);
+      if (typeof rest.times === "number") throw new Wrong(insteadOfTimes(given, rest.times, source, kind));
       const all = source === undefined ? given : failuresFrom(given.as(rest), source, kind);
       return defaultsFirst(own.read(all), Object.keys(all.facts ?? {}));
     },
@@ -40,6 +40,19 @@ function defaultsFirst<T>(failures: T, defaults: readonly string[]): T {
   return Object.fromEntries(names.map((name) => [name, failures[name]])) as T;
 }
 
+/** The data sets that cover a kind of thing. */
+function namesFor(kind: string): string[] {
+  return FIELD_DATA.filter(({ kinds }) => Object.hasOwn(kinds, kind)).map(({ name }) => name);
+}
+
+/** `{times: 3}` is `{from: 3x}`; the data set that is multiplied is kept. */
+function insteadOfTimes(given: Given, times: number, source: unknown, kind: string): string {
+  if (timesIn(`${times}x`) === undefined) return '"times" is not a key, and a factor must be more than zero';
+  const names = namesFor(kind);
+  const data = names.find((name) => name === source) ?? (given.facts === undefined ? names[0] : undefined);
+  return `write \`from: ${times}x${data === undefined ? "" : ` ${data}`}\``;
+}
+
 /** `lanl-2005`, `3x` the default ones, `3x lanl-2005`; `given` with these below what is written. */
 function failuresFrom(given: Given, source: unknown, kind: string): Given {
   const [, often, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
@@ -51,15 +64,15 @@ function failuresFrom(given: Given, source: unknown, kind: string): Given {
     ? given
     : given.with(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
   if (from.facts === undefined)
-    throw new Wrong(`it has no failures by default; write ${source} software-default`);
+    throw new Wrong(`it has no failures by default; write ${source} ${namesFor(kind)[0]}`);
   if (times === undefined) return from;
   return from.with(mapValues(from.facts as Facts, (failure) => moreOften(failure as Facts, times)));
 }
 
 function fieldData(name: unknown, kind: string): Facts {
-  const names = FIELD_DATA.map((known) => known.name);
+  const names = [...namesFor(kind), "none"];
   if (typeof name !== "string")
-    throw new Wrong(`${shown(name)} is no map of failures, none, or field data such as ${names[0]}`);
+    throw new Wrong(`${shown(name)} is not a map of failures or the name of field data; ${listed(names)}`);
   const data = FIELD_DATA.find((known) => known.name === name);
   if (data === undefined)
     throw new Wrong(`there is no field data ${shown(name)}; ${suggestion(name, names)}`);

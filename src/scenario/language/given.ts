@@ -16,6 +16,17 @@ export class Wrong extends Error {
   }
 }
 
+/** Whether `parse` returns without throwing Wrong: a suggestion is tried before it is made. */
+export function succeeds(parse: () => unknown): boolean {
+  try {
+    parse();
+    return true;
+  } catch (error) {
+    if (error instanceof Wrong) return false;
+    throw error;
+  }
+}
+
 /** A problem at a path; `atKey` points at the last key itself rather than at its value. */
 export interface Finding {
   readonly path: Path;
@@ -55,6 +66,8 @@ export class Reading {
   readonly raw: RawMap = {};
   /** Names that rows such as esx03..esx09 stand for. */
   writtenOut = 0;
+  /** The whole scenario as it is written. */
+  whole: RawMap = {};
 
   constructor(isTrial = false) {
     this.isTrial = isTrial;
@@ -105,6 +118,12 @@ export class Given {
     this.facts = facts;
     this.#origin = origin;
     this.#meaning = meaning;
+    if (path.length === 0 && isMap(written)) reading.whole = written;
+  }
+
+  /** The whole scenario as it is written, so that a suggestion can use its names. */
+  get whole(): RawMap {
+    return this.#reading.whole;
   }
 
   /** What is in force here if it is a single value. */

@@ -5,7 +5,7 @@ import { age, failuresOf } from "./failures.ts";
 import { Given, Reading, Wrong } from "./given.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
-import { bandwidth, capacity, positiveDuration, size } from "./quantities.ts";
+import { bandwidth, capacity, positiveDuration, quantity, size } from "./quantities.ts";
 import { name, references } from "./reference.ts";
 import { time } from "./time.ts";
 import { count, map, number, optional, setting, type Type, type ValueOf } from "./type.ts";
@@ -14,7 +14,7 @@ const settings = map({
   count: optional(count(1, 1_000_000), "so many alike: esx-01, esx-02, ..."),
   per: optional(name, "so many for each rack, room, ..."),
   cpu: optional(number(0.01, 100_000), "cores of each"),
-  memory: optional(size, "memory of each"),
+  memory: optional(quantity("size", { isPositive: true }), "memory of each"),
   reserved: optional(capacity, "what the platform keeps for itself; instances get the rest"),
   network: setting(bandwidth, "network for migrations and rebuilds"),
   in: optional(places, "where they are"),

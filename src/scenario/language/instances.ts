@@ -37,17 +37,24 @@ const NOISE = 0.2;
 export const demand: Type<DemandProfile> = value(
   "a share of its CPU: 20%..40% by night and by day, or 30% always",
   { type: "string", examples: ["20%..40%", "30%"] },
-  (written) => {
-    const [night, day = night] = String(written)
-      .split("..")
-      .map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
-    if (night > day) throw new Wrong("the share by night comes first: 20%..40%");
-    const rounded = (number: number) => Number(number.toPrecision(12));
-    const mean = rounded((night + day) / 2);
-    const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
-    return { mean, daily, peak: PEAK, noise: night === day ? 0 : NOISE, correlation: CORRELATION };
-  },
+  profileOf,
 );
+
+function profileOf(written: unknown): DemandProfile {
+  const parts = String(written).split("..");
+  if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
+    const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
+    // Any other problem of the range is reported first.
+    profileOf(withUnits);
+    throw new Wrong(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
+  }
+  const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
+  if (night > day) throw new Wrong("the share by night comes first: 20%..40%");
+  const rounded = (number: number) => Number(number.toPrecision(12));
+  const mean = rounded((night + day) / 2);
+  const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
+  return { mean, daily, peak: PEAK, noise: night === day ? 0 : NOISE, correlation: CORRELATION };
+}
 
 const place: Type<string> = value(
   "a kind of place: host, rack, room",

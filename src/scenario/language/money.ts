@@ -40,23 +40,47 @@ const EXAMPLES: Readonly<Record<MoneyKind, readonly string[]>> = {
 export function money(kind: MoneyKind = "any"): Type<Money> {
   const words = `an amount of money: ${EXAMPLES[kind].join(", ")}`;
   const schema = { type: "string", pattern: pattern(kind), examples: EXAMPLES[kind] };
-  return value(words, schema, (written) => parseMoney(written, kind));
+  return {
+    words,
+    schema,
+    read: (given) =>
+      value(words, schema, (written) => parseMoney(written, kind, () => currencyIn(given.whole))).read(given),
+  };
+}
+
+/** The currency of the first valid amount in a scenario, which all others must have too. */
+function currencyIn(written: unknown, isAmount = false): string | undefined {
+  if (isAmount && typeof written === "string") return /\d\s*[kM]?([A-Z]{3})\b/.exec(written)?.[1];
+  for (const [key, inner] of Object.entries(typeof written === "object" ? (written ?? {}) : {})) {
+    const currency = currencyIn(inner, isAmount || key === "cost" || key === "downtime");
+    if (currency !== undefined) return currency;
+  }
+  return undefined;
 }
 
 /** Reads an amount. Throws Wrong with what would be right. */
-export function parseMoney(written: unknown, kind: MoneyKind): Money {
+export function parseMoney(
+  written: unknown,
+  kind: MoneyKind,
+  usualCurrency?: () => string | undefined,
+): Money {
   const wanted = `write a number, a currency and ${kind === "any" ? "perhaps " : ""}a time: ${EXAMPLES[kind].join(", ")}`;
   const text = abbreviated(String(written));
-  if (text !== "" && Number.isFinite(Number(text))) throw new Wrong(bareNumber(Number(text), kind));
+  if (text !== "" && Number.isFinite(Number(text)))
+    throw new Wrong(bareNumber(Number(text), kind, usualCurrency?.()));
   const match = AMOUNT.exec(text);
   if (match === null) throw new Wrong(`${shown(written)} is not an amount of money; ${wanted}`);
   const [, isOptional, number, unit, times, time] = match;
   const [, prefix, currency] = /^([kM]?)([A-Z]{3})$/.exec(unit) ?? [];
   if (currency === undefined) throw new Wrong(wrongUnit(unit));
+  if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new Wrong(wrongTime(time));
   // Nobody writes thousandths of a dollar.
   if (prefix === "" && /\.\d{3}$/.test(number))
-    throw new Wrong(`write ${number.replace(".", "")} ${unit}, without a dot`);
-  if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new Wrong(wrongTime(time));
+    throw new Wrong(
+      Number(number) < 1
+        ? `three decimals look like thousands; write ${text.replace(number, `${number}0`)}`
+        : `write ${text.replace(number, number.replace(".", ""))}, without a dot`,
+    );
   if (time === undefined && kind === "per time") throw new Wrong(`${written} is paid once; ${wanted}`);
   const amount = Number(number) * PREFIXES[prefix];
   if (!Number.isFinite(amount)) throw new Wrong(`${shown(written)} is too large`);
@@ -68,9 +92,12 @@ export function parseMoney(written: unknown, kind: MoneyKind): Money {
   };
 }
 
-function bareNumber(value: number, kind: MoneyKind): string {
+function bareNumber(value: number, kind: MoneyKind, currency = "USD"): string {
   if (value < 0) return `${value} is negative`;
-  const perTime = kind === "any" ? `${value} USD/y, or ${value} USD if it is paid once` : `${value} USD/h`;
+  // Three decimals would be rejected as a separator of thousands.
+  const amount = `${String(value).replace(/\.\d{3}$/, "$&0")} ${currency}`;
+  if (!AMOUNT.test(amount)) return `${value} has no currency`;
+  const perTime = kind === "any" ? `${amount}/y, or ${amount} if it is paid once` : `${amount}/h`;
   return `${value} has no currency; did you mean ${perTime}?`;
 }
 
@@ -85,7 +112,7 @@ function wrongUnit(unit: string): string {
 
 function wrongTime(time: string): string {
   const known = Object.keys(TIMES).map((name) => `/${name}`);
-  const meant = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month" };
+  const meant = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month", y: "/y", h: "/h" };
   const hint = Object.entries(meant).find(([wrong]) => wrong === time.toLowerCase())?.[1];
   return `money per ${JSON.stringify(time)} is not known; ${hint === undefined ? `known: ${known.join(", ")}` : `did you mean ${hint}?`}`;
 }

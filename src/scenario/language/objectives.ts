@@ -2,14 +2,17 @@
 import type { YearObjective } from "../../model/services.ts";
 import { isMap } from "../paths.ts";
 import { Wrong } from "./given.ts";
-import { positiveDuration, quantity } from "./quantities.ts";
+import { quantity } from "./quantities.ts";
 import { either, list, map, optional, type Type } from "./type.ts";
 
-const share = quantity("percentage", { isPositive: true, most: 1 });
+const share = quantity("percentage", { isPositive: true, most: 1, isChosen: true });
 
 const written = map({
   availability: optional(share, "of each of these years; without `years` in the long run"),
-  longest: optional(positiveDuration, "no outage of these years lasts longer"),
+  longest: optional(
+    quantity("duration", { isPositive: true, isChosen: true }),
+    "no outage of these years lasts longer",
+  ),
   years: optional(share, "share of the years that keep to both"),
 });
 

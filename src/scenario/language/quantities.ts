@@ -1,6 +1,5 @@
 /** Numbers with units as types of the language: what is read is SI. */
 import {
-  bareNumber,
   type Dimension,
   dimensionName,
   parseUnit,
@@ -8,7 +7,8 @@ import {
   unitPattern,
   YEAR,
 } from "../../text/units.ts";
-import { Wrong } from "./given.ts";
+import { rangeOf } from "../unknowns/range.ts";
+import { succeeds, Wrong } from "./given.ts";
 import { type JsonSchema, map, number, optional, type Type, value } from "./type.ts";
 
 interface Range {
@@ -20,6 +20,8 @@ interface Range {
   readonly infinite?: string;
   /** The unit a bare number was probably meant in. */
   readonly usualUnit?: string;
+  /** The user decides it, so it cannot be `{unknown: ...}`. */
+  readonly isChosen?: true;
 }
 
 /** For editors: a value of this type, or a range in its place (../unknowns/). */
@@ -52,24 +54,36 @@ export function quantity(dimension: Dimension, range: Range = {}): Type<number> 
 
 /** SI value of what was written. Throws Wrong with what would be right. */
 export function parseQuantity(written: unknown, dimension: Dimension, range: Range = {}): number {
-  if (typeof written === "number") throw new Wrong(bareNumber(written, dimension, range.usualUnit));
-  if (typeof written !== "string") {
+  if (typeof written !== "string" && typeof written !== "number") {
     throw new Wrong(`${dimensionName(dimension)} is needed: ${unitExamples(dimension).join(", ")}`);
   }
-  const parsed = parseUnit(written, dimension);
-  if ("problem" in parsed && written.includes(".."))
-    throw new Wrong(
-      `${written} is a range; one number is needed here${dimension === "size" ? "" : `. Not sure? {unknown: ${written}}`}`,
-    );
-  if ("problem" in parsed) throw new Wrong(parsed.problem);
-  if (parsed.value < 0) throw new Wrong(`${written} is negative`);
-  if (range.isPositive && parsed.value === 0)
+  const text = String(written);
+  const parsed = parseUnit(text, dimension, range.usualUnit);
+  if ("value" in parsed) return inRange(text, parsed.value, dimension, range);
+  if (text.includes("..")) {
+    const remedy = canBeUnknown(text, dimension, range) ? `. Not sure? {unknown: ${text}}` : "";
+    throw new Wrong(`${text} is a range; one number is needed here${remedy}`);
+  }
+  // A correction that is out of range is reported as such, not suggested.
+  const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
+  if ("value" in corrected) inRange(text, corrected.value, dimension, range);
+  throw new Wrong(parsed.problem);
+}
+
+function inRange(written: string, value: number, dimension: Dimension, range: Range): number {
+  if (value < 0) throw new Wrong(`${written} is negative`);
+  if (range.isPositive && value === 0)
     throw new Wrong(`${written} is not allowed: it must be more than zero`);
-  if (parsed.value > (range.most ?? Number.POSITIVE_INFINITY))
+  if (value > (range.most ?? Number.POSITIVE_INFINITY))
     throw new Wrong(
       `${written} is too much${dimension === "duration" ? `: at most ${Number(range.most) / YEAR}y` : ""}`,
     );
-  return parsed.value;
+  return value;
+}
+
+/** Whether `{unknown: text}` would be valid in place of a quantity. */
+function canBeUnknown(text: string, dimension: Dimension, { isChosen }: Range): boolean {
+  return !isChosen && succeeds(() => parseQuantity(`1${rangeOf(text, []).unit}`, dimension));
 }
 
 /** s */
@@ -88,11 +102,14 @@ export const interval: Type<number> = value(
 );
 
 export function parseInterval(written: unknown): number {
-  if (typeof written !== "string") return parseQuantity(written, "duration");
+  // A bare number is in years, in days, or as on data sheets in hours; in seconds it would be rejected as too frequent.
+  const usualUnit = Number(written) >= 1000 ? "h" : Number(written) > 25 ? "d" : "y";
+  const range: Range = { isPositive: true, usualUnit };
+  if (typeof written !== "string") return parseQuantity(written, "duration", range);
   const rate = parseUnit(written, "eventRate");
   return "value" in rate && rate.value > 0
     ? 1 / rate.value
-    : parseQuantity(written.replace(/^(once in|every) /, ""), "duration", { isPositive: true });
+    : parseQuantity(written.replace(/^(once in|every) /, ""), "duration", range);
 }
 
 export const durationOrNever = quantity("duration", { infinite: "never" });

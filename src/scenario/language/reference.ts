@@ -1,7 +1,8 @@
 /** References: names of things, with how many of them stand before: `worker`, `80% of worker`, `1 of feed + battery`. */
 import { parseUnit } from "../../text/units.ts";
-import { isMap, type Path, type RawMap } from "../paths.ts";
+import { isMap, type Path, type RawMap, valueAt } from "../paths.ts";
 import { type Given, Wrong } from "./given.ts";
+import { kindOfName } from "./kinds.ts";
 import { list, shortText, shown, type Type, text } from "./type.ts";
 
 /** A name, and where it was written. */
@@ -36,15 +37,12 @@ export const reference: Type<Reference> = {
   words: WORDS,
   schema: { type: "string", examples: ["worker", "80% of worker", "1 of feed"] },
   read: (given) => {
-    if (isMap(given.value) && Object.values(given.value).every(isAmount))
-      throw new Wrong(`write ${asList(given.value)}`);
-    const [several, ...others] = isMap(given.value) ? Object.values(given.value) : [];
-    if (Array.isArray(several) && others.length === 0)
-      throw new Wrong(`if one of them will do, write 1 of ${several.join(" + ")}`);
+    const remedy = isMap(given.value) && given.wantsRemedy ? insteadOfMap(given, given.value) : undefined;
+    if (remedy !== undefined) throw new Wrong(remedy);
     if (typeof given.value !== "string") throw new Wrong(`${shown(given.value)} is not ${WORDS}`);
     const reference = parseReference(text.read(given));
     // Nobody is told to write what is no name.
-    if (given.isTrial && reference.names.some(remedyFor)) throw new Wrong("no name");
+    if (given.isTrial && reference.names.some(phraseOf)) throw new Wrong("no name");
     for (const name of reference.names) given.refer(name);
     return { ...reference, path: given.path };
   },
@@ -80,13 +78,39 @@ const referenceOfAnyLength: Type<Reference> = {
 export const references: Type<readonly Reference[]> = list(referenceOfAnyLength);
 export const names: Type<readonly Name[]> = list(name);
 
-const isAmount = (written: unknown) => /^\d+%?$/.test(String(written));
+/** How to write `{database: 1, web: 3}` or `{anyOf: [feed, battery]}`; undefined if the result would be invalid. */
+function insteadOfMap(given: Given, written: RawMap): string | undefined {
+  const entries = Object.entries(written);
+  const [[, several] = []] = entries;
+  const declared = declaredIn(given.whole);
+  const isDeclared = (name: string) => declared.has(name.replace(/^.*\/|[\s-]\d+$/g, ""));
+  if (entries.length === 1 && Array.isArray(several)) {
+    const any = `1 of ${several.join(" + ")}`;
+    const isValid = several.every((item) => typeof item === "string") && given.accepts(reference, any);
+    return isValid && several.every(isDeclared) ? `if one of them will do, write ${any}` : undefined;
+  }
+  const terms = entries.map(([name, amount]) => `${shortText(amount)} of ${name}`);
+  if (
+    !entries.every(([name, amount]) => isAmount(String(amount)) && isDeclared(name)) ||
+    !given.accepts(references, terms)
+  )
+    return undefined;
+  const isBare = terms.length === 1 || typeof given.path.at(-1) === "number";
+  return `write ${isBare ? terms.join(", ") : `[${terms.join(", ")}]`}`;
+}
 
-/** `{database: 1, web: 3}` as it is written. */
-function asList(amounts: RawMap): string {
-  return `[${Object.entries(amounts)
-    .map(([name, amount]) => `${shortText(amount)} of ${name}`)
-    .join(", ")}]`;
+/** The names of the things that a scenario declares, and the kinds of its domains. */
+function declaredIn({ domains, clusters, services }: RawMap): Set<string> {
+  const keys = (things: unknown) => Object.keys(isMap(things) ? things : {});
+  const below = (things: unknown, key: string) =>
+    keys(things).flatMap((name) => keys(valueAt(things, [name, key])));
+  return new Set([
+    ...[domains, clusters, services].flatMap(keys),
+    ...keys(domains).flatMap((name) => kindOfName(name) ?? []),
+    ...below(clusters, "hosts"),
+    ...below(clusters, "instances"),
+    ...below(services, "quorum"),
+  ]);
 }
 
 /** Amounts that are words. */
@@ -97,31 +121,50 @@ function parseReference(written: string): Omit<Reference, "path"> {
   const names = rest.split("+").map((one) => one.trim());
   if (names.includes("")) throw new Wrong(`a name is missing; write ${WORDS}`);
   const [, one] = /^\d+\s+(\D.*)$/.exec(rest) ?? [];
-  if (amount !== undefined && one !== undefined) throw new Wrong(`write ${amount} of ${one}`);
-  return amount === undefined ? { names } : { names, amount: amountOf(AMOUNTS[amount] ?? amount) };
+  if (amount === undefined) return { names };
+  const needed = amountOf(amount);
+  if (needed === undefined)
+    throw new Wrong(`${amount} is not how many are needed: a whole number such as 2, or a share such as 80%`);
+  if (one !== undefined) throw new Wrong(`write ${amount} of ${one.replace(/^of\s+/, "")}`);
+  return { names, amount: needed };
 }
 
-function amountOf(written: string): NonNullable<Reference["amount"]> {
+function amountOf(text: string): Reference["amount"] {
+  const written = Object.hasOwn(AMOUNTS, text) ? AMOUNTS[text] : text;
   const isShare = written.endsWith("%");
   const share = isShare ? parseUnit(written, "percentage") : { value: Number(written) };
   const value = "value" in share ? share.value : Number.NaN;
   const isRight = isShare ? value > 0 && value <= 1 : Number.isInteger(value) && value > 0;
-  if (isRight) return { value, isShare };
-  throw new Wrong(`${written} is not how many are needed: a whole number such as 2, or a share such as 80%`);
+  return isRight ? { value, isShare } : undefined;
 }
 
-/** How to write what is no name: `9 worker`, `all vm`, `web and database`, `feed or battery`, `cooling for 20m`. */
+/** Whether a text can precede `of`. */
+export function isAmount(text: string): boolean {
+  return amountOf(text) !== undefined;
+}
+
+/** Several words where a name is expected: `9 worker`, `web and database`, `feed or battery`, `cooling for 20m`. */
+export interface Phrase {
+  /** As it is written, or "majority". */
+  readonly amount?: string;
+  readonly names: readonly string[];
+  readonly duration?: string;
+}
+
+const PHRASE =
+  /^(?:(?:at least |a (?=majority))?([\d.]+ ?%?|all|any|one|majority) (?:of )?)?(.*?)(?: for (.+))?$/;
+
+/** The parts of a phrase; undefined for a plain name. */
+export function phraseOf(written: string): Phrase | undefined {
+  const [, amount, rest = "", duration] = PHRASE.exec(written.trim().replace(/\s+/g, " ")) ?? [];
+  const names = rest.split(/[,+]| and | or /).map((name) => name.trim());
+  if (amount === undefined && duration === undefined && names.length === 1) return undefined;
+  return { amount: amount?.trim() ?? (rest.includes(" or ") ? "1" : undefined), names, duration };
+}
+
+/** What can be said of a phrase without knowing its key; the compiler suggests what is valid there. */
 export function remedyFor(written: string): string | undefined {
-  const [, amount, name = "NAME"] =
-    /^(?:at least\s+)?([\d.]+\s*%?|all|any|one)(?:\s+(?:of\s+)?(\D.*))?$/.exec(written) ?? [];
-  if (amount !== undefined) return `write ${amount} of ${name}`;
-  const [, voters] = /^(?:a\s+)?majority\s+of\s+(.+)$/.exec(written) ?? [];
-  if (voters !== undefined)
-    return `a majority of voters is a quorum of the service: quorum: {${voters}: ${voters}}`;
-  const [, without, time] = /^(.+)\s+for\s+(.+)$/.exec(written) ?? [];
-  if (without !== undefined) return `how long it can be missing is said there: ${without}: {lasts: ${time}}`;
-  if (written.includes(" or ")) return "where one of several will do, write 1 of feed + battery";
-  return /,| and /.test(written) ? "several stand in a list: [database, 2 of worker]" : undefined;
+  return phraseOf(written) && "these words are read as one name";
 }
 
 /** `esx03..esx09`: all names between; any other text is one name. Those of a scenario count towards its limit. */

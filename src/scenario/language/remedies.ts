@@ -4,11 +4,11 @@
  */
 import { parse } from "yaml";
 import { isFact } from "../../field-data/fact.ts";
-import { nearest, suggestion } from "../../text/nearest.ts";
-import { isMap, pathText, type RawMap } from "../paths.ts";
+import { listed, nearest } from "../../text/nearest.ts";
+import { isMap, pathText, type RawMap, valueAt } from "../paths.ts";
 import type { Given } from "./given.ts";
 import { KINDS, kindOfName } from "./kinds.ts";
-import { type JsonSchema, type Settings, shortText, type Type } from "./type.ts";
+import { flowText, type JsonSchema, type Settings, shortText, type Type } from "./type.ts";
 
 /** Words that people try, by the key that is right; several words in one as `camelCase`. */
 export const TRIED: Readonly<Record<string, readonly string[]>> = {
@@ -90,12 +90,32 @@ export function remedyFor(given: Given, key: string, settings: Settings): string
   const line = Object.keys(LINES).find(
     (one) => LINES[one].includes(joined(key)) && isRight(given, settings, one),
   );
-  if (line !== undefined) return `write \`${line}\``;
+  if (line !== undefined) return `write \`${line.replace("to: prod", `to: ${firstCluster(given)}`)}\``;
   const note = Object.keys(NOTES).find((one) => NOTES[one].includes(joined(key)));
   if (note !== undefined) return note;
-  const isTypo = nearest(key, known) !== undefined;
-  const elsewhere = isTypo ? undefined : (deeper(given, key, settings) ?? asPlace(given, key, settings));
-  return elsewhere ?? suggestion(key, known);
+  return (
+    asTypo(given, key, settings) ??
+    deeper(given, key, settings) ??
+    asPlace(given, key, settings) ??
+    listed(known)
+  );
+}
+
+/** The name of the scenario's first cluster, for examples that refer to one. */
+export function firstCluster({ whole: { clusters } }: Given): string {
+  return Object.keys(isMap(clusters) ? clusters : {})[0] ?? "prod";
+}
+
+/** A key with a similar name, preferably one that is not set yet and takes the value. */
+function asTypo(given: Given, key: string, settings: Settings): string | undefined {
+  const similar = Object.keys(settings).filter((word) => nearest(key, [word]) !== undefined);
+  const unset = similar.filter((word) => given.at(word).written === undefined);
+  const valid = unset.filter((word) => given.at(word).accepts(settings[word].type, given.at(key).written));
+  const word = nearest(key, valid) ?? nearest(key, similar);
+  if (word === undefined) return undefined;
+  const question = `did you mean ${JSON.stringify(word)}?`;
+  if (valid.includes(word)) return question;
+  return `${question} ${unset.includes(word) ? `It takes ${settings[word].type.words}` : "It is already set here"}`;
 }
 
 function isRight(given: Given, settings: Settings, line: string): boolean {
@@ -129,7 +149,7 @@ function asChoice(given: Given, key: string, settings: Settings): string | undef
     const right = possible(key).find(
       (one, i) => at.accepts(type, one) && !at.accepts(type, possible("?")[i]),
     );
-    if (right !== undefined) return `write \`${word}: ${shortText(right).replace(/^{(.*): {}}$/, "$1")}\``;
+    if (right !== undefined) return `write \`${word}: ${flowText(right).replace(/^{(.*): {}}$/, "$1")}\``;
   }
   return undefined;
 }
@@ -147,7 +167,7 @@ function deeper(given: Given, key: string, settings: Settings): string | undefin
     const thing = type.each === undefined ? around : around.at(name);
     const line = (value: unknown, besides = {}) => {
       const inside = { [word]: value, ...besides };
-      return `${outer}: ${shortText(type.each === undefined ? inside : { [name]: inside })}`;
+      return `${outer}: ${flowText(type.each === undefined ? inside : { [name]: inside })}`;
     };
     if (isRequired) {
       // What can be said of a cluster hangs on what is said of it already.
@@ -173,14 +193,22 @@ function asPlace(given: Given, key: string, settings: Settings): string | undefi
   const isItself = settings.lasts !== undefined && kindOfName(String(given.path.at(-1))) === kind;
   if (isItself && given.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
   const isPlace = KINDS[kind].isPlace === true;
-  if (isPlace && settings.spread !== undefined && typeof written !== "string")
-    return `write \`spread: ${kind}\``;
-  if (isPlace && settings.in !== undefined)
-    return `write \`in: ${typeof written === "string" ? written : kind}\``;
+  // A number of racks on a domain is what it holds, not where it is.
+  if (isPlace && settings.in !== undefined && (given.path[0] !== "domains" || isName(written))) {
+    const { domains } = given.whole;
+    const declared = Object.entries(isMap(domains) ? domains : {});
+    const isDeclared = declared.some(([name, own]) => (valueAt(own, ["kind"]) ?? kindOfName(name)) === kind);
+    const isOne = isName(written) && (isDeclared || kindOfName(written) === kind);
+    const line = isOne ? `in: ${written}` : `${settings.spread === undefined ? "in" : "spread"}: ${kind}`;
+    if (isDeclared) return `write \`${line}\``;
+    const domain = isOne ? `${written}: {}` : `${kind}: {}`;
+    return `there is no ${kind} yet: declare it with \`domains: {${domain}}\`, and put hosts or domains \`in\` it`;
+  }
   const names = isMap(written) ? Object.keys(written) : [written].flat().filter(isName);
   const isNamed = names.length > 0 && (!isMap(written) || names.every((name) => kindOfName(name) === kind));
   const all = names.map((name) => `${name}: ${kindOfName(name) === kind ? "{}" : `{kind: ${kind}}`}`);
-  const count = typeof written === "number" ? written : (isMap(written) && written.count) || "{}";
+  const number = isMap(written) ? written.count : written;
+  const count = Number.isInteger(number) && Number(number) > 0 ? number : "{}";
   const domains = isNamed ? all.join(", ") : `${kind}: ${count}`;
   return `write \`domains: {${domains}}\`${settings.domains === undefined ? " beside the clusters" : ""}`;
 }
@@ -188,18 +216,26 @@ function asPlace(given: Given, key: string, settings: Settings): string | undefi
 const isName = (written: unknown): written is string =>
   typeof written === "string" && /^[a-z][\w-]*$/i.test(written);
 
+/** Characters of a suggested value; a longer one would be cut off when the message is printed. */
+const LINE_MAX = 250;
+
 /** What was written if it can stand there, perhaps with other words in it; else an example of what can. */
 function fitting(given: Given, type: Type<unknown>, written: unknown): string | undefined {
   // A name that is only an example is that of nothing here.
   const example = /^a (name|place)\b/.test(type.words) ? undefined : exampleOf(type);
   const possible = [written, translated(given, type, written), example && parse(example)];
   const right = possible.find((one) => one !== undefined && given.accepts(type, one));
-  return right === undefined ? undefined : shortText(right);
+  const text = right === undefined ? undefined : flowText(right);
+  return text !== undefined && text.length <= LINE_MAX ? text : undefined;
 }
 
 /** Under the name of what is there by default, or of an example: `5` is `{esx: 5}`. */
-function underName({ facts }: Given, { words }: Type<unknown>, written: unknown): RawMap {
-  const [, example = "NAME"] = /such as \{([\w-]+)/.exec(words) ?? [];
+function underName({ facts, path, whole }: Given, { words }: Type<unknown>, written: unknown): RawMap {
+  const [, typical = "NAME"] = /such as \{([\w-]+)/.exec(words) ?? [];
+  // Instances cannot have the name of hosts of their cluster.
+  const isTaken =
+    path[2] === "instances" && valueAt(whole, [...path.slice(0, 2), "hosts", typical]) !== undefined;
+  const example = isTaken ? `${typical}-vm` : typical;
   const known = isFact(facts) ? [] : Object.keys(facts ?? {});
   return { [known.length === 1 ? known[0] : example]: written };
 }
@@ -245,7 +281,12 @@ export function inMap(given: Given, type: Type<unknown>): string | undefined {
   const keys = Object.keys(settings)
     .filter(takes(given.written))
     .filter((key) => !takes("?")(key));
-  const alike = keys.filter((key) => settings[key].type === settings[keys[0]].type);
+  // `overcommit: 2` is meant for CPU and memory; two times of one thing are different matters.
+  const alike = keys.filter(
+    (key, i) =>
+      i === 0 ||
+      (settings[key].type === settings[keys[0]].type && !settings[key].type.words.startsWith("a time")),
+  );
   const values = Object.fromEntries(alike.map((key) => [key, given.written]));
-  return keys.length === 0 ? undefined : `write ${shortText({ ...values, ...besides })}`;
+  return keys.length === 0 ? undefined : `write ${flowText({ ...values, ...besides })}`;
 }

@@ -7,7 +7,7 @@ import { domain } from "./domains.ts";
 import { Wrong } from "./given.ts";
 import { hours } from "./hours.ts";
 import { money } from "./money.ts";
-import { duration, quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
+import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
 import { TIME_SCHEMA, time } from "./time.ts";
@@ -51,12 +51,12 @@ export const scenario = map({
   include: optional(included, "a scenario in a file beside it, to which this one adds"),
   title: optional(text, "one line for reports"),
   horizon: setting(
-    quantity("duration", { isPositive: true, most: HORIZON_MAX }),
+    quantity("duration", { isPositive: true, most: HORIZON_MAX, usualUnit: "y", isChosen: true }),
     "length of one simulated history",
     fact("1y", "a year, as availability is usually stated"),
   ),
   warmUp: setting(
-    duration,
+    quantity("duration", { isChosen: true }),
     "part at its start that is left out",
     fact("0s", "nothing left out: availability over the horizon"),
   ),

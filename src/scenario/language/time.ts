@@ -18,7 +18,7 @@ import {
 } from "../../kernel/distributions.ts";
 import { unitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { Wrong } from "./given.ts";
+import { succeeds, Wrong } from "./given.ts";
 import { areShares, orUnknown, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
 import { type JsonSchema, keysOf, shortText, shown, type Type, value } from "./type.ts";
 
@@ -34,11 +34,11 @@ const positive = (written: unknown) => parseQuantity(written, "duration", { isPo
 const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> = {
   exponential: (mean) => exponential(positive(mean)),
   weibull: (given) => {
-    const { shape, scale, mean } = shapeOf(given);
+    const { shape, scale, mean } = shapeOf("weibull", given);
     return mean === undefined ? weibull(shape, positive(scale)) : weibullMean(shape, positive(mean));
   },
   gamma: (given) => {
-    const { shape, scale, mean } = shapeOf(given);
+    const { shape, scale, mean } = shapeOf("gamma", given);
     return gamma(shape, mean === undefined ? positive(scale) : positive(mean) / shape);
   },
   empirical: (values) => {
@@ -51,6 +51,11 @@ const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> 
 
 /** A distribution of times, s. */
 export const time: Type<Distribution> = value(WORDS, { $ref: "#/$defs/time" }, parseTime);
+
+/** A time until a failure, for which a bare number is not suggested in seconds. */
+export const lifetime: Type<Distribution> = value(WORDS, time.schema, (written) =>
+  /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseInterval(written)) : parseTime(written),
+);
 
 /** Reads a time as it is written. Throws Wrong with what would be right. */
 function parseTime(written: unknown): Distribution {
@@ -66,19 +71,32 @@ function parseTime(written: unknown): Distribution {
   const named = keys.find((key) => Object.hasOwn(FAMILIES, String(written[key])));
   if (named !== undefined) {
     const { [named]: name, ...parameters } = written;
-    throw new Wrong(`write {${name}: ${shortText(parameters)}}`);
+    const forms = [parameters, ...Object.values(parameters)].map((inner) => ({ [String(name)]: inner }));
+    const valid = forms.find((form) => succeeds(() => parseTime(form)));
+    if (valid !== undefined) throw new Wrong(`write ${shortText(valid)}`);
+    throw noTime(written);
   }
   if (areShares(keys)) return mixture(sharesOf(keys), Object.values(written).map(parseTime));
   if (QUANTILES.some((key) => Object.hasOwn(written, key))) return lognormalOf(written);
   const [family] = keys;
   if (keys.length === 1 && Object.hasOwn(FAMILIES, family)) return FAMILIES[family](written[family]);
-  throw new Wrong(
-    `${shown(written)} of ${keys.join(", ")} is no time; write ${WORDS.slice(8)}, or one of ${Object.keys(FAMILIES).join(", ")}`,
+  throw noTime(written);
+}
+
+function noTime(written: RawMap): Wrong {
+  return new Wrong(
+    `${shown(written)} of ${Object.keys(written).join(", ")} is no time; write ${WORDS.slice(8)}, or one of ${Object.keys(FAMILIES).join(", ")}`,
   );
 }
 
 /** `10m..15m`, `up to 5h`; the unit may stand at the end only: `10..15m`. */
 function rangeOf(from: string, to: string): Distribution {
+  if (/^[\d.]+$/.test(to)) {
+    const withUnit = `${to}${/[a-z]+$/.exec(from)?.[0] ?? "s"}`;
+    // Any other problem of the range is reported first.
+    rangeOf(from, withUnit);
+    throw new Wrong(`${to} has no unit; did you mean ${from}..${withUnit}?`);
+  }
   const unit = /^[\d.]+\s*(\D+)$/.exec(to)?.[1] ?? "";
   const least = parseQuantity(/^[\d.]+$/.test(from) ? `${from}${unit}` : from, "duration");
   const most = parseQuantity(to, "duration");
@@ -107,14 +125,14 @@ function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distributio
   }
 }
 
-function shapeOf(given: unknown): { shape: number; scale: unknown; mean: unknown } {
+function shapeOf(family: string, given: unknown): { shape: number; scale: unknown; mean: unknown } {
   if (isMap(given)) {
     const { shape, scale, mean } = given;
     const isOne = (scale === undefined) !== (mean === undefined);
     if (typeof shape === "number" && shape >= 0.05 && shape <= 1000 && isOne) return { shape, scale, mean };
   }
   throw new Wrong(
-    "write {shape: 3, mean: 40d}, or {shape: 3, scale: 45d}; a shape is 0.05 to 1000 and has no unit",
+    `write {${family}: {shape: 3, mean: 40d}}, or {${family}: {shape: 3, scale: 45d}}; a shape is 0.05 to 1000 and has no unit`,
   );
 }
 

@@ -2,12 +2,13 @@
  * What values of the language can be. A type says how a value is read, what an editor knows of it (JSON Schema) and what the
  * manual calls it; a setting is a key with its type, its meaning and its default. The whole language is made of these.
  */
+import { parseDocument } from "yaml";
 import { insteadOf } from "../../compat/scenario/old-keys.ts";
 import type { Fact } from "../../field-data/fact.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { blankMissing, type Given, type Reader, Wrong } from "./given.ts";
-import { inMap, remedyFor, translated } from "./remedies.ts";
+import { firstCluster, inMap, remedyFor, translated } from "./remedies.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
@@ -154,7 +155,7 @@ function checkNames(given: Given, type: Type<unknown>): void {
   const { written, isTrial } = given;
   const named = isTrial || written === undefined ? undefined : translated(given, type, written);
   if (named !== undefined && !given.accepts(type, written) && given.accepts(type, named))
-    throw new Wrong(`a name is missing: write ${shortText(named)}`);
+    throw new Wrong(`a name is missing: write ${flowText(named)}`);
   if (isMap(written) && typeof written.count === "number")
     throw new Wrong(`a name is missing: ${type.words}`);
 }
@@ -194,27 +195,26 @@ export const flag: Type<boolean> = value("true or false", { type: "boolean" }, (
 
 /** A number without a unit. */
 export function number(least: number, most = 1_000_000): Type<number> {
-  return value(`a number, ${least} or more`, { type: "number", minimum: least, maximum: most }, (written) =>
-    checked(written, least, most, "a number"),
-  );
+  const schema = { type: "number", minimum: least, maximum: most };
+  return value(`a number, ${least} or more`, schema, (written) => checked(written, least, most, false));
 }
 
 /** A whole number. */
 export function count(least = 1, most = 1_000_000): Type<number> {
   const words = `a whole number, ${least} or more`;
-  return value(words, { type: "integer", minimum: least, maximum: most }, (written) => {
-    const number = checked(written, least, most, "a whole number");
-    if (Number.isInteger(number)) return number;
-    throw new Wrong(`${number} is not a whole number`);
-  });
+  return value(words, { type: "integer", minimum: least, maximum: most }, (written) =>
+    checked(written, least, most, true),
+  );
 }
 
-function checked(written: unknown, least: number, most: number, words: string): number {
-  if (typeof written === "string" && Number(written) > 0) throw new Wrong(`write ${written} without quotes`);
+function checked(written: unknown, least: number, most: number, isWhole: boolean): number {
+  if (typeof written === "string" && Number(written) > 0)
+    throw new Wrong(`write ${checked(Number(written), least, most, isWhole)} without quotes`);
   if (typeof written !== "number" || Number.isNaN(written))
-    throw new Wrong(`${shown(written)} is not ${words}`);
+    throw new Wrong(`${shown(written)} is not ${isWhole ? "a whole number" : "a number"}`);
   if (written < least) throw new Wrong(`${written} is too small: at least ${least}`);
   if (written > most) throw new Wrong(`${written} is too large: at most ${most.toLocaleString("en-US")}`);
+  if (isWhole && !Number.isInteger(written)) throw new Wrong(`${written} is not a whole number`);
   return written;
 }
 
@@ -248,18 +248,26 @@ function checkMap({ written }: Given, words: string): void {
 function reportUnknown(given: Given, settings: Settings): void {
   for (const [key, value] of Object.entries((given.written as object | undefined) ?? {})) {
     if (Object.hasOwn(settings, key)) continue;
-    const old = oldKey(key, value, settings);
+    const old = oldKey(given, key, value, settings);
     const remedy = () => (given.wantsRemedy ? `; ${remedyFor(given, key, settings)}` : "");
-    const message = old ?? blankMissing([key]) ?? `unknown key${remedy()}`;
-    given.report(message, [key], true, old !== undefined);
+    const blank = Object.hasOwn(settings, key.split(":")[0]) ? blankMissing([key]) : undefined;
+    given.report(old ?? blank ?? `unknown key${remedy()}`, [key], true, old !== undefined);
   }
 }
 
 /** What a key of 0.1.0 is called now, where that can be written. */
-function oldKey(key: string, value: unknown, settings: Settings): string | undefined {
-  const message = insteadOf(key, value);
-  const [, word] = /^write `(\w+)(?!.*beside)/.exec(message ?? "") ?? [];
-  return word === undefined || Object.hasOwn(settings, word) ? message : undefined;
+function oldKey(given: Given, key: string, value: unknown, settings: Settings): string | undefined {
+  const message = insteadOf(key, value, firstCluster(given));
+  const [, word, text] =
+    /^write (?:its name alone: )?`(\w+)(?:: (.*?))?`(?!.*beside)/.exec(message ?? "") ?? [];
+  if (word === undefined) return message;
+  if (!Object.hasOwn(settings, word)) return undefined;
+  const { type } = settings[word];
+  if (!given.wantsRemedy) return message;
+  const line = text === undefined ? undefined : parseDocument(text);
+  const isValid =
+    !line?.errors.length && given.at(word).accepts(type, line === undefined ? value : line.toJS());
+  return isValid ? message : `this key is now \`${word}\`, which takes ${type.words}`;
 }
 
 /** Why a text cannot be a name, or undefined. '/' and '|' separate names in the keys of random streams and tables. */
@@ -278,6 +286,18 @@ export function shown(written: unknown): string {
   if (isMap(written)) return "a map";
   const text = typeof written === "string" ? JSON.stringify(written) : String(written);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
+}
+
+/** A value on one line that YAML reads back as the same value, for a suggestion. */
+export function flowText(written: unknown): string {
+  if (Array.isArray(written)) return `[${written.map(flowText).join(", ")}]`;
+  if (isMap(written)) {
+    const pairs = Object.entries(written).map(([key, value]) => `${flowText(key)}: ${flowText(value)}`);
+    return `{${pairs.join(", ")}}`;
+  }
+  if (typeof written !== "string") return String(written);
+  const isPlain = /^\w([^,[\]{}#:\p{Cc}]|:\w)*$/u.test(written) && parseDocument(written).toJS() === written;
+  return isPlain ? written : JSON.stringify(written);
 }
 
 /** A value on one line, as it is written in a scenario. */

@@ -1,0 +1,72 @@
+/** Finds the texts in the source that suggest something to write, so that a new one cannot go untested. */
+import { readdirSync, readFileSync } from "node:fs";
+import { parseAst } from "vitest/node";
+
+/** As built, because the parser reads JavaScript. */
+const FOLDERS = ["scenario/language", "scenario/compile", "warnings"];
+const FILES = ["compat/scenario/old-keys.js", "text/units.js", "text/nearest.js"];
+
+/** An instruction, a question about what was meant, a list of choices, or a piece of YAML. */
+const SUGGESTS =
+  /\b(write|did you mean|known here|name one|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
+
+/** Calls whose texts describe keys and defaults for the manual. */
+const DESCRIBES = /^(optional|required|setting|fact|assumed|named)$/;
+
+interface Node {
+  readonly type?: string;
+  readonly value?: unknown;
+  readonly callee?: { readonly name?: string; readonly property?: { readonly name?: string } };
+  readonly key?: { readonly name?: string };
+  readonly id?: { readonly name?: string };
+  readonly arguments?: readonly Node[];
+  readonly expressions?: readonly Node[];
+  readonly quasis?: readonly { readonly value: { readonly cooked: string } }[];
+}
+
+export interface Source {
+  readonly file: string;
+  /** The fixed parts of the text, between which values are inserted. */
+  readonly parts: readonly string[];
+}
+
+function partsOf({ type, value, quasis }: Node): string[] {
+  if (type === "Literal" && typeof value === "string") return [value];
+  return quasis?.map((part) => part.value.cooked) ?? [];
+}
+
+function suggestionsIn(node: Node): string[][] {
+  const called = node.callee?.name ?? node.callee?.property?.name ?? "";
+  if (DESCRIBES.test(called) || /^(words|description)$/.test((node.key ?? node.id)?.name ?? "")) return [];
+  const parts = partsOf(node);
+  const listsNames = node.expressions?.some(({ callee }) => /^(suggestion|listed)$/.test(callee?.name ?? ""));
+  const kind = called === "reportUnknown" ? partsOf(node.arguments?.[1] ?? {}) : [];
+  const inner = Object.values(node).filter((child) => typeof child === "object" && child !== null);
+  return [
+    ...(listsNames || SUGGESTS.test(parts.join("x")) ? [parts] : []),
+    ...(kind.length > 0 ? [["there is no ", ...kind]] : []),
+    ...inner.flatMap(suggestionsIn),
+  ];
+}
+
+export function sourcesOfSuggestions(): Source[] {
+  const inFolders = FOLDERS.flatMap((folder) =>
+    readdirSync(`src/${folder}`).map((file) => `${folder}/${file.replace(/\.ts$/, ".js")}`),
+  );
+  return [...inFolders, ...FILES].flatMap((file) =>
+    suggestionsIn(parseAst(readFileSync(`dist/src/${file}`, "utf8")) as Node).map((parts) => ({
+      file,
+      parts,
+    })),
+  );
+}
+
+/** Whether a message has the fixed parts of a text in their order. */
+export function isFrom(message: string, { parts }: Source): boolean {
+  let from = 0;
+  return parts.every((part) => {
+    const at = message.indexOf(part, from);
+    from = at + part.length;
+    return at >= 0;
+  });
+}
