@@ -7,9 +7,15 @@ export {
   parseScenario,
   type ScenarioValue,
 } from "./api/scenario.ts";
-export type { Difference } from "./experiment/compare/comparison.ts";
+export type {
+  Difference,
+  MetricRow,
+  Result,
+  RunResult,
+  ServiceEstimates,
+  ServiceResult,
+} from "./compat/api/index.ts";
 export type { Progress } from "./experiment/replicate/progress.ts";
-export type { Result, ServiceResult } from "./experiment/result/result.ts";
 export type { Conclusion } from "./report/conclusion.ts";
 export { ResultsError } from "./results/results-error.ts";
 export { type Problem, ScenarioError } from "./scenario/index.ts";

@@ -1,13 +1,19 @@
 /** Runs and comparisons for programs. */
 import { availableParallelism } from "node:os";
+import {
+  compatibleComparison,
+  compatibleResult,
+  type Difference,
+  legacyDefaults,
+  type Result,
+} from "../compat/api/index.ts";
 import { compareExperiment } from "../experiment/compare/compare.ts";
-import type { Difference } from "../experiment/compare/comparison.ts";
 import type { Progress } from "../experiment/replicate/progress.ts";
-import type { Result } from "../experiment/result/result.ts";
 import type { Method } from "../experiment/run/method.ts";
 import type { RunOptions as ExperimentOptions } from "../experiment/run/options.ts";
 import { KNOWN_WELL } from "../experiment/run/precision.ts";
 import { runExperiment } from "../experiment/run/run.ts";
+import type { Model } from "../model/model.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/conclusion.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
@@ -49,8 +55,8 @@ export interface Comparison {
 export async function run(scenario: LoadedScenario, options: RunOptions = {}): Promise<Result> {
   checkScenario(scenario);
   const { scenario: source, model } = scenario.compiled();
-  const { result } = await runExperiment(source, model, experimentOptions(options));
-  return result;
+  const { result } = await runExperiment(source, model, experimentOptions(options, [model]));
+  return compatibleResult(result, model);
 }
 
 /**
@@ -63,11 +69,17 @@ export async function compare(
 ): Promise<Comparison> {
   const variants = "name" in scenarios ? withVariants(scenarios) : scenarios;
   checkVariants(variants);
+  const compiled = variants.map((variant) => variant.compiled());
+  const models = compiled.map(({ model }) => model);
   const { runs, differences, interrupted } = await compareExperiment(
-    variants.map((variant) => variant.compiled()),
-    experimentOptions(options),
+    compiled,
+    experimentOptions(options, models),
   );
-  return { runs, differences, conclusions: conclusionsOfRuns(runs, differences), interrupted };
+  return {
+    ...compatibleComparison(runs, differences, models),
+    conclusions: conclusionsOfRuns(runs, differences),
+    interrupted,
+  };
 }
 
 function withVariants(scenario: LoadedScenario): LoadedScenario[] {
@@ -86,10 +98,17 @@ function checkVariants(variants: readonly LoadedScenario[]): void {
 }
 
 /** The options with everything that was not told; RangeError for what cannot be. */
-function experimentOptions(options: RunOptions): ExperimentOptions {
+function experimentOptions(options: RunOptions, models: readonly Model[]): ExperimentOptions {
   checkNames(options);
   const { precision, confidence = 0.95, workers = availableParallelism(), seed = "1" } = options;
-  const { replications, method = "forced", folder, signal, onProgress } = options;
+  const defaults = legacyDefaults(models);
+  const {
+    replications = defaults.replications,
+    method = defaults.method ?? "forced",
+    folder,
+    signal,
+    onProgress,
+  } = options;
   if (replications !== undefined) checkWhole("replications", replications);
   checkWhole("workers", workers);
   if (!(confidence > 0 && confidence < 1)) {

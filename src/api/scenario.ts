@@ -1,4 +1,5 @@
 /** Scenarios for programs: loaded, changed by path, and ready to run. */
+import { DEFAULT_REPLICATIONS, withSystemError } from "../compat/api/index.ts";
 import { type RunScenario, runScenario } from "../experiment/run/scenario.ts";
 import type { Model } from "../model/model.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
@@ -40,6 +41,11 @@ export class LoadedScenario {
     return this.#model.title;
   }
 
+  /** @deprecated The `replications` of a 0.1.0 file, or 200. Use the option `replications` of `run` and `compare`. */
+  get replications(): number {
+    return this.#model.legacy?.replications ?? DEFAULT_REPLICATIONS;
+  }
+
   /** Names of its services, in their order. */
   get services(): readonly string[] {
     return this.#model.services.map(({ name }) => name);
@@ -78,10 +84,10 @@ export class LoadedScenario {
 
 /**
  * Reads a scenario file and checks all of it. Throws a ScenarioError, whose message names file, line and column of
- * everything that is wrong, or why the file cannot be read.
+ * everything that is wrong, or why the file cannot be read; in that case it also has the system's `code`, such as ENOENT.
  */
 export function loadScenario(path: string, changes: Changes = {}): LoadedScenario {
-  return new LoadedScenario(scenarioText(path), path, changes);
+  return new LoadedScenario(withSystemError(path, scenarioText), path, changes);
 }
 
 /** The same for a text; `fileName` is for messages, and files it names are looked for beside it. */

@@ -1,5 +1,6 @@
 /** What is estimated from the record of a run. */
 
+import { withRecord } from "../../compat/api/records.ts";
 import type { Promised } from "../../model/services.ts";
 import { NO_DOUBT } from "../../statistics/doubt/doubt.ts";
 import type { Interval } from "../../statistics/interval.ts";
@@ -29,7 +30,7 @@ export function estimate(record: ExperimentRecord, confidence: number): Estimate
     return { services: [], sets: [], risks: [], platform: {}, rules: [], cost: {} };
   const { model, doubt } = record;
   const services = unavailabilitiesOf(record, confidence).map((unavailability, service) =>
-    serviceResult(service, record, unavailability, confidence),
+    withRecord(record.services[service], serviceResult(service, record, unavailability, confidence)),
   );
   const { list: rules = [], observed = 0 } = model.rules ?? {};
   return {

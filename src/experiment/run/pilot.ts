@@ -9,9 +9,8 @@ import type { Interval } from "../../statistics/interval.ts";
 import { nextPilotSize, pilotIsEnough } from "../../statistics/pilot.ts";
 import { replicationsNeeded } from "../../statistics/replications-needed.ts";
 import { ExperimentRecord, type RecordedModel } from "../record/record.ts";
-import type { ServiceRecord } from "../record/service-record.ts";
 import { type ReplicateOptions, replicate } from "../replicate/replicate.ts";
-import { type Plan, type PrecisionGoal, precisionOf, type ServicePlan } from "./precision.ts";
+import { type Plan, type PrecisionGoal, precisionOf, type ServicePlan, serviceGoals } from "./precision.ts";
 
 /** Number of the first pilot replication; a run has fewer replications than this. */
 export const PILOT_FIRST = 1_000_000_000;
@@ -58,9 +57,10 @@ export async function planReplications(
     );
     if (options.signal?.aborted) return undefined;
     const planned = plan(record, goal, confidence);
-    const isEnough = (service: ServiceRecord) =>
-      pilotIsEnough(service.downtimeShares.values(), planned.replications);
-    if (record.services.every(isEnough)) return planned;
+    const isEnough = serviceGoals(goal, record.services.length).every(({ index }) =>
+      pilotIsEnough(record.services[index].downtimeShares.values(), planned.replications),
+    );
+    if (isEnough) return planned;
   }
   return plan(record, goal, confidence);
 }
@@ -77,13 +77,13 @@ function firstStage(pilot: ExperimentRecord, goal: PrecisionGoal, confidence: nu
  */
 export function replanned(former: Plan, shares: readonly Interval[]): Plan {
   if (former.goal === undefined) return former;
-  const { precision, maximum } = former.goal;
+  const { maximum } = former.goal;
   const done = former.replications;
-  const needed = shares.map((own) => {
-    const reached = precisionOf(own) ?? Infinity;
+  const needed = serviceGoals(former.goal, shares.length).map(({ index, precision }) => {
+    const reached = precisionOf(shares[index]) ?? Infinity;
     return Math.ceil(done * (reached / (reached > precision ? AIM * precision : precision)) ** 2);
   });
-  const services = former.services.map(({ service }, i): ServicePlan => {
+  const services = former.services.map(({ service, precision }, i): ServicePlan => {
     return {
       service,
       precision,
@@ -97,10 +97,10 @@ export function replanned(former: Plan, shares: readonly Interval[]): Plan {
 
 /** As many as the service that needs most; the most allowed when that is not enough or cannot be told. */
 function plan(record: ExperimentRecord, goal: PrecisionGoal, confidence: number, pilotLeast?: number): Plan {
-  const { precision, maximum } = goal;
-  const services = record.services.map(({ downtimeShares }, service): ServicePlan => {
-    const { name } = record.model.services[service];
-    const pilot = downtimeShares.values();
+  const { maximum } = goal;
+  const services = serviceGoals(goal, record.services.length).map(({ index, precision }): ServicePlan => {
+    const { name } = record.model.services[index];
+    const pilot = record.services[index].downtimeShares.values();
     if (!pilotIsEnough(pilot, 0, pilotLeast)) return { service: name, precision };
     const { replications, capped } = replicationsNeeded(pilot, precision, confidence, { maximum });
     return capped ? { service: name, precision } : { service: name, precision, replications };

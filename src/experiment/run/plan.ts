@@ -1,4 +1,5 @@
 /** How many replications a run begins with. */
+import { legacyGoal } from "../../compat/api/run-defaults.ts";
 import type { Model } from "../../model/model.ts";
 import { HALVES } from "../../statistics/doubt/worlds.ts";
 import { HISTORIES } from "../histories.ts";
@@ -21,7 +22,7 @@ export async function planOf(
   if (typeof goal === "number") return { replications: goal, pilotReplications: 0, services: [] };
   if (model.unknowns !== undefined) return throughAllWorlds(goal, model);
   const started = performance.now();
-  return planReplications(simulated.runner, recordedModel(model), seed, goal, confidence, {
+  return planReplications(simulated.runner, recordedModel(model), seed, legacyGoal(goal, model), confidence, {
     pilot: simulated.pilot,
     batchSize,
     signal,

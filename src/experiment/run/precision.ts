@@ -6,6 +6,8 @@ import type { ServiceEstimates } from "../result/result.ts";
 export interface PrecisionGoal {
   /** Of all services: 0.05 for ±5 %. */
   readonly precision: number;
+  /** Replaces `precision`: one for each service, undefined for a service that does not affect the size of the run. */
+  readonly byService?: readonly (number | undefined)[];
   /** Most replications to run; a quarter of it is the most a pilot may take. */
   readonly maximum: number;
   /** Most to simulate, in events of a small site, if that is less: the precision is then reached as nearly as these allow. */
@@ -14,6 +16,15 @@ export interface PrecisionGoal {
 
 /** Unless somebody says how many or how exactly: some ten seconds on two cores as a rule, half a minute at most. */
 export const KNOWN_WELL = { precision: 0.05, maximum: 20_000, events: 20_000_000 } satisfies PrecisionGoal;
+
+/** The services that a goal applies to, by their index among `count` services, each with its precision. */
+export function serviceGoals(
+  { precision: common, byService }: PrecisionGoal,
+  count: number,
+): { index: number; precision: number }[] {
+  const precisions = byService ?? Array.from({ length: count }, () => common);
+  return precisions.flatMap((precision, index) => (precision === undefined ? [] : { index, precision }));
+}
 
 /** What a service asks for, and what that takes by what was seen last. */
 export interface ServicePlan {

@@ -1,0 +1,95 @@
+/**
+ * Adds the fields of 0.1.0 to what `run` and `compare` return.
+ *
+ * They are enumerable only if the scenario is written in the language of 0.1.0, as the scenarios of every program of that
+ * release are. Such a program finds them in a spread and in `JSON.stringify`, and a later program sees no additional keys.
+ */
+import type { Difference as DifferenceRow } from "../../experiment/compare/comparison.ts";
+import { costsPerSecond } from "../../experiment/metrics/cost.ts";
+import type { ServiceRecord } from "../../experiment/record/service-record.ts";
+import { metricRows } from "../../experiment/result/metric-rows.ts";
+import type { Result as CurrentResult } from "../../experiment/result/result.ts";
+import type { Model } from "../../model/model.ts";
+import { recordOf, releaseRecords } from "./records.ts";
+import { objectiveFields, serviceFields } from "./service.ts";
+import type { Difference, LegacyResultFields, MetricRow, Result } from "./types.ts";
+
+export function compatibleResult(result: CurrentResult, { legacy }: Model): Result {
+  const enumerable = legacy !== undefined;
+  for (const service of result.services) {
+    const record = recordOf(service);
+    if (service.objective) addFields(service.objective, objectiveFields(service, record), enumerable);
+    addFields(service, serviceFields(service, record), enumerable);
+  }
+  releaseRecords(result.services);
+  return addFields(result, resultFields(result), enumerable) as Result;
+}
+
+/** `models` are in the order of the runs. */
+export function compatibleComparison(
+  runs: readonly CurrentResult[],
+  rows: readonly DifferenceRow[],
+  models: readonly Model[],
+): { runs: Result[]; differences: Difference[] } {
+  const enumerable = models.some(({ legacy }) => legacy !== undefined);
+  const differences = rows.map((row) => {
+    const { estimate, lower, upper, confidence, replications, method } = row;
+    const [first, second] = [row.than, row.variant].map((name) => {
+      const index = models.findIndex((model) => model.name === name);
+      return comparedValues(row, runs[index], models[index]).subarray(0, replications);
+    });
+    const fields = {
+      value: { estimate, lower, upper, confidence, observations: replications, method },
+      varianceSaved: row.variance_saved,
+      replicationsNeeded: Number.isNaN(row.replications_needed) ? undefined : row.replications_needed,
+      differing: first.filter((value, i) => value !== second[i]).length,
+    };
+    return addFields(row, fields, enumerable);
+  });
+  return { runs: runs.map((result, i) => compatibleResult(result, models[i])), differences };
+}
+
+/** The values of one variant that a difference compares, by replication. */
+function comparedValues(
+  { metric, service }: DifferenceRow,
+  { services }: CurrentResult,
+  { cost }: Model,
+): Float64Array {
+  const records: ServiceRecord[] = services.map(recordOf);
+  if (metric === "cost_in_all") return costsPerSecond(records, cost?.downtime ?? []);
+  const { downtimeShares, outageCounts, observed } =
+    records[services.findIndex(({ name }) => name === service)];
+  return metric === "downtime_per_year"
+    ? downtimeShares.values()
+    : outageCounts.values().map((count) => count / observed);
+}
+
+function resultFields(result: CurrentResult): LegacyResultFields {
+  const { scenario, seed, replications, interrupted, warnings, cost } = result.run;
+  const rows = replications.finished === 0 ? [] : metricRows(result, { name: scenario.name, cost });
+  const metrics = rows.map(
+    (row): MetricRow => ({
+      ...row,
+      estimate: finiteOrNull(row.estimate),
+      lower: finiteOrNull(row.lower),
+      upper: finiteOrNull(row.upper),
+      confidence: finiteOrNull(row.confidence),
+    }),
+  );
+  return { name: scenario.name, seed, replications: replications.finished, interrupted, metrics, warnings };
+}
+
+function finiteOrNull(value: number): number | null {
+  return Number.isFinite(value) ? value : null;
+}
+
+/** Changes the target, so that a service stays the same object in `services` and in `sets`. */
+function addFields<Target extends object, Fields extends object>(
+  target: Target,
+  fields: Fields,
+  enumerable: boolean,
+): Target & Fields {
+  for (const [name, value] of Object.entries(fields))
+    Object.defineProperty(target, name, { value, enumerable, writable: true, configurable: true });
+  return target as Target & Fields;
+}

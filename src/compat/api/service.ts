@@ -1,0 +1,106 @@
+/** The fields that 0.1.0 gave for a service and its objective, from the current metrics. */
+import type { ValueFor } from "../../experiment/metrics/metric.ts";
+import type { ServiceRecord } from "../../experiment/record/service-record.ts";
+import type { ServiceResult } from "../../experiment/result/result.ts";
+import { type Interval, scaleInterval } from "../../statistics/interval.ts";
+import { complementInterval } from "../../statistics/nines.ts";
+import { countNonZero } from "../../statistics/pilot.ts";
+import { YEAR } from "../../text/units.ts";
+import type {
+  DowntimeShare,
+  LegacyObjectiveFields,
+  LegacyServiceFields,
+  OutageDurations,
+  YearlyEstimates,
+} from "./types.ts";
+
+type Metrics = ServiceResult["metrics"];
+
+export function serviceFields(
+  { metrics, shares }: ServiceResult,
+  record: ServiceRecord,
+): LegacyServiceFields {
+  const { availability, nines, downtime_per_year: downtime } = metrics;
+  return {
+    replications: record.replications,
+    replicationsWithOutages: countNonZero(record.outageCounts.values()),
+    // One minus the availability would lose the digits of a small value.
+    unavailability: scaleInterval(downtime, 1 / YEAR),
+    availability,
+    nines: downtime.estimate === 0 ? { ...nines, estimate: Number.POSITIVE_INFINITY } : nines,
+    downtimePerYear: downtime,
+    outagesPerYear: metrics.outages_per_year,
+    outages: outagesOf(metrics, record),
+    years: yearsOf(metrics, record),
+    causes: shares.downtime_share.map(shareOf),
+    levels: shares.downtime_share_level.map(shareOf),
+    phases: shares.downtime_share_phase.map(shareOf),
+  };
+}
+
+function shareOf({ of, value }: ValueFor): DowntimeShare {
+  return { name: of, share: value };
+}
+
+function outagesOf(metrics: Metrics, record: ServiceRecord): OutageDurations | undefined {
+  const { outage_duration_mean: mean, outage_duration_median: median, outage_duration_p95: p95 } = metrics;
+  if (mean === undefined || median === undefined || p95 === undefined) return undefined;
+  const { length: count, replications } = record.outages;
+  // 0.1.0 counted the observations that enter each estimate, where the current metrics count all replications.
+  return {
+    count,
+    replications,
+    mean: { ...mean, observations: countNonZero(record.outageCounts.values()) },
+    median: { ...median, observations: count },
+    p95: { ...p95, observations: count },
+    longest: record.longest,
+    longestCensored: record.longestCensored,
+  };
+}
+
+const PICKED_YEARS = ["median_year", "worst_year_in_10", "worst_year_in_100"] as const;
+
+function yearsOf(metrics: Metrics, { yearly }: ServiceRecord): YearlyEstimates | undefined {
+  const withoutOutage = metrics.share_of_years_without_outage;
+  if (withoutOutage === undefined) return undefined;
+  const picked = PICKED_YEARS.flatMap((name) => {
+    const availability = metrics[`availability_${name}`];
+    if (availability === undefined) return [];
+    const downtime = scaleInterval(complementInterval(availability), YEAR);
+    // A metric without a finite bound has no confidence.
+    return { name, downtime: { ...downtime, confidence: metrics.availability.confidence } };
+  });
+  const { years, replications } = yearly;
+  return { years: years * replications, replications, picked, withoutOutage };
+}
+
+/** The service must have an objective. */
+export function objectiveFields({ metrics }: ServiceResult, record: ServiceRecord): LegacyObjectiveFields {
+  const {
+    chance_of_meeting_objective: chance = unknownShare(metrics.availability),
+    error_budget_left_share: leftShare,
+    replications_to_decide: toDecide,
+  } = metrics;
+  return {
+    chance: {
+      of: record.yearly.years > 0 ? "year" : "history",
+      value: { ...chance, method: chance.method.replace(/^share of [^;]*; /, "") },
+    },
+    budget: {
+      allowed: metrics.error_budget!.estimate,
+      left: metrics.error_budget_left!,
+      ...(leftShare && { leftShare }),
+    },
+    // The metric is NaN both when one replication is too few to tell and when no number would decide.
+    ...(toDecide && {
+      replicationsToDecide:
+        Number.isNaN(toDecide.estimate) && record.replications > 1
+          ? Number.POSITIVE_INFINITY
+          : toDecide.estimate,
+    }),
+  };
+}
+
+function unknownShare({ confidence }: Interval): Interval {
+  return { estimate: Number.NaN, lower: 0, upper: 1, confidence, observations: 0, method: "not estimated" };
+}
