@@ -42,8 +42,8 @@ are measured by. Ctrl-C keeps what is finished. Exit codes: 0 done, 2 wrong
 input, 99 no variant meets its objectives, 130 interrupted.`;
 
 async function compare(files: string[], options: RunArguments): Promise<void> {
-  checkRunOptions(options);
   const variants = await readVariants(files, options);
+  checkRunOptions(options, [variants.map(({ model }) => model)]);
   if (options.part !== undefined) return doPartOfRuns(variants, options.part, options);
   return answerComparison(variants, options.out ?? defaultFolder(variants, files, options), options);
 }
@@ -58,7 +58,10 @@ export async function answerComparison(
   const { compareExperiment, hasResults } = await import("../experiment/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     compareExperiment(variants, {
-      ...runOptionsOf(options),
+      ...runOptionsOf(
+        options,
+        variants.map(({ model }) => model),
+      ),
       folder,
       signal: interrupt.signal,
       onProgress: (now, i) => show(now, `${variants[i].model.name} (${i + 1} of ${variants.length}): `),
@@ -111,9 +114,10 @@ function defaultFolder(
   files: readonly string[],
   { seed, variant }: RunArguments,
 ): string {
-  const names = variants.map(({ model }) => model.name);
+  const models = variants.map(({ model }) => model);
+  const names = models.map(({ name }) => name);
   const name = files.length > 1 || variant !== undefined ? names.join("-vs-") : `${names[0]}-variants`;
-  return ownFolder(`${name}-${seed}`, files, variant);
+  return ownFolder(`${name}-${seed}`, files, variant, models);
 }
 
 async function printed(

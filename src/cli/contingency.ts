@@ -90,7 +90,7 @@ async function contingency(file: string, options: ContingencyArguments): Promise
       `${formatCount(sets)} sets of ${formatCount(candidates.length)} parts are too many: at most ${formatCount(SETS_MAX)}; give a smaller --size, or fewer kinds of parts with --of`,
     );
   }
-  const folder = options.out ?? ownFolder(`${model.name}-contingency`, [file], options.variant);
+  const folder = options.out ?? ownFolder(`${model.name}-contingency`, [file], options.variant, [model]);
   const interrupt = onInterrupt();
   const outcome = await withProgress(options.quiet, (show) =>
     runContingency(scenario, model, {

@@ -1,5 +1,6 @@
 /** `quorate field-data`: the field data there are, and what one of them says and gives. */
 import type { Command } from "commander";
+import { legacyJson } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { UsageError } from "../usage-error.ts";
@@ -22,6 +23,7 @@ In a scenario, for hosts, or for domains of a kind the data has:
 async function fieldData(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { FIELD_DATA } = await import("../field-data/index.ts");
   const { fieldDataSummary, fieldDataText } = await import("../report/terminal/field-data.ts");
+  const { withLevelNames, withLevels } = await legacyJson();
   const look = appearanceOf(process.stdout);
   if (name === undefined) {
     const list = FIELD_DATA.map((data) => ({
@@ -30,7 +32,7 @@ async function fieldData(name: string | undefined, { json = false }: { json?: bo
       kinds: Object.keys(data.kinds),
     }));
     const text = FIELD_DATA.flatMap((data) => fieldDataSummary(data, look)).join("\n");
-    process.stdout.write(json ? jsonText({ version: 1, fieldData: list }) : `${text}\n`);
+    process.stdout.write(json ? jsonText({ version: 1, fieldData: list.map(withLevelNames) }) : `${text}\n`);
     return;
   }
   const data = FIELD_DATA.find((known) => known.name === name);
@@ -40,6 +42,6 @@ async function fieldData(name: string | undefined, { json = false }: { json?: bo
     throw new UsageError(`there is no field data ${JSON.stringify(name)}; ${suggestion(name, names)}`);
   }
   process.stdout.write(
-    json ? jsonText({ version: 1, ...data }) : `${fieldDataText(data, look).join("\n")}\n`,
+    json ? jsonText({ version: 1, ...withLevels(data) }) : `${fieldDataText(data, look).join("\n")}\n`,
   );
 }

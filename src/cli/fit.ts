@@ -1,5 +1,6 @@
 /** `quorate fit`: lifetime and repair-time distributions from a log of failures. */
 import { type Command, Option } from "commander";
+import { legacyJson } from "../compat/cli/index.ts";
 import type { GivenColumns } from "../fit/columns.ts";
 import type { Reading } from "../fit/observed.ts";
 import { formatCount } from "../format/format.ts";
@@ -75,7 +76,8 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   if (options.json) {
     const { fitJson } = await import("../report/json/fit.ts");
     const result = fitJson(file, seed, confidence, reading, analyses);
-    process.stdout.write(jsonText(result));
+    const { withLegacyFitFields } = await legacyJson();
+    process.stdout.write(jsonText(withLegacyFitFields(result, options)));
     return;
   }
   const { fitReport } = await import("../report/terminal/fit/fit.ts");

@@ -1,5 +1,6 @@
 /** `quorate platforms`: the platforms there are; what one of them does, what can be chosen and tuned of it, and why. */
 import type { Command } from "commander";
+import { legacyJson } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { UsageError } from "../usage-error.ts";
@@ -21,6 +22,7 @@ What is chosen or tuned stands at a cluster:
 
 async function platforms(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { PLATFORMS } = await import("../platforms/index.ts");
+  const { withMethods, withSettings } = await legacyJson();
   const look = appearanceOf(process.stdout);
   if (name === undefined) {
     const list = PLATFORMS.map(({ name: known, title, recovery }) => ({
@@ -30,7 +32,9 @@ async function platforms(name: string | undefined, { json = false }: { json?: bo
     }));
     const width = Math.max(...PLATFORMS.map((known) => known.name.length));
     const lines = list.map((one) => `${look.colors.bold(one.name.padEnd(width))}  ${one.title}`);
-    process.stdout.write(json ? jsonText({ version: 1, platforms: list }) : `${lines.join("\n")}\n`);
+    process.stdout.write(
+      json ? jsonText({ version: 1, platforms: list.map(withMethods) }) : `${lines.join("\n")}\n`,
+    );
     return;
   }
   const platform = PLATFORMS.find((known) => known.name === name);
@@ -41,6 +45,8 @@ async function platforms(name: string | undefined, { json = false }: { json?: bo
   }
   const { platformText } = await import("../report/terminal/platform.ts");
   process.stdout.write(
-    json ? jsonText({ version: 1, ...platform }) : `${platformText(platform, look).join("\n")}\n`,
+    json
+      ? jsonText({ version: 1, ...withSettings(platform) })
+      : `${platformText(platform, look).join("\n")}\n`,
   );
 }

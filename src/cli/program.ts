@@ -1,5 +1,6 @@
 /** The program: commands, and what becomes of their errors. */
 import { Command, CommanderError } from "commander";
+import { withLegacyCommands } from "../compat/cli/index.ts";
 import { version } from "../version.ts";
 import { addExamples } from "./examples.ts";
 import { guardOutput } from "./running/guard-output.ts";
@@ -77,7 +78,7 @@ export async function runProgram(words: readonly string[]): Promise<void> {
   guardOutput(process.stdout, process.stderr);
   try {
     const program = await createProgram();
-    await program.parseAsync(words, { from: "user" });
+    await withLegacyCommands(program, () => program.parseAsync(words, { from: "user" }));
   } catch (error) {
     process.exitCode = failure(error);
   }

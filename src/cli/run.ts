@@ -50,11 +50,14 @@ interface Planned extends ReadScenario {
 }
 
 async function run(files: string[], options: RunArguments): Promise<void> {
-  checkRunOptions(options);
   const { part } = options;
   if (part !== undefined && files.length > 1)
     throw new UsageError("--part is of one scenario; several go with quorate compare");
   const scenarios = await readScenarios(files, overridesOf(options), { variant: options.variant });
+  checkRunOptions(
+    options,
+    scenarios.map(({ model }) => [model]),
+  );
   return part === undefined
     ? answerRuns(await plan(scenarios, files, options), options)
     : doPartOfRuns(scenarios, part, options);
@@ -90,7 +93,7 @@ async function runAll(
     const { scenario, model, folder } = one;
     const label = planned.length === 1 ? "" : `${model.name} (${i + 1} of ${planned.length}): `;
     const outcome = await runExperiment(scenario, model, {
-      ...runOptionsOf(options),
+      ...runOptionsOf(options, [model]),
       folder,
       signal,
       onProgress: (now) => show(now, label),
@@ -120,7 +123,7 @@ async function plan(
   const planned = scenarios.map((one, i) => {
     const { name } = one.model;
     const told = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
-    return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant) };
+    return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant, [one.model]) };
   });
   const { createRunFolder } = await import("../results/folder/output.ts");
   for (const { folder } of planned) createRunFolder(folder);

@@ -1,6 +1,7 @@
 /** `quorate sweep`: many designs of one scenario, which of their parameters matter, and which design to take. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
+import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import type { Share } from "../experiment/parts/job.ts";
 import type { SweepAsked } from "../experiment/parts/request.ts";
 import type { Progress } from "../experiment/replicate/progress.ts";
@@ -33,7 +34,7 @@ interface SweepArguments {
   readonly select?: boolean;
   readonly indifference?: number;
   readonly replications?: number;
-  readonly method: Method;
+  readonly method?: Method;
   readonly confidence: number;
   readonly horizon?: string;
   readonly seed: string;
@@ -92,15 +93,17 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
   const { scenarioText } = await import("../scenario/readable.ts");
+  const { compile } = await import("../scenario/index.ts");
   const { set = [], select, indifference, out, seed, variant } = options;
   const text = scenarioText(file);
   const base = parseVariant(text, file, variant, overridesOf(options));
+  const model = compile(base);
   const asked = { set, plan: planOf(options), ...(select && { select: { indifference } }) };
   return answerSweep(
     base,
     asked,
-    () => out ?? ownFolder(`${base.name}-sweep-${seed}`, [file], variant),
-    options,
+    () => out ?? ownFolder(`${base.name}-sweep-${seed}`, [file], variant, [model]),
+    withLegacySweepDefaults(options, model),
   );
 }
 

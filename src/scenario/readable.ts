@@ -18,5 +18,17 @@ export function givenFile(file: string, most = TABLE_MAX): Buffer {
 
 /** The same of a scenario, as text. */
 export function scenarioText(file: string): string {
-  return givenFile(file, SCENARIO_MAX).toString();
+  const text = givenFile(file, SCENARIO_MAX).toString();
+  for (const listener of LISTENERS) listener(file, text);
+  return text;
+}
+
+type Listener = (file: string, text: string) => void;
+
+const LISTENERS = new Set<Listener>();
+
+/** Calls the listener with every scenario that is read, until the returned function is called. A pipe can be read only once. */
+export function onScenarioText(listener: Listener): () => void {
+  LISTENERS.add(listener);
+  return () => LISTENERS.delete(listener);
 }

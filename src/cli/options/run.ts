@@ -1,11 +1,13 @@
 /** Options of the commands that simulate histories. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
+import { withLegacyDefaults } from "../../compat/cli/index.ts";
 import type { Share } from "../../experiment/parts/job.ts";
 import type { Result } from "../../experiment/result/result.ts";
 import type { Method } from "../../experiment/run/method.ts";
 import type { RunOptions } from "../../experiment/run/options.ts";
 import { KNOWN_WELL, type PrecisionGoal } from "../../experiment/run/precision.ts";
+import type { Model } from "../../model/model.ts";
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {
@@ -26,12 +28,14 @@ export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, 
   return run.objectives.some(({ verdict }) => verdict === "missed" || verdict === failOn);
 }
 
-export const METHOD = new Option(
-  "--method <name>",
-  "forced: make what is rare fail, and count it as seldom as it comes; plain: wait for it",
-)
-  .choices(["forced", "plain"])
-  .default("forced");
+function methodOption(note = ""): Option {
+  return new Option(
+    "--method <name>",
+    `forced${note}: make what is rare fail, and count it as seldom as it comes; plain: wait for it`,
+  ).choices(["forced", "plain"]);
+}
+
+export const METHOD = methodOption().default("forced");
 
 /** How much is simulated, by whom, and what is said of it: all that can change when a run goes on. */
 export interface AnswerArguments {
@@ -48,7 +52,7 @@ export interface AnswerArguments {
 }
 
 export interface RunArguments extends AnswerArguments {
-  readonly method: Method;
+  readonly method?: Method;
   readonly confidence: number;
   readonly horizon?: string;
   readonly seed: string;
@@ -97,7 +101,8 @@ export function withAnswerOptions(command: Command, histories: string): Command 
 /** Adds the options of everything that simulates histories; `out` says where its results go. */
 export function withHistoryOptions(command: Command, out: string): Command {
   command
-    .addOption(METHOD)
+    // The default depends on the scenario, so the option has none.
+    .addOption(methodOption(" (default)"))
     .addOption(
       new Option("--confidence <percentage>", "confidence of the intervals")
         .argParser(parsePercentage)
@@ -125,22 +130,28 @@ export function withWorkOptions(command: Command): Command {
     .option("-q, --quiet", "no progress");
 }
 
-/** UsageError for options that exclude each other, or miss one that they go with. */
-export function checkRunOptions({ replications, precision, maxReplications }: AnswerArguments): void {
+/** UsageError for options that exclude each other, or miss one that they go with. Each group is of models that run together. */
+export function checkRunOptions(options: AnswerArguments, groups: readonly (readonly Model[])[] = []): void {
+  const { replications, precision, maxReplications } = options;
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError(
       "--replications and --precision exclude each other: give the number, or what decides it",
     );
   }
-  if (maxReplications !== undefined && precision === undefined) {
+  const all = [options, ...groups.map((models) => withLegacyDefaults(options, models))];
+  if (maxReplications !== undefined && all.every((each) => each.precision === undefined)) {
     throw new UsageError(
       "--max-replications goes with --precision; alone, --replications is the number to run",
     );
   }
 }
 
-/** What the options say of runs, all of which get the same. */
-export function runOptionsOf(options: RunArguments): Omit<RunOptions, "folder" | "signal" | "onProgress"> {
+/** What the options say of the runs of these models, all of which get the same. */
+export function runOptionsOf(
+  given: RunArguments,
+  models: readonly Model[],
+): Omit<RunOptions, "folder" | "signal" | "onProgress"> {
+  const options = withLegacyDefaults(given, models);
   return {
     seed: options.seed,
     replications: replicationsOf(options),

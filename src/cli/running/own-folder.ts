@@ -1,24 +1,36 @@
 /** Where results go unless told. Scenarios of one name in several files never take each other's place. */
 import { realpathSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { isOwnMark, markOf } from "../../compat/cli/index.ts";
+import type { Model } from "../../model/model.ts";
 import { resultsFolder } from "../../results/file-name.ts";
 import { isFolder, makeFolders, textOfFile } from "../../results/folder/entries.ts";
 import { codeOf, onDisk } from "../../results/results-error.ts";
 import { SOURCE_FILE } from "../../results/run-folder.ts";
+import { writeWhole } from "../../results/whole-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** results/NAME, or results/NAME.2 and so on if that is of other files, or of another variant. It is theirs from now on. */
-export function ownFolder(name: string, files: readonly string[], variant?: string): string {
+export function ownFolder(
+  name: string,
+  files: readonly string[],
+  variant?: string,
+  models: readonly Model[] = [],
+): string {
   // What comes through a pipe has no place.
   const paths = files.map((file) => (file.startsWith("/dev/") ? file : relative(".", realpathSync(file))));
   const source = `${[...paths, ...(variant === undefined ? [] : [`--variant ${variant}`])].join("\n")}\n`;
+  const text = markOf(source, models);
   for (let number = 1; ; number++) {
     const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
     const mark = join(folder, SOURCE_FILE);
     makeOwnFolder(dirname(folder));
     makeOwnFolder(folder);
-    onDisk(folder, "written", () => claim(mark, source));
-    if (textOfFile(mark) === source) return folder;
+    onDisk(folder, "written", () => claim(mark, text));
+    const found = textOfFile(mark);
+    if (!isOwnMark(found, text)) continue;
+    if (found !== text) writeWhole(mark, [text]);
+    return folder;
   }
 }
 

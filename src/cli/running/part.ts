@@ -35,15 +35,19 @@ export async function doPartOfRuns(
   part: Share,
   options: RunArguments,
 ): Promise<void> {
-  const { replications } = options;
-  if (replications === undefined)
+  const runOptions = runOptionsOf(
+    options,
+    designs.map(({ model }) => model),
+  );
+  const { replications } = runOptions;
+  if (typeof replications !== "number")
     throw new UsageError(
       "--part needs --replications, those of all parts together; quorate resume --precision can go on from there",
     );
   const { runShare } = await import("../../experiment/run/run-job.ts");
   return doPart(part, options, (folder, signal, show) =>
     runShare(designs.length === 1 ? "run" : "compare", designs, {
-      ...runOptionsOf(options),
+      ...runOptions,
       replications,
       part,
       folder,

@@ -1,0 +1,54 @@
+/** What `quorate draw` does: it reads a scenario or a run, simulates up to a moment, and writes the picture. */
+import { writeNamedFile } from "../../../cli/running/write-file.ts";
+import { replaySource } from "../../../experiment/replay/source.ts";
+import { formatDayTime } from "../../../format/day-time.ts";
+import { formatDuration } from "../../../format/format.ts";
+import { type Still, stillOf } from "../../../report/site/still.ts";
+import { widthOf } from "../../../report/terminal/appearance.ts";
+import { wrap } from "../../../report/terminal/wrap.ts";
+import { fileName } from "../../../results/file-name.ts";
+import { UsageError } from "../../../usage-error.ts";
+import { findingsOf, siteSvg, troublesOf } from "./svg.ts";
+
+export interface DrawOptions {
+  readonly out?: string;
+  /** s */
+  readonly at?: number;
+  readonly replication?: number;
+  readonly seed?: string;
+}
+
+export function draw(path: string, options: DrawOptions): void {
+  const { at, out, replication = 0 } = options;
+  if (at === undefined && options.replication !== undefined)
+    throw new UsageError("--replication goes with --at, which names the moment to draw");
+  const { model, seed } = replaySource(path, options.seed);
+  if (at !== undefined && at > model.horizon)
+    throw new UsageError(
+      `--at is ${formatDuration(at)} after the beginning of a replication, which ends after ${formatDuration(model.horizon)}`,
+    );
+  const clock = at === undefined ? undefined : formatDayTime(at).replace(/\.0$/, "");
+  const still = stillOf(model, { seed, replication }, at ?? 0);
+  const svg = siteSvg(
+    still,
+    clock === undefined ? [] : [`Replication ${replication} of seed ${seed} at ${clock}.`],
+  );
+  if (out === "-") {
+    process.stdout.write(svg);
+    return;
+  }
+  const moment =
+    clock === undefined ? "" : `-${seed}-replication-${replication}-${clock.replaceAll(/[ :]/g, "-")}`;
+  const file = out ?? `${fileName(model.name + moment)}.svg`;
+  writeNamedFile(file, svg);
+  process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n${summaryOf(still)}`);
+}
+
+function summaryOf(still: Still): string {
+  const width = widthOf(process.stdout);
+  const troubles = troublesOf(still);
+  const findings = findingsOf(still).flatMap(({ text, lasts }) =>
+    wrap(text, width - 2).map((line, i) => `${i > 0 ? " " : lasts ? "!" : "~"} ${line}`),
+  );
+  return [...(troubles === "" ? [] : wrap(troubles, width)), ...findings].map((line) => `${line}\n`).join("");
+}

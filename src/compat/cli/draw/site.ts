@@ -1,0 +1,132 @@
+/** The site plan as blocks: places as boxes, what hosts need as bars, and hosts with a cell for each instance. */
+import { nameList } from "../../../format/name-list.ts";
+import { conditionOf, isInService } from "../../../model/moment.ts";
+import type { Bar } from "../../../report/site/bars.ts";
+import type { Box } from "../../../report/site/boxes.ts";
+import { type Guests, guestsOf } from "../../../report/site/host.tsx";
+import { abbreviated, counted, endOf } from "../../../report/site/names.ts";
+import { CONDITION_WORDS } from "../../../report/site/part.tsx";
+import { isFoldable } from "../../../report/site/plan.ts";
+import type { Still } from "../../../report/site/still.ts";
+import { aligned, type Block, column, flow, frame, row, space, text } from "./layout.ts";
+
+interface View extends Still {
+  readonly guests: Guests;
+}
+
+const PADDING = 8;
+const GAP = 6;
+/** The width of the cells in a host, and the least width that a box gets beside others. */
+const BAY = 150;
+const BOX_MIN = 240;
+const LETTERS_MAX = 3;
+
+export function siteBlock(still: Still, width: number): Block {
+  return inside({ ...still, guests: guestsOf(still) }, still.plan.site, width);
+}
+
+function inside(view: View, box: Box, width: number): Block {
+  const bars = (isBelow: boolean) =>
+    box.bars.filter((bar) => bar.isBelow === isBelow).map((bar) => barBlock(view, box, bar, width));
+  const abreast = Math.max(1, Math.min(box.boxes.length, Math.floor(width / BOX_MIN)));
+  const each = Math.floor((width + GAP) / abreast) - GAP;
+  const boxes = box.boxes.map((inner) => place(view, inner, each));
+  const hosts = box.hosts.map((host) => hostBlock(view, host));
+  return column(
+    [...bars(false), flow(aligned(boxes), width, GAP), flow(aligned(hosts), width, GAP), ...bars(true)],
+    GAP,
+  );
+}
+
+function place(view: View, box: Box, width: number): Block {
+  const { plan, moment } = view;
+  const part = plan.parts.firstDomain + box.domain;
+  const names = box.hosts.map((host) => plan.names[host]);
+  const head =
+    box.domain >= 0 ? label(view, part, kindOf(view, box.domain)) : text(nameList(names, 1), "bold");
+  const out = box.hosts.filter((host) => !isInService(moment, host)).length;
+  const content = isFoldable(plan, box)
+    ? text(
+        `${counted(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
+        out > 0 ? "alarm" : "",
+      )
+    : inside(view, box, width - 2 * PADDING);
+  return frame(column([head, content], GAP), `box ${box.domain >= 0 ? stateOf(view, part) : "up"}`, PADDING);
+}
+
+function barBlock(view: View, box: Box, { domains, need, hosts }: Bar, width: number): Block {
+  const blocks = domains.map((domain) => {
+    const part = view.plan.parts.firstDomain + domain;
+    const isPartial = hosts.length > 0 && hosts.length < box.all.length;
+    const notes = [
+      ...kindOf(view, domain),
+      ...(isPartial ? [`${hosts.length} of ${box.all.length} hosts`] : []),
+    ];
+    return frame(label(view, part, notes), `bar ${stateOf(view, part)}`, 4);
+  });
+  const needed =
+    need < domains.length ? [text(`${need} of these ${domains.length} needed`, "muted", 11)] : [];
+  return column([flow(blocks, width, GAP, true), ...needed], 2);
+}
+
+/** The kind of a domain, unless its name says it. */
+function kindOf({ plan }: View, domain: number): string[] {
+  const { name, level } = plan.model.domains[domain];
+  return name.includes(level) ? [] : [level];
+}
+
+function hostBlock(view: View, host: number): Block {
+  const { plan, guests } = view;
+  const isTile = plan.scale !== "rows";
+  const cells = guests[host].map((part) => cell(view, part));
+  const bay = flow(cells, isTile ? BAY / 2 : BAY, 2);
+  const lacking = plan.ownDomains[host]
+    .map((domain) => plan.parts.firstDomain + domain)
+    .flatMap((part) => (isInService(view.moment, part) ? [] : `no ${plan.names[part]}`));
+  const content = column([label(view, host, lacking, isTile ? 9 : 12), bay], 3);
+  return frame(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
+}
+
+/** An instance. One that is itself a host contains the cells of its instances. */
+function cell(view: View, part: number): Block {
+  const { plan, moment, guests } = view;
+  const inner = plan.hostIn[part - plan.parts.firstInstance];
+  const shown = inner >= 0 && isInService(moment, part) && !isInService(moment, inner) ? inner : part;
+  const role = plan.roles.get(part) ?? plan.roles.get(inner);
+  const name = inner >= 0 ? endOf(plan.names[part]) : role && abbreviated(plan.names[part]);
+  const side = plan.scale === "rows" ? 12 : 4;
+  const head = name && plan.scale === "rows" ? text(name, "", 9) : space(side, side);
+  const nested = inner >= 0 ? guests[inner].map((guest) => cell(view, guest)) : [];
+  const style = ["cell", stateOf(view, shown), role ?? ""].join(" ").trim();
+  return frame(column([head, flow(nested, BAY, 2)], 1), style, 2, titleOf(view, shown));
+}
+
+/** The name of a part, notes, its condition, and the letters of the services that its loss interrupts. */
+function label({ plan, moment, fates }: View, part: number, notes: readonly string[], size = 12): Block {
+  const condition = CONDITION_WORDS[conditionOf(moment, part)];
+  const interrupted = (fates.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
+  const more = interrupted.length - LETTERS_MAX;
+  return row(
+    [
+      text(plan.names[part], "bold", size),
+      ...notes.map((note) => text(note, "muted", size)),
+      ...(condition === "" ? [] : [text(condition, "alarm bold", size)]),
+      ...interrupted.slice(0, LETTERS_MAX).map(({ service, lasts }) => letter(plan.letters[service], lasts)),
+      ...(more > 0 ? [text(`+${more}`, "muted", size)] : []),
+    ],
+    4,
+  );
+}
+
+export function letter(name: string, lasts: boolean): Block {
+  return frame(text(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);
+}
+
+function stateOf({ moment }: View, part: number): "up" | "impaired" | "out" {
+  if (!isInService(moment, part)) return "out";
+  return conditionOf(moment, part) === "up" ? "up" : "impaired";
+}
+
+function titleOf({ plan, moment }: View, part: number): string {
+  return `${plan.fullNames[part]} ${CONDITION_WORDS[conditionOf(moment, part)]}`.trim();
+}

@@ -1,0 +1,128 @@
+/** The standalone SVG document of a site: its title, services, plan, legend, and what single losses would interrupt. */
+import { isInService } from "../../../model/moment.ts";
+import { troublesAt } from "../../../report/account/troubles.ts";
+import { fateSentences } from "../../../report/site/fates.ts";
+import { counted } from "../../../report/site/names.ts";
+import { type Still, untriedOf } from "../../../report/site/still.ts";
+import { wrap } from "../../../report/terminal/wrap.ts";
+import { type Block, column, escaped, flow, frame, row, space, text } from "./layout.ts";
+import { letter, siteBlock } from "./site.ts";
+
+const WIDTH = 1040;
+const MARGIN = 16;
+/** Characters in a line of a sentence. */
+const LINE = 130;
+
+/** Rules are scoped, because the picture may be embedded in a page. */
+const STYLE = [
+  "text{fill:#1c2530}",
+  "rect{fill:#fff;stroke:#8793a1}",
+  ".page>rect{stroke:none}",
+  ".box>rect{fill:#f3f5f8}",
+  ".bar>rect{fill:#e2e8f0}",
+  ".cell>rect{fill:#cfe3f7;stroke:#3b73ad}",
+  ".voter>rect{stroke:#1c2530;stroke-width:2}",
+  ".impaired>rect{fill:#ffefc2;stroke:#8a6100}",
+  ".out>rect{fill:#fde0dd;stroke:#b3261e;stroke-dasharray:3 2}",
+  ".letter>rect{fill:#ffefc2;stroke:#8a6100}",
+  ".lasts>rect{fill:#b3261e;stroke:#b3261e}",
+  ".lasts>text{fill:#fff}",
+  ".bold{font-weight:600}",
+  ".muted{fill:#526070}",
+  ".alarm{fill:#b3261e}",
+]
+  .map((rule) => `.quorate-site ${rule}`)
+  .join("\n");
+
+export interface Finding {
+  readonly text: string;
+  /** A service is still down an hour after the loss. */
+  readonly lasts: boolean;
+}
+
+/** What is out of order at the moment, in sentences; empty if nothing is. */
+export function troublesOf({ plan, moment }: Still): string {
+  const down = plan.model.services.filter((_, i) => !isInService(moment, plan.parts.firstService + i));
+  const services =
+    down.length === 0 ? [] : [{ what: "Services down", who: down.map(({ name }) => name).join(", ") }];
+  return [...services, ...troublesAt(plan, moment)].map(({ what, who }) => `${what}: ${who}.`).join(" ");
+}
+
+/** What the loss of one domain or host would interrupt. */
+export function findingsOf(still: Still): Finding[] {
+  const found = fateSentences(still.plan, still.fates);
+  const none =
+    found.length === 0 ? "No loss of one domain or host adds 10 s of downtime within an hour." : "";
+  const remark = untriedOf(still) || none;
+  return remark === "" ? found : [...found, { text: remark, lasts: false }];
+}
+
+/** `captions` say which moment is drawn. */
+export function siteSvg(still: Still, captions: readonly string[]): string {
+  const { name, title, domains, hosts, instances } = still.plan.model;
+  const counts = `${counted(domains.length, "failure domain")}, ${counted(hosts.length, "host")} and ${counted(instances.length, "instance")}.`;
+  const above = [counts, ...captions, troublesOf(still)].filter((sentence) => sentence !== "");
+  const below = findingsOf(still).map((finding) => finding.text);
+  const content = [
+    column(
+      wrap(title || name, 70).map((line) => text(line, "bold", 20)),
+      0,
+    ),
+    paragraphs(above),
+    services(still),
+    siteBlock(still, WIDTH),
+    legend(still),
+    paragraphs(below),
+  ];
+  const page = frame(
+    column(
+      content.map((block) => row([block], 0)),
+      12,
+    ),
+    "page",
+    MARGIN,
+  );
+  const { width, height } = page;
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="quorate-site" role="img" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-family="system-ui, Arial, sans-serif">
+<title>${escaped(title || name)}</title>
+<desc>${escaped([...above, ...below].join(" "))}</desc>
+<style>${STYLE}</style>
+${page.draw(0, 0, width)}</svg>
+`;
+}
+
+function paragraphs(sentences: readonly string[]): Block {
+  return column(
+    sentences.flatMap((sentence) => wrap(sentence, LINE).map((line) => text(line))),
+    2,
+  );
+}
+
+function services({ plan, moment }: Still): Block {
+  const blocks = plan.model.services.map(({ name }, service) => {
+    const isUp = isInService(moment, plan.parts.firstService + service);
+    const words = [
+      text(plan.letters[service], "bold"),
+      text(name),
+      ...(isUp ? [] : [text("down", "alarm bold")]),
+    ];
+    return frame(row(words, 5), `service ${isUp ? "up" : "out"}`, 4);
+  });
+  return flow(blocks, WIDTH, 6);
+}
+
+function legend({ plan: { model, letters } }: Still): Block {
+  const sample = (style: string) => frame(space(12, 12), style, 2);
+  const entries: [isShown: boolean, sign: Block, meaning: string][] = [
+    [model.instances.length > 0, sample("cell"), "instance"],
+    [model.quorums.length > 0, sample("cell voter"), "quorum member"],
+    [true, sample("impaired"), "impaired"],
+    [true, sample("out"), "out of service"],
+    [letters.length > 0, letter(letters[0] ?? "", false), "its loss interrupts that service"],
+    [letters.length > 0, letter(letters[0] ?? "", true), "still down an hour later"],
+  ];
+  const blocks = entries.flatMap(([isShown, sign, meaning]) =>
+    isShown ? row([sign, text(meaning, "muted")], 4) : [],
+  );
+  return flow(blocks, WIDTH, 10);
+}

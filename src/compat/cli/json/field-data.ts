@@ -1,0 +1,31 @@
+/** `levels` of `quorate field-data --json`: the current `kinds` with the names and the notation of 0.1.0. */
+import type { Fact } from "../../../field-data/fact.ts";
+import type { FieldData } from "../../../field-data/index.ts";
+import { mapValues } from "../../../scenario/paths.ts";
+import { legacyValue } from "./values.ts";
+
+function levelOf(kind: string): string {
+  return kind === "feed" ? "power-feed" : kind;
+}
+
+/** For an entry of the list. */
+export function withLevelNames(entry: { readonly kinds: readonly string[] }): object {
+  return { ...entry, levels: entry.kinds.map(levelOf) };
+}
+
+export function withLevels(data: FieldData): object {
+  const levels = Object.entries(data.kinds).map(([kind, processes]) => [
+    levelOf(kind),
+    mapValues(processes, (fields) =>
+      Object.fromEntries(Object.entries(fields as Record<string, Fact>).map(legacyField)),
+    ),
+  ]);
+  return { ...data, levels: Object.fromEntries(levels) };
+}
+
+function legacyField([key, { value, source, isAssumed }]: [string, Fact]): [string, object] {
+  const origin = { source, ...(isAssumed && { assumption: true }) };
+  return key === "effect" && value === "destroyed"
+    ? ["diskLoss", { value: "100%", ...origin }]
+    : [key, { value: legacyValue(value), ...origin }];
+}

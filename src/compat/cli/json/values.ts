@@ -1,0 +1,30 @@
+/** Values as the language of 0.1.0 writes them. */
+import { isMap } from "../../../scenario/paths.ts";
+
+/** `10m..15m` becomes `{uniform: {min, max}}` and `{median, p95}` becomes `{lognormal: {median, p95}}`; other values stay. */
+export function legacyValue(value: unknown): unknown {
+  if (typeof value === "string") {
+    const range = /^(?:(\S+)\.\.|up to )(\S+)$/.exec(value);
+    return range === null ? value : { uniform: { min: range[1] ?? "0s", max: range[2] } };
+  }
+  if (!isMap(value)) return value;
+  if ("p90" in value || "p95" in value) return { lognormal: value };
+  if (typeof value.exponential === "string") return { exponential: { mean: value.exponential } };
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, legacyValue(inner)]));
+}
+
+const FAMILIES = ["uniform", "lognormal", "exponential", "weibull", "gamma"];
+
+/** A value of 0.1.0 on one line: `uniform min 10s, max 15s`. */
+export function legacyText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(legacyText).join(", ")}]`;
+  if (!isMap(value)) return String(value);
+  const family = FAMILIES.find((name) => isMap(value[name]));
+  return family === undefined ? `{${pairs(value)}}` : `${family} ${pairs(value[family] as object)}`;
+}
+
+function pairs(map: object): string {
+  return Object.entries(map)
+    .map(([key, value]) => `${key} ${legacyText(value)}`)
+    .join(", ");
+}
