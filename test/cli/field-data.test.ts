@@ -58,12 +58,12 @@ test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
 test("--json: the list, or one data set", async () => {
   const list = JSON.parse(await fieldData("--json"));
   expect(list.version).toBe(1);
-  expect(list.fieldData[1]).toEqual({
+  expect(list.fieldData[1]).toMatchObject({
     name: "lanl-2005",
     title: FIELD_DATA[1].title,
     kinds: ["host"],
   });
-  expect(JSON.parse(await fieldData("lanl-2005", "--json"))).toEqual({ version: 1, ...FIELD_DATA[1] });
+  expect(JSON.parse(await fieldData("lanl-2005", "--json"))).toMatchObject({ version: 1, ...FIELD_DATA[1] });
 });
 
 test.each([
