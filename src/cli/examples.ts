@@ -9,9 +9,9 @@ import { packagePath } from "../package-path.ts";
 const EXAMPLES: Readonly<Record<string, string>> = {
   backtest: `
   quorate init --sample backtest
-  quorate backtest site.yaml tickets.csv
+  quorate backtest site.yaml tickets.csv --of hosts --replications 500
   quorate backtest site.yaml tickets.csv --from 2025-01-01 --until 2026-01-01 \\
-    --name "Kubernetes API=kubernetes-api"`,
+    --of hosts --replications 500 --full`,
   compare: `
   quorate init two.yaml --example domains-two
   quorate init three.yaml --example domains-three
