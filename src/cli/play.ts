@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { warningsText } from "../report/terminal/warnings.ts";
 import { fileName } from "../results/file-name.ts";
 import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
@@ -49,7 +50,10 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
   );
   const file = options.out ?? inResults(`${fileName(model.name)}.html`);
   writeNamedFile(file, page);
-  process.stdout.write(playReport(file, still, opening.at, appearanceOf(process.stdout)));
+  const look = appearanceOf(process.stdout);
+  const warnings = new Set(all.flatMap((each) => each.opening.warning ?? []));
+  process.stdout.write(warningsText([...warnings], look.width));
+  process.stdout.write(playReport(file, still, opening.at, look));
   if (options.out === undefined) openInBrowser(file);
 }
 

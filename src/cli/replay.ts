@@ -72,9 +72,15 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   checkOptions(options);
   const { replaySource } = await import("../experiment/replay/source.ts");
   const { FOR_MACHINES, FOR_PEOPLE, tell } = await import("../report/terminal/replay/told.ts");
+  const { fidelityWarning, matchesStoredOutages } = await import("../experiment/replay/fidelity.ts");
   const source = replaySource(path, options.seed, options.variant);
-  const { history, why, within } = await find(source, options);
+  const { history, isSubstitute, ...found } = await find(source, options);
   const overview = await simulate(source, history, options.arrow);
+  const { run } = source;
+  const matches = run && !isSubstitute && (await matchesStoredOutages(run, history, overview.outages));
+  const warning = run && fidelityWarning(run, matches);
+  // What the tables say about this history is not true of one that differs from them.
+  const { why = [], within = undefined } = matches === false ? {} : found;
   const service = options.service ?? options.worst;
   const question = {
     ...within,
@@ -85,14 +91,18 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   };
   const limits = options.json ? FOR_MACHINES : FOR_PEOPLE;
   const told = tell(source.model, history, overview, question, limits);
-  const notes = [...told.notes, ...why, ...notesOn(source, options)];
+  const notes = [
+    ...told.notes,
+    ...why,
+    ...(options.arrow ? [`The whole timeline is in ${options.arrow}.`] : []),
+  ];
   if (options.json) {
     const { replayJson } = await import("../report/json/replay.ts");
-    process.stdout.write(jsonText(replayJson(source, told, version())));
+    process.stdout.write(jsonText(replayJson(source, told, version(), { matches, warning })));
     return;
   }
   const { replayReport } = await import("../report/terminal/replay/replay.ts");
-  process.stdout.write(replayReport({ ...told, notes }, appearanceOf(process.stdout)));
+  process.stdout.write(replayReport({ ...told, notes }, appearanceOf(process.stdout), warning));
 }
 
 function checkOptions({ replication, branch, worst, from, to }: ReplayArguments): void {
@@ -116,6 +126,8 @@ interface Found {
   readonly why: readonly string[];
   /** Of it only what happened then, s. */
   readonly within?: { readonly from: number; readonly to: number };
+  /** True if the installed engine does not find the stored branch, so that `history` is its replication. */
+  readonly isSubstitute?: boolean;
 }
 
 async function find(source: ReplaySource, options: ReplayArguments): Promise<Found> {
@@ -125,7 +137,7 @@ async function find(source: ReplaySource, options: ReplayArguments): Promise<Fou
   checkService(source.model, worst);
   return source.run?.plan === undefined
     ? worstReplication(source, worst, options)
-    : worstBranch(source, source.run, worst);
+    : worstBranch(source.run, worst);
 }
 
 async function historyAskedFor(
@@ -140,8 +152,12 @@ async function historyAskedFor(
   const { historyOf } = await import("../experiment/replay/history.ts");
   const history = historyOf(run, replication, branch);
   if (history !== undefined) return history;
+  const { engineNotice } = await import("../results/provenance.ts");
+  const notice = engineNotice(run.provenance);
   throw new UsageError(
-    `replication ${replication} has no branch ${branch}; those with outages are in outages.arrow, column branch`,
+    notice === undefined
+      ? `replication ${replication} has no branch ${branch}; those with outages are in outages.arrow, column branch`
+      : `the installed engine finds no branch ${branch} in replication ${replication}. ${notice}`,
   );
 }
 
@@ -164,12 +180,14 @@ async function worstReplication(
 }
 
 /** Where failures were forced: the outage to reckon with. */
-async function worstBranch(source: ReplaySource, run: StoredRun, service: string): Promise<Found> {
+async function worstBranch(run: StoredRun, service: string): Promise<Found> {
   const { worstOutage } = await import("../experiment/replay/worst-outage.ts");
   const worst = await worstOutage(run, service);
   if (worst === undefined) throw neverDown(service, run.finished);
   const { replication, branch, start, duration, apart } = worst;
-  const history = await historyAskedFor(source, replication, branch);
+  const { historyOf } = await import("../experiment/replay/history.ts");
+  const history = historyOf(run, replication, branch);
+  if (history === undefined) return { history: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [howSeldom(service, duration, apart)];
   // A replication has other outages, for which branches may stand.
   return branch === undefined
@@ -194,15 +212,4 @@ async function simulate(
   const { writeTimeline } = await import("../experiment/replay/timeline-file.ts");
   const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, version: version() };
   return writeTimeline(arrow, model, history, metadata);
-}
-
-function notesOn({ run }: ReplaySource, options: ReplayArguments): string[] {
-  const notes: string[] = [];
-  if (run !== undefined && run.version !== version()) {
-    notes.push(
-      `The run was made by version ${run.version}; this is ${version()}, which may tell another history.`,
-    );
-  }
-  if (options.arrow !== undefined) notes.push(`The whole timeline is in ${options.arrow}.`);
-  return notes;
 }

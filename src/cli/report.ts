@@ -25,8 +25,9 @@ What is on it and how to read it: docs/report.md.`;
 async function report(folder: string, { out }: ReportArguments): Promise<void> {
   if (out !== undefined) checkOut(out);
   const { writeReport } = await import("../report/page/write.ts");
-  const { file, size } = await writeReport(folder, out);
+  const { file, size, original } = await writeReport(folder, out);
   process.stdout.write(`${file}: ${Math.ceil(size / 1000)} kB\n`);
+  if (original !== undefined) process.stderr.write(`The original report is kept as ${original}.\n`);
 }
 
 /** Before anything is read, as that takes a while. */

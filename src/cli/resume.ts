@@ -5,7 +5,6 @@ import type { Request } from "../experiment/parts/request.ts";
 import { damaged } from "../results/results-error.ts";
 import { REQUEST_FILE, SCENARIO_FILE } from "../results/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
-import { version } from "../version.ts";
 import { answerComparison } from "./compare.ts";
 import { checkNames, compiled } from "./input/scenarios.ts";
 import {
@@ -16,6 +15,7 @@ import {
   withWorkOptions,
 } from "./options/run.ts";
 import { answerRuns } from "./run.ts";
+import { printError } from "./running/print-error.ts";
 import { answerSweep } from "./sweep.ts";
 
 export function register(program: Command): void {
@@ -30,18 +30,18 @@ export function register(program: Command): void {
 
 const HELP = `
 What is finished is not simulated again, and the result is that of one run on
-one machine, byte for byte. The folder has the scenario as it was; no other
-file is read. Exit codes are those of run. On a cluster: docs/batch.md.`;
+one machine, byte for byte. A run of a different engine version is recomputed in
+full, and its results are replaced. The folder has the scenario as it was; no
+other file is read. Exit codes are those of run. On a cluster: docs/batch.md.`;
 
 async function resume(folder: string, given: AnswerArguments): Promise<void> {
   checkRunOptions(given);
-  const { requestIn } = await import("../experiment/parts/request.ts");
+  const { requestIn, whyNotReusable } = await import("../experiment/parts/request.ts");
   const { parseScenario } = await import("../scenario/index.ts");
   const request = requestIn(folder);
-  if (request.quorate !== version())
-    throw new UsageError(
-      `${folder} was begun by quorate ${request.quorate}, whose histories may be others; this is ${version()}`,
-    );
+  const reason = whyNotReusable(request);
+  if (reason !== undefined)
+    printError({ message: `${reason} All its replications are recomputed, so that none are mixed.` });
   const options = argumentsOf(request, given);
   const file = join(folder, SCENARIO_FILE);
   const all = request.scenarios.map(({ text, changes, name, files, variant }) =>

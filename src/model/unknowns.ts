@@ -49,7 +49,10 @@ export function levelsOfInput(seed: string, name: string): Float64Array {
 }
 
 /** About the inputs of any of these models. */
-export function doubtOf(seed: string, ...models: readonly { readonly unknowns?: Unknowns }[]): Doubt {
+export function doubtOf(
+  seed: string,
+  ...models: readonly { readonly unknowns?: Pick<Unknowns, "inputs"> }[]
+): Doubt {
   const inputs = models.flatMap(({ unknowns }) => unknowns?.inputs ?? []);
   return new Doubt(new Map(inputs.map(({ name }) => [name, levelsOfInput(seed, name)])));
 }

@@ -11,6 +11,8 @@ export interface Opening {
   readonly at: number;
   /** Why it is this history, if it is the worst of a run. */
   readonly why?: string;
+  /** Says that a different engine version made the run that the page was opened from. */
+  readonly warning?: string;
 }
 
 export interface Contents {

@@ -7,7 +7,7 @@ import { drawn, html } from "../report/page/html.ts";
 import { Picture } from "../report/site/picture.tsx";
 import type { Still } from "../report/site/still.ts";
 import type { Contents, Opening } from "./contents.ts";
-import { Services, Title } from "./services.tsx";
+import { Services, Title, Warning } from "./services.tsx";
 
 const NOTICE = `quorate, and Comlink, (c) Google Inc.: Apache License 2.0. Preact and its signals, (c) Jason Miller and the Preact Team, and
 seedrandom, (c) David Bau: MIT licence. yaml, (c) Eemeli Aro: ISC licence. After fdlibm, (c) Sun Microsystems, Inc.: permission to use,
@@ -31,7 +31,7 @@ export function playPage(openings: readonly Opening[], still: Still, version: st
 <style>${drawn(style)}</style>
 </head>
 <body>
-<div id="page">${drawn(renderToString(<FirstSight still={still} />))}</div>
+<div id="page">${drawn(renderToString(<FirstSight still={still} warning={openings[0].warning} />))}</div>
 <!-- ${NOTICE} -->
 <script type="application/json" id="contents">${drawn(JSON.stringify(contents).replaceAll("<", "\\u003c"))}</script>
 <script type="module">${drawn(script)}</script>
@@ -44,11 +44,12 @@ function hashOf(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
-function FirstSight({ still }: { readonly still: Still }) {
+function FirstSight({ still, warning }: { readonly still: Still; readonly warning?: string }) {
   return (
     <>
       <header>
         <Title plan={still.plan} />
+        <Warning text={warning} />
       </header>
       <main>
         <div class="pane">

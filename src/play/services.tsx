@@ -18,6 +18,14 @@ export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
   );
 }
 
+export function Warning({ text }: { readonly text: string | undefined }) {
+  return text === undefined ? null : (
+    <p class="engine-warning" role="note">
+      {text}
+    </p>
+  );
+}
+
 interface ServicesProps {
   readonly plan: SitePlan;
   readonly moment: Moment;

@@ -10,20 +10,12 @@ import {
 import "./arrow-bounds.ts";
 import { damaged, ResultsError, reasonOf } from "./results-error.ts";
 import type { ColumnType } from "./table.ts";
+import type { FileColumn, TableSource } from "./table-source.ts";
 
 const NO_ARROW = "it is cut off, or not what Arrow files hold";
 
-/** A column as the schema of its file tells of it, whether or not this version of quorate knows the table. */
-export interface FileColumn {
-  readonly name: string;
-  readonly type: ColumnType;
-  readonly nullable: boolean;
-  readonly description: string | undefined;
-  readonly unit: string | undefined;
-}
-
 /** An Arrow file that is read one record batch at a time, in memory bounded by one of them and the names. */
-export class ArrowTableFile {
+export class ArrowTableFile implements TableSource {
   readonly path: string;
   readonly schema: Schema;
   readonly columns: readonly FileColumn[];

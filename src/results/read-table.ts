@@ -20,18 +20,17 @@ export interface ReadTable<T extends Table> {
 }
 
 /**
- * Reads a table one record batch after the other, of which there is at least one. Extra columns in the file are ignored. Rejects with a
- * ResultsError if the file is not there, is not Arrow or lacks a column of the table.
+ * Reads a table one record batch after the other, of which there is at least one. An older format is migrated, and extra columns
+ * are ignored. Rejects with a ResultsError if the file is not there, is not Arrow or lacks a column of the table.
  */
 export async function* readInBatches<T extends Table>(path: string, table: T): AsyncGenerator<ReadTable<T>> {
-  const { ArrowTableFile } = await import("./arrow-table-file.ts");
-  const file = await ArrowTableFile.open(path);
+  const { openTable } = await import("./table-migrations.ts");
+  const { positionOf } = await import("./table-source.ts");
+  const file = await openTable(path);
   try {
-    const places = table.columns.map(({ name, type }) => {
-      const place = file.columns.findIndex((column) => column.name === name && column.type === type);
-      if (place < 0) throw damaged(path, `it has no column "${name}" of type ${type}`);
-      return place;
-    });
+    const places = table.columns.map(({ name, type }) =>
+      type === "float64" ? positionOf(file, name, type, "uint32") : positionOf(file, name, type),
+    );
     const metadata = Object.fromEntries(file.schema.metadata);
     let names: Record<string, readonly string[]> | undefined;
     for await (const { data, numRows: rows } of file.batches()) {

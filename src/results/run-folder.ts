@@ -15,9 +15,15 @@ export const SCENARIO_FILE = "scenario.yaml";
 export const FILES_FILE = "files.json";
 /** The plan by which branches left the histories, where failures were forced: a JSON object. */
 export const BRANCHES_FILE = "branches.json";
+/** Every input value that was in force, with its origin, and the services and rules of the model. */
+export const RESOLVED_FILE = "resolved.json";
+/** The worst timeline, as the report shows it. */
+export const WORST_FILE = "worst.json";
 /** Which files the results are of, where nobody named the folder. */
 export const SOURCE_FILE = "source.txt";
 export const REPORT_FILE = "report.html";
+/** The report that an older release wrote, which is kept when `quorate report` replaces it. */
+export const ORIGINAL_REPORT_FILE = "report-original.html";
 /** The folder of all that is no result yet: parts, what they are of, and who works on them. */
 export const UNFINISHED = "unfinished";
 
@@ -29,9 +35,12 @@ export const TABLE_FILES = [...TABLES.map((table) => table.file), SWEEP_FILE];
 export const RUN_FILES = [
   RUN_FILE,
   REPORT_FILE,
+  ORIGINAL_REPORT_FILE,
   ...TABLE_FILES,
   FILES_FILE,
   BRANCHES_FILE,
+  RESOLVED_FILE,
+  WORST_FILE,
   SCENARIO_FILE,
   REQUEST_FILE,
   CHECKSUMS_FILE,

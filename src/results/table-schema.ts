@@ -12,6 +12,7 @@ import {
   Utf8,
   type Vector,
 } from "apache-arrow";
+import { ENGINE_VERSION, STORED_FORMAT } from "./provenance.ts";
 import type { Column, Table } from "./table.ts";
 
 /** An Arrow schema with, for each column of names, the names that all record batches share. */
@@ -28,9 +29,11 @@ export interface Names {
   readonly places: Int32Array;
 }
 
+const VERSIONS = { format: String(STORED_FORMAT), engine: String(ENGINE_VERSION) };
+
 /**
- * The Arrow schema of a table. Schema metadata is `table`, `description`, `units` (by column, as JSON) and the given
- * pairs in their order; each field carries its description and unit. Throws if a list of names is missing.
+ * The Arrow schema of a table. Schema metadata is `table`, `description`, `units` (by column, as JSON), the given
+ * pairs in their order, `format` and `engine`; each field carries its description and unit. Throws if a list of names is missing.
  */
 export function tableSchema(
   table: Table,
@@ -40,14 +43,15 @@ export function tableSchema(
   const names = table.columns.map((column) =>
     column.type === "name" ? eachOnce(namesOf(table, column, dictionaries)) : undefined,
   );
-  // Each column has a dictionary id of its own, its position: two columns with one id make the library throw.
-  const fields = table.columns.map(
-    (column, index) =>
-      new Field(column.name, arrowType(column, index), column.nullable ?? false, fieldMetadata(column)),
-  );
+  const fields = table.columns.map(fieldOf);
   const { name, description } = table;
-  const pairs = Object.entries({ table: name, description, units: units(table), ...metadata });
+  const pairs = Object.entries({ table: name, description, units: units(table), ...metadata, ...VERSIONS });
   return { schema: new Schema(fields, new Map(pairs)), names };
+}
+
+/** The Arrow field of a column. Its position is its dictionary id, because the library throws if two columns share one. */
+export function fieldOf(column: Column, position: number): Field {
+  return new Field(column.name, arrowType(column, position), column.nullable ?? false, fieldMetadata(column));
 }
 
 function namesOf(

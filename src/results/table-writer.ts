@@ -1,8 +1,9 @@
 import { type Data, makeData, RecordBatch, Struct } from "apache-arrow";
+import { deprecatedColumns } from "../compat/results/old-columns.ts";
 import { arrowColumn } from "./arrow-column.ts";
 import { ArrowFileWriter } from "./arrow-file.ts";
 import { ColumnLog } from "./column-log.ts";
-import { type ColumnBatch, createColumnArray, type Table } from "./table.ts";
+import { type Column, type ColumnBatch, createColumnArray, type Table } from "./table.ts";
 import { type TableSchema, tableSchema } from "./table-schema.ts";
 
 /** Rows per record batch. Fixed, so that the bytes of a file do not depend on how its rows were delivered. */
@@ -14,6 +15,8 @@ export const ROWS_PER_RECORD_BATCH = 65_536;
  */
 export class TableWriter {
   readonly #table: Table;
+  /** The columns of the file, each with the position of the table's column that holds its values. */
+  readonly #stored: readonly { readonly column: Column; readonly copyOf: number }[];
   readonly #schema: TableSchema;
   readonly #file: ArrowFileWriter;
   readonly #pending: ColumnLog<Table>;
@@ -35,7 +38,15 @@ export class TableWriter {
     if (!(rowsPerRecordBatch >= 1)) throw new RangeError(`${rowsPerRecordBatch} rows per record batch`);
     this.#table = table;
     this.#rowsPerRecordBatch = rowsPerRecordBatch;
-    this.#schema = tableSchema(table, dictionaries, metadata);
+    this.#stored = [
+      ...table.columns.map((column, copyOf) => ({
+        column: { ...column, type: column.storedAs ?? column.type },
+        copyOf,
+      })),
+      ...deprecatedColumns(table),
+    ];
+    const columns = this.#stored.map(({ column }) => column);
+    this.#schema = tableSchema({ ...table, columns }, dictionaries, metadata);
     this.#pending = new ColumnLog(table);
     this.#file = new ArrowFileWriter(path, this.#schema.schema);
   }
@@ -77,9 +88,11 @@ export class TableWriter {
 
   #writePending(): void {
     const { schema, names } = this.#schema;
-    const children: Data[] = this.#table.columns.map((column, index) => {
+    const children: Data[] = this.#stored.map(({ column, copyOf }, index) => {
       try {
-        return arrowColumn(column, schema.fields[index].type, this.#pending.view(index), names[index]);
+        const pending = this.#pending.view(copyOf);
+        const values = column.storedAs === undefined ? pending : Uint32Array.from(pending);
+        return arrowColumn(column, schema.fields[index].type, values, names[index]);
       } catch (error) {
         const problem = error instanceof Error ? error.message : String(error);
         throw new Error(`${this.#table.name}.${column.name}, after ${this.#file.rows} rows: ${problem}`, {

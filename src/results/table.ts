@@ -26,6 +26,8 @@ export interface Column {
   readonly missing?: number;
   /** All names that a `name` column can hold, where that is known. */
   readonly values?: readonly string[];
+  /** The type of a float64 column in the file, if all its values are whole numbers and are stored as such. */
+  readonly storedAs?: "uint32";
 }
 
 export interface Table {

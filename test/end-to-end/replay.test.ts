@@ -122,7 +122,7 @@ describe("--worst", () => {
     expect(fromRun.replication).toBe(worst);
     expect(fromRun.services[0]).toMatchObject({ service: "two-of-three", downtime_s: downtime });
     const fromFile = await asJson("small.yaml", "--worst", "two-of-three", "-q");
-    expect(fromFile).toEqual(fromRun);
+    expect(fromFile).toEqual({ ...fromRun, run: null });
     expect(fromRun.outages.every((outage: { service: string }) => outage.service === "two-of-three")).toBe(
       true,
     );
@@ -273,7 +273,7 @@ describe("timeline.arrow", () => {
     const table = readWithPolars(inFolder("t.arrow"));
     expect(table.rows).toBe(timeline.length);
     expect(table.rows).toBeGreaterThan(1000);
-    expect(Object.keys(table.values)).toEqual(TIMELINE.columns.map(({ name }) => name));
+    expect(Object.keys(table.values)).toEqual([...TIMELINE.columns.map(({ name }) => name), "component"]);
     for (const column of Object.keys(timeline[0])) {
       expect(table.values[column]).toEqual(timeline.map((event: Record<string, unknown>) => event[column]));
     }

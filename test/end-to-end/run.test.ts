@@ -40,9 +40,11 @@ describe("same input, same bytes", () => {
       "parts.arrow",
       "replications.arrow",
       "report.html",
+      "resolved.json",
       "risks.arrow",
       "scenario.yaml",
       "violations.arrow",
+      "worst.json",
     ]);
     expect(hashes(runs[1])).toEqual(hashes(runs[0]));
     const [one, two] = runs.map((folder) => {

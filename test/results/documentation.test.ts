@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { deprecatedColumns } from "../../src/compat/results/old-columns.ts";
 import { COST_ITEMS, DOWNTIME_COST, PAID } from "../../src/experiment/metrics/cost.ts";
 import type { Catalogue, Family } from "../../src/experiment/metrics/metric.ts";
 import { PLATFORM_METRICS } from "../../src/experiment/metrics/platform.ts";
@@ -12,7 +13,8 @@ import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../src/experiment/metrics/
 import { DOWNTIME_SHARES } from "../../src/experiment/metrics/service/shares.ts";
 import { SET_METRICS } from "../../src/experiment/metrics/service-set.ts";
 import type { Column, Table } from "../../src/results/table.ts";
-import { TABLES, TIMELINE } from "../../src/results/tables.ts";
+import { DOWNTIME_PER_YEAR } from "../../src/results/tables/outages.ts";
+import { OUTAGES, TABLES, TIMELINE } from "../../src/results/tables.ts";
 
 const FILE = "docs/results.md";
 const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
@@ -33,7 +35,13 @@ function filesTable(tables: readonly Table[]): string {
   return ["| file | a row is |", "|---|---|", ...rows].join("\n");
 }
 
-function columnsTable({ description, columns }: Table): string {
+function columnsTable(table: Table): string {
+  const { description } = table;
+  const columns = [
+    ...table.columns,
+    ...deprecatedColumns(table).map(({ column }) => column),
+    ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
+  ];
   const row = ({ name, type, nullable, unit, description }: Column) =>
     `| ${name} | ${type}${nullable ? ", may be null" : ""} | ${unit ?? ""} | ${description} |`;
   const head = ["| column | type | unit | meaning |", "|---|---|---|---|"];

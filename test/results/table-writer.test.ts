@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { RecordBatchFileReader, RecordBatchStreamReader } from "apache-arrow";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { ENGINE_VERSION, STORED_FORMAT } from "../../src/results/provenance.ts";
 import { readTable } from "../../src/results/read-table.ts";
 import type { ColumnBatch } from "../../src/results/table.ts";
 import { ROWS_PER_RECORD_BATCH, TableWriter } from "../../src/results/table-writer.ts";
@@ -158,6 +159,8 @@ describe("the bytes of a file", () => {
       description: "One sample.",
       units: '{"size_s":"s","end_s":"s"}',
       seed: "7",
+      format: String(STORED_FORMAT),
+      engine: String(ENGINE_VERSION),
     });
     const fields = schema.fields.map((field) => [
       field.name,

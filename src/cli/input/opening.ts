@@ -1,10 +1,13 @@
 /** What the page of `quorate play` opens with, from a scenario file or a run's folder. */
 import { basename } from "node:path";
+import { fidelityWarning, matchesStoredOutages } from "../../experiment/replay/fidelity.ts";
 import { firstWithOutage } from "../../experiment/replay/first-with-outage.ts";
+import { overviewOf } from "../../experiment/replay/replay.ts";
 import { replaySource } from "../../experiment/replay/source.ts";
-import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
+import { type WorstHistory, watchedService, worstHistory } from "../../experiment/replay/worst-history.ts";
 import { readResult } from "../../experiment/result/read.ts";
 import { readManifest } from "../../experiment/result/read-manifest.ts";
+import type { StoredRun } from "../../experiment/run/stored-run.ts";
 import { formatDuration } from "../../format/format.ts";
 import type { Model } from "../../model/model.ts";
 import type { Opening } from "../../play/contents.ts";
@@ -38,7 +41,7 @@ export async function readOpening(
       `--at is ${formatDuration(options.at)} after the beginning of a history, which ends after ${formatDuration(model.horizon)}`,
     );
   }
-  const worst = run !== undefined && options.replication === undefined ? await worstIn(path) : undefined;
+  const { worst, warning } = run === undefined ? {} : await historyInRun(run, options.replication);
   const isFree = run === undefined && options.at === undefined;
   const replication =
     options.replication ?? (isFree ? firstWithOutage(model, seed) : worst?.replication) ?? 0;
@@ -51,13 +54,29 @@ export async function readOpening(
     history: { seed, replication, branch: worst?.branch },
     at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - LEAD),
     why: worst && whyWorst(worst),
+    warning,
   };
   return { model, opening };
 }
 
-async function worstIn(folder: string): Promise<WorstHistory | undefined> {
+/** Finds the worst history unless a `replication` is asked for, and warns if the installed engine may simulate another one. */
+async function historyInRun(
+  run: StoredRun,
+  replication: number | undefined,
+): Promise<{ readonly worst?: WorstHistory; readonly warning?: string }> {
+  const service = replication === undefined ? await watchedIn(run.folder) : undefined;
+  const worst = service === undefined ? undefined : await worstHistory(run, service);
+  if (service !== undefined && worst === undefined) return { warning: fidelityWarning(run, false) };
+  const history = worst ?? { seed: run.seed, replication: replication ?? 0 };
+  const { outages } = worst?.overview ?? overviewOf(run.model, history);
+  return { worst, warning: fidelityWarning(run, await matchesStoredOutages(run, history, outages)) };
+}
+
+async function watchedIn(folder: string): Promise<string | undefined> {
   const manifest = readManifest(folder);
-  return manifest.kind === "run" ? worstOfRun(await readResult(folder, manifest.run)) : undefined;
+  return manifest.kind === "run"
+    ? watchedService((await readResult(folder, manifest.run)).result)
+    : undefined;
 }
 
 function whyWorst({ service, longest, apart, of }: WorstHistory): string {

@@ -7,7 +7,7 @@ import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { DIFFERENCES } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
 import type { Doubt } from "../../statistics/doubt/doubt.ts";
-import { RUN_FORMAT } from "../result/manifest.ts";
+import { manifestHead } from "../result/manifest.ts";
 import type { Result } from "../result/result.ts";
 import type { Simulated } from "../run/method.ts";
 import type { RunOptions, RunsOptions } from "../run/options.ts";
@@ -124,8 +124,7 @@ async function writeComparison(outcome: CompareOutcome, folder: string, options:
   const written = runs.filter(({ run }) => run.replications.finished > 0);
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, differences, { seed, version });
   completeFolder(folder, {
-    version: RUN_FORMAT,
-    quorate: version,
+    ...manifestHead(version),
     command: "compare",
     variants: written.map(({ run: { scenario, horizon_s, warm_up_s, replications } }) => ({
       ...scenario,

@@ -12,7 +12,7 @@ import { BatchSize } from "../replicate/batch-size.ts";
 import { inOrder } from "../replicate/in-order.ts";
 import { ContingencyError, ContingencyPool } from "../replicate/pool.ts";
 import type { Progress } from "../replicate/progress.ts";
-import { RUN_FORMAT } from "../result/manifest.ts";
+import { manifestHead } from "../result/manifest.ts";
 import type { RunScenario } from "../run/scenario.ts";
 import { type Candidate, type CandidateKind, type ContingencyTimes, contingencyModel } from "./model.ts";
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
@@ -211,8 +211,7 @@ function tableRow(
 function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
   const { scenario, timing } = outcome;
   return {
-    version: RUN_FORMAT,
-    quorate: outcome.version,
+    ...manifestHead(outcome.version),
     command: "contingency",
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     seed: outcome.seed,

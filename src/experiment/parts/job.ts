@@ -9,7 +9,15 @@ import { PART_NAME } from "../../results/folder/part-file.ts";
 import { codeOf, onDisk, ResultsError } from "../../results/results-error.ts";
 import { REQUEST_FILE, writeJson } from "../../results/run-folder.ts";
 import { type Design, Parts } from "./parts.ts";
-import { keyOf, type Request, replicationsHad, withChecksum } from "./request.ts";
+import {
+  earlierResultIn,
+  isSameWork,
+  keyOf,
+  type Request,
+  unfinishedRequest,
+  whyNotReusable,
+  withChecksum,
+} from "./request.ts";
 
 /** One of so many equal shares of the replications, from 1. */
 export interface Share {
@@ -32,6 +40,8 @@ export class Job {
   readonly parts: Parts;
   /** Replications of each design in the result that it goes on from; undefined without one. */
   readonly had: number | undefined;
+  /** True if these replications can be reused, because the same engine stored them in the same format. */
+  readonly reusesResult: boolean;
   readonly #output: Output;
   readonly #request: Request;
   readonly #options: JobOptions;
@@ -41,12 +51,14 @@ export class Job {
     this.#output = output;
     this.#request = request;
     this.#options = options;
-    this.had = options.resumes ? replicationsHad(output.folder, key) : undefined;
+    const earlier = options.resumes ? earlierResultIn(output.folder) : undefined;
+    this.had = earlier && isSameWork(earlier.request, request) ? earlier.replications : undefined;
+    this.reusesResult = earlier !== undefined && keyOf(earlier.request) === key;
     if (typeof request.replications === "number" && request.replications < (this.had ?? 0))
       throw new ResultsError(
         `${output.folder} has ${formatCount(this.had ?? 0)} replications; ask for as many or more`,
       );
-    dropOtherParts(output, key);
+    dropOtherParts(output, request, options);
     this.parts = new Parts(output.unfinished, key);
     writeJson(output.unfinished, REQUEST_FILE, withChecksum(request));
   }
@@ -105,13 +117,31 @@ export function shareOf({ number, of }: Share, all: number): { first: number; co
   return { first, count: Math.floor((number * all) / of) - first };
 }
 
-/** Those of another run go as its result does; without one they are all there is of that work, and somebody has to say so. */
-function dropOtherParts(output: Output, key: string): void {
+/**
+ * Removes the parts that this job cannot use: those of the result that it replaces, and those that another engine made for the
+ * same work. Parts of other work are all that exists of it, so the job is refused with a ResultsError.
+ */
+function dropOtherParts(output: Output, request: Request, { part }: JobOptions): void {
   const { folder, unfinished } = output;
+  const key = keyOf(request);
   const keyOfPart = (name: string) => PART_NAME.exec(name)?.[1] ?? key;
   const others = new Set(onDisk(unfinished, "read", () => readdirSync(unfinished)).map(keyOfPart));
   others.delete(key);
-  if ([...others].some((other) => replicationsHad(folder, other) === undefined)) {
+  if (others.size === 0) return;
+  const earlier = earlierResultIn(folder);
+  if (earlier !== undefined) others.delete(keyOf(earlier.request));
+  const begun = others.size > 0 ? unfinishedRequest(folder) : undefined;
+  if (
+    begun !== undefined &&
+    isSameWork(begun, request) &&
+    others.delete(keyOf(begun)) &&
+    part !== undefined
+  ) {
+    throw new ResultsError(
+      `${folder} holds parts that this version cannot add to. ${whyNotReusable(begun)} Use one version of quorate for all parts, or run quorate resume to recompute them.`,
+    );
+  }
+  if (others.size > 0) {
     throw new ResultsError(
       `${folder} holds an unfinished run of another scenario, seed or method; quorate resume goes on with it, or remove ${unfinished}`,
     );

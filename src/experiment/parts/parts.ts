@@ -20,7 +20,7 @@ import {
 import { onDisk } from "../../results/results-error.ts";
 import { type ColumnBatch, joinedBatches, sizeOf, type Table } from "../../results/table.ts";
 import { batchOf, rowsBetween } from "../record/columns.ts";
-import { impossibleIn } from "../record/possible-rows.ts";
+import { dictionaries, impossibleIn } from "../record/possible-rows.ts";
 
 /** A part is written when it has taken a tenth of the time so far, within these limits, ms; or when it has so many bytes. */
 const SHORTEST = 500;
@@ -115,8 +115,9 @@ function readStretch(
   to: number,
 ): ReplicationBatch {
   const all = stretch.read();
+  const limits = { horizon: model.horizon, names: dictionaries(model) };
   const isWhole = tables.every(
-    (table, i) => all[i]?.table === table.name && impossibleIn(all[i], table, model, stretch) === undefined,
+    (table, i) => all[i]?.table === table.name && impossibleIn(all[i], table, limits, stretch) === undefined,
   );
   if (!isWhole) throw damagedPart(stretch.path);
   const batches = tables.map((table, i) => rowsBetween(all[i], table, from, to));

@@ -3,9 +3,18 @@ import { join } from "node:path";
 import { z } from "zod";
 import { checked, readJson, sha256 } from "../../results/folder/checksums.ts";
 import { isFolder, isThere } from "../../results/folder/entries.ts";
+import {
+  currentProvenance,
+  ENGINE_VERSION,
+  engineNotice,
+  PROVENANCE,
+  readableProvenance,
+  STORED_FORMAT,
+} from "../../results/provenance.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../../results/run-folder.ts";
 import { SCENARIO } from "../result/manifest.ts";
+import type { RunScenario } from "../run/scenario.ts";
 import { POINTS_MAX } from "../sweep/outcome.ts";
 
 /** Numbers from a thousand million on are those of pilots. */
@@ -22,8 +31,7 @@ const SWEEP = z.object({
   select: z.object({ indifference: z.number().positive().optional() }).optional(),
 });
 
-const REQUEST = z.object({
-  quorate: z.string().max(40),
+const REQUEST = PROVENANCE.extend({
   command: z.enum(["run", "compare", "sweep"]),
   scenarios: z.array(SCENARIO.extend({ text: z.string(), files: z.record(z.string(), z.string()) })).min(1),
   sweep: SWEEP.optional(),
@@ -37,8 +45,21 @@ const REQUEST = z.object({
 export type Request = z.infer<typeof REQUEST>;
 export type SweepAsked = z.infer<typeof SWEEP>;
 
-/** Requests of one key have the same histories, however many of them each asks for. */
-export function keyOf({ quorate, command, scenarios, sweep, seed, method, migrations }: Request): string {
+/** The fields with which every request of this build begins. */
+export function requestHead(
+  version: string,
+  command: Request["command"],
+  scenarios: readonly RunScenario[],
+): Pick<Request, "quorate" | "format" | "engine" | "command" | "scenarios"> {
+  return {
+    ...currentProvenance(version),
+    command,
+    scenarios: scenarios.map(({ values: _values, ...scenario }) => scenario),
+  };
+}
+
+/** What a request asks to simulate, apart from the number of replications and the build that simulates them. */
+function workOf({ command, scenarios, sweep, seed, method, migrations }: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
     name,
     variant,
@@ -46,19 +67,50 @@ export function keyOf({ quorate, command, scenarios, sweep, seed, method, migrat
     text,
     files,
   ]);
-  return sha256([
-    JSON.stringify([quorate, command, designs, sweep?.set, sweep?.plan, seed, method, migrations]),
-  ]).slice(0, 16);
+  return [command, designs, sweep?.set, sweep?.plan, seed, method, migrations];
 }
 
-/** That of the run under way in a folder, or else of its result. ResultsError if there is neither, or it is damaged. */
+export function isSameWork(first: Request, second: Request): boolean {
+  return JSON.stringify(workOf(first)) === JSON.stringify(workOf(second));
+}
+
+/** Requests with the same key can share their replications. The key begins the name of each part file. */
+export function keyOf(request: Request): string {
+  // Format 2 had no engine version, and named its parts by the package version.
+  const build = request.engine === undefined ? request.quorate : [request.engine, request.format];
+  return sha256([JSON.stringify([build, ...workOf(request)])]).slice(0, 16);
+}
+
+/** Says why this build cannot reuse the replications of a stored request. Returns undefined if it can. */
+export function whyNotReusable(request: Request): string | undefined {
+  if (request.engine === ENGINE_VERSION && request.format === STORED_FORMAT) return undefined;
+  return engineNotice(request) ?? `This run was stored in an older format by quorate ${request.quorate}.`;
+}
+
+/** Returns the request of the unfinished run in a folder, or else that of its result. Throws a ResultsError if there is neither. */
 export function requestIn(folder: string): Request {
-  const underWay = join(folder, UNFINISHED, REQUEST_FILE);
-  if (isFolder(join(folder, UNFINISHED)) && isThere(underWay)) return readUnderWay(underWay);
-  if (isThere(join(folder, REQUEST_FILE))) return readJson(checked(folder, REQUEST_FILE), REQUEST);
+  const request = unfinishedRequest(folder) ?? finishedRequest(folder);
+  if (request !== undefined) return request;
   throw new ResultsError(
     `${folder} holds nothing to go on with (no ${REQUEST_FILE}); name the folder that run, compare or sweep wrote to`,
   );
+}
+
+/** Returns undefined if the folder has no unfinished run. Throws a ResultsError if its request is damaged. */
+export function unfinishedRequest(folder: string): Request | undefined {
+  const path = join(folder, UNFINISHED, REQUEST_FILE);
+  if (!isFolder(join(folder, UNFINISHED)) || !isThere(path)) return undefined;
+  const request = readUnderWay(path);
+  readableProvenance(request, path);
+  return request;
+}
+
+function finishedRequest(folder: string): Request | undefined {
+  if (!isThere(join(folder, REQUEST_FILE))) return undefined;
+  const path = checked(folder, REQUEST_FILE);
+  const request = readJson(path, REQUEST);
+  readableProvenance(request, path);
+  return request;
 }
 
 /** No list of checksums has it yet, so it brings its own. */
@@ -78,11 +130,18 @@ const SIZE = z.object({
   replications: z.object({ finished: z.int().nonnegative(), per_point: COUNT.optional() }),
 });
 
-/** Replications of each design in the result of a folder, if that is of this key. ResultsError if it is damaged. */
-export function replicationsHad(folder: string, key: string): number | undefined {
-  if (![RUN_FILE, REQUEST_FILE].every((name) => isThere(join(folder, name)))) return undefined;
-  if (keyOf(readJson(checked(folder, REQUEST_FILE), REQUEST)) !== key) return undefined;
+/** The result that a folder holds. */
+export interface EarlierResult {
+  readonly request: Request;
+  /** The replications of each design. */
+  readonly replications: number;
+}
+
+/** Returns undefined if the folder has no result with a request. Throws a ResultsError if it is damaged. */
+export function earlierResultIn(folder: string): EarlierResult | undefined {
+  const request = isThere(join(folder, RUN_FILE)) ? finishedRequest(folder) : undefined;
+  if (request === undefined) return undefined;
   const { interrupted, replications } = readJson(checked(folder, RUN_FILE), SIZE);
-  if (replications.per_point === undefined) return replications.finished;
-  return interrupted ? 0 : replications.per_point;
+  if (replications.per_point === undefined) return { request, replications: replications.finished };
+  return { request, replications: interrupted ? 0 : replications.per_point };
 }

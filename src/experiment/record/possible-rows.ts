@@ -25,15 +25,23 @@ export function dictionaries(model: Model): Record<string, readonly string[]> {
   return known;
 }
 
+/** What the rows of a run are checked against. */
+export interface RowLimits {
+  /** In seconds. */
+  readonly horizon: number;
+  /** The lists of names by dictionary, at least that of the services. Codes of other dictionaries are not checked. */
+  readonly names: Readonly<Record<string, readonly string[]>>;
+}
+
 /** What cannot be true of all rows of a table that are about replications `from` to `to` (exclusive); undefined if nothing. */
 export function impossibleIn(
   batch: ColumnBatch,
   table: Table,
-  model: Model,
+  limits: RowLimits,
   { from, to }: { readonly from: number; readonly to: number },
 ): string | undefined {
   const replications = replicationColumn(batch, table);
-  const each = table === ACTIVITY ? 1 : table === REPLICATIONS ? model.services.length : undefined;
+  const each = table === ACTIVITY ? 1 : table === REPLICATIONS ? limits.names.services.length : undefined;
   const isInOrder =
     each === undefined
       ? replications.every((own, row) => own >= (replications[row - 1] ?? from) && own < to)
@@ -41,7 +49,7 @@ export function impossibleIn(
         replications.every((own, row) => own === from + Math.floor(row / each));
   if (!isInOrder) return "its rows are not those of the replications of the run";
   const wrong = table.columns.find((column, i) => {
-    const [least, most] = boundsOf(column, table, model);
+    const [least, most] = boundsOf(column, table, limits);
     const values = batch.columns[i];
     for (let row = 0; row < values.length; row++) {
       const value = values[row];
@@ -55,9 +63,13 @@ export function impossibleIn(
 /** Beyond anything that is counted or timed, and far from where squares overflow. */
 const LARGEST = 1e30;
 
-function boundsOf({ name, dictionary, nullable }: Column, table: Table, model: Model): [number, number] {
-  if (dictionary !== undefined) return [nullable ? -1 : 0, dictionaries(model)[dictionary].length - 1];
+function boundsOf(
+  { name, dictionary, nullable }: Column,
+  table: Table,
+  { horizon, names }: RowLimits,
+): [number, number] {
+  if (dictionary !== undefined) return [nullable ? -1 : 0, (names[dictionary]?.length ?? Infinity) - 1];
   const isTimed = table === OUTAGES && (name === "start_s" || name === "duration_s");
-  if (isTimed) return [0, model.horizon];
+  if (isTimed) return [0, horizon];
   return [table === REPLICATIONS || name === "weight" ? 0 : -LARGEST, LARGEST];
 }

@@ -1,4 +1,5 @@
 /** The rows of a finished run, as they came from the threads: whole replications, some at a time, in memory that does not grow with the run. */
+import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { checked } from "../../results/folder/checksums.ts";
 import { type ReadTable, readInBatches } from "../../results/read-table.ts";
@@ -12,24 +13,36 @@ import {
   type Table,
 } from "../../results/table.ts";
 import { replicationColumn, rowsBetween } from "./columns.ts";
-import { dictionaries, impossibleIn } from "./possible-rows.ts";
+import { impossibleIn, type RowLimits } from "./possible-rows.ts";
 
 export interface RowsOfRun {
   readonly folder: string;
-  readonly model: Model;
+  readonly model: Pick<Model, "horizon" | "warmUp"> & {
+    readonly services: readonly { readonly name: string }[];
+  };
   /** Replications in it. */
   readonly finished: number;
+  /** True while this process is still writing the folder, which has no checksums yet. */
+  readonly isStaged?: boolean;
 }
 
 /**
- * Yields replications `from` to `to` (exclusive) with a batch for each table. Of things with one name, rows name the first. Rejects with a
- * ResultsError for a table that is not as it was written, or cannot be true.
+ * Yields replications `from` to `to` (exclusive) with a batch for each table. The codes of services index
+ * the model's services, and those of other names index `names` if it has their dictionary; of equal names they refer to the
+ * first. Rejects with a ResultsError for a table that is not as it was written, or cannot be true.
  */
 export async function* storedRows(
-  { folder, model, finished }: RowsOfRun,
+  { folder, model, finished, isStaged }: RowsOfRun,
   tables: readonly Table[],
+  names: RowLimits["names"] = {},
 ): AsyncGenerator<{ readonly from: number; readonly to: number; readonly batches: ColumnBatch[] }> {
-  const cursors = tables.map((table) => new Cursor(checked(folder, table.file), table, model));
+  const limits = {
+    horizon: model.horizon,
+    names: { ...names, services: model.services.map(({ name }) => name) },
+  };
+  const cursors = tables.map(
+    (table) => new Cursor((isStaged ? join : checked)(folder, table.file), table, limits),
+  );
   try {
     for (let from = 0; from < finished; ) {
       let to = finished;
@@ -45,17 +58,17 @@ export async function* storedRows(
 class Cursor {
   readonly #path: string;
   readonly #table: Table;
-  readonly #model: Model;
+  readonly #limits: RowLimits;
   readonly #batches: AsyncGenerator<ReadTable<Table>>;
   /** Read and not taken. */
   #rows: ColumnBatch;
   /** By column of names: the model's code for each of the file. */
   #codes: (Int32Array | undefined)[] | undefined;
 
-  constructor(path: string, table: Table, model: Model) {
+  constructor(path: string, table: Table, limits: RowLimits) {
     this.#path = path;
     this.#table = table;
-    this.#model = model;
+    this.#limits = limits;
     this.#batches = readInBatches(path, table);
     this.#rows = {
       table: table.name,
@@ -81,7 +94,7 @@ class Cursor {
   take(from: number, to: number, isLast: boolean): ColumnBatch {
     const rows = isLast ? this.#rows.rows : rowsBetween(this.#rows, this.#table, 0, to).rows;
     const taken = slicedBatch(this.#rows, 0, rows);
-    const wrong = impossibleIn(taken, this.#table, this.#model, { from, to });
+    const wrong = impossibleIn(taken, this.#table, this.#limits, { from, to });
     if (wrong !== undefined) throw damaged(this.#path, wrong);
     this.#rows = slicedBatch(this.#rows, rows);
     return taken;
@@ -94,12 +107,9 @@ class Cursor {
   /** A name that the model lacks gets a code that cannot be. */
   #coded({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
     this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {
-      if (dictionary === undefined) return undefined;
-      const codes = new Map(
-        dictionaries(this.#model)
-          [dictionary].map((own, code) => [own, code] as const)
-          .reverse(),
-      );
+      const known = dictionary === undefined ? undefined : this.#limits.names[dictionary];
+      if (known === undefined) return undefined;
+      const codes = new Map(known.map((own, code) => [own, code] as const).reverse());
       return Int32Array.from(names[name] ?? [], (own) => codes.get(own) ?? UNKNOWN);
     });
     const coded = this.#codes.map((codes, i) => {

@@ -1,6 +1,7 @@
 /** What can be told again: a replication, or a branch off it, in which failures were made to happen. */
 import { BranchingSimulation } from "../../engine/branches/branching-simulation.ts";
 import { planInWorld } from "../../engine/branches/plan.ts";
+import { situationCount } from "../../engine/branches/situations.ts";
 import { beginOnWay, type Way } from "../../engine/branches/way.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
@@ -26,9 +27,13 @@ export function historyOf(
 ): History | undefined {
   if (number === undefined) return { seed, replication };
   const world = modelIn(model, seed, replication);
-  const branch =
-    plan &&
-    new BranchingSimulation(world).wayInto(number, seed, replication, planInWorld(plan, model, world));
+  if (plan === undefined) return undefined;
+  const simulation = new BranchingSimulation(world);
+  const planHere = planInWorld(plan, model, world);
+  // A different engine version may have sorted the failures into other classes.
+  const classes = simulation.classes.length;
+  if (planHere.frequencies.length !== situationCount(classes) * classes) return undefined;
+  const branch = simulation.wayInto(number, seed, replication, planHere);
   if (branch === undefined) return undefined;
   const names = sourceNames(world);
   return {

@@ -48,7 +48,8 @@ function fromFile(file: string, seed: string, variant: string | undefined): Repl
   const text = scenarioText(file);
   const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
-  return { scenario: runScenario(resolved, model), model, replications: HISTORIES, seed, run: undefined };
+  const replications = model.legacy?.replications ?? HISTORIES;
+  return { scenario: runScenario(resolved, model), model, replications, seed, run: undefined };
 }
 
 function fromRun(folder: string, seed: string | undefined): ReplaySource {

@@ -1,6 +1,7 @@
 /** The history in which a service was down longest, simulated again: what happened around its longest outage. */
 import type { Model } from "../../model/model.ts";
-import type { StoredResult } from "../result/read.ts";
+import type { RowsOfRun } from "../record/stored-rows.ts";
+import type { Estimates } from "../result/result.ts";
 import type { StoredRun } from "../run/stored-run.ts";
 import { eventFilter } from "./filter.ts";
 import { type History, historyOf } from "./history.ts";
@@ -39,7 +40,8 @@ export interface WorstHistory extends History {
 }
 
 /** What is needed of a run. */
-type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "plan">;
+type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "plan"> &
+  Pick<RowsOfRun, "isStaged">;
 
 /**
  * Finds the history in a run's tables and simulates it twice. Undefined when the service was never down, or when the simulation
@@ -50,19 +52,10 @@ export async function worstHistory(run: ReplayedRun, service: string): Promise<W
   return run.plan === undefined ? ofReplications(run, service) : ofOutages(run, service);
 }
 
-/** That of the service that matters most: of those that were ever down the first with an objective, or the first. */
-export async function worstOfRun({
-  folder,
-  model,
-  plan,
-  result,
-}: StoredResult): Promise<WorstHistory | undefined> {
-  const { seed, replications } = result.run;
-  const down = result.services.filter(({ metrics }) => metrics.availability.estimate < 1);
-  const watched = down.find(({ objective }) => objective !== undefined) ?? down[0];
-  return (
-    watched && worstHistory({ folder, model, seed, finished: replications.finished, plan }, watched.name)
-  );
+/** The service whose worst history a run shows: of those that were ever down, the first with an SLO, or else the first. */
+export function watchedService({ services }: Pick<Estimates, "services">): string | undefined {
+  const down = services.filter(({ metrics }) => metrics.availability.estimate < 1);
+  return (down.find(({ objective }) => objective !== undefined) ?? down[0])?.name;
 }
 
 async function ofReplications(run: ReplayedRun, service: string): Promise<WorstHistory | undefined> {

@@ -1,8 +1,14 @@
 /** run.json of a run and of a comparison: what ran and how, the same object whether written or read. */
 import { z } from "zod";
+import { currentProvenance, type Provenance } from "../../results/provenance.ts";
 
-/** Version of run.json and of what `--json` prints; fields may be added within one. */
-export const RUN_FORMAT = 1;
+/** The `version` field of run.json and of `--json` output. It stays 1, because fields are only ever added. */
+export const JSON_VERSION = 1;
+
+/** The first fields of every run.json and of the `--json` output that repeats it. `quorate` is the package version. */
+export function manifestHead(quorate: string): { readonly version: number } & Provenance {
+  return { version: JSON_VERSION, ...currentProvenance(quorate) };
+}
 
 export const SCENARIO = z.object({
   name: z.string(),
@@ -51,6 +57,10 @@ const COST = z.object({
 export const RUN = z.object({
   version: z.number(),
   quorate: z.string(),
+  /** The number of the stored format. */
+  format: z.int(),
+  /** The version of the engine that made the results. */
+  engine: z.int(),
   command: z.literal("run"),
   scenario: SCENARIO,
   seed: z.string(),

@@ -1,13 +1,15 @@
 /** run.json read back and checked. */
 import { z } from "zod";
+import { manifestFromFormat1 } from "../../compat/results/format-1-manifest.ts";
 import { checked, readJson } from "../../results/folder/checksums.ts";
 import { runsBesideEachOther } from "../../results/folder/runs.ts";
+import { PROVENANCE, readableProvenance } from "../../results/provenance.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { RUN_FILE } from "../../results/run-folder.ts";
-import { COMPARISON, type ComparisonManifest, RUN, RUN_FORMAT, type RunManifest } from "./manifest.ts";
+import { COMPARISON, type ComparisonManifest, JSON_VERSION, RUN, type RunManifest } from "./manifest.ts";
 
 /** Read first, as all else depends on it. */
-const KIND = z.object({ version: z.number(), command: z.string().max(20) });
+const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
 
 /** What a folder holds: a run, a comparison of runs, or runs beside each other that nothing was written about. */
 export type Manifest =
@@ -20,15 +22,25 @@ export function readManifest(folder: string): Manifest {
   const folders = runsBesideEachOther(folder);
   if (folders !== undefined) return { kind: "side by side", folders };
   const file = checked(folder, RUN_FILE);
-  const { version, command } = readJson(file, KIND);
-  if (version > RUN_FORMAT) {
+  const { version, command, ...stored } = readJson(file, KIND);
+  if (version > JSON_VERSION) {
     throw new ResultsError(
-      `${file} has format ${version}, written by a newer quorate; this one reads up to ${RUN_FORMAT}`,
+      `${file} has version ${version}, and this version of quorate reads up to ${JSON_VERSION}; install a newer version`,
     );
   }
+  const provenance = readableProvenance(stored, file);
+  const migrated = z
+    .looseObject({})
+    .transform((run) => ({ ...(provenance.format === 1 ? manifestFromFormat1(run) : run), ...provenance }));
   switch (command) {
     case "run":
-      return { kind: "run", run: readJson(file, RUN) };
+      return {
+        kind: "run",
+        run: readJson(
+          file,
+          migrated.transform((run) => RUN.parse(run)),
+        ),
+      };
     case "compare":
       return { kind: "comparison", comparison: readJson(file, COMPARISON) };
     default:

@@ -18,7 +18,7 @@ export async function keepEarlierRows(
   const design = { ...designOf(run.model, number, migrations), plan: run.plan };
   const kept = parts.of(design);
   const isShared = sharedNames(dictionaries(run.model).parts);
-  for await (const { from, to, batches } of storedRows(run, design.tables)) {
+  for await (const { from, to, batches } of storedRows(run, design.tables, dictionaries(run.model))) {
     if (signal?.aborted) break;
     const isThere = [from, to - 1].every((replication) => kept.firstFrom(replication) === replication);
     // A table does not tell which of two parts with one name has failed: that is simulated again.

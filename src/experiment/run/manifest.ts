@@ -5,7 +5,7 @@ import { isScriptAlone } from "../../model/without-random-faults.ts";
 import { sharedFates } from "../../warnings/shared-fates.ts";
 import { costTotals } from "../metrics/cost.ts";
 import type { ExperimentRecord } from "../record/record.ts";
-import { RUN_FORMAT, type RunManifest } from "../result/manifest.ts";
+import { manifestHead, type RunManifest } from "../result/manifest.ts";
 import type { Estimates } from "../result/result.ts";
 import type { RunOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
@@ -30,8 +30,7 @@ export function runManifest(
 ): RunManifest {
   const { horizon, warmUp, cost, unknowns } = model;
   return {
-    version: RUN_FORMAT,
-    quorate: version,
+    ...manifestHead(version),
     command: "run",
     scenario: scenarioOf(scenario),
     seed,

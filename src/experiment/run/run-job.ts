@@ -2,7 +2,7 @@
 import { checkedVariant, checksumsIn, variantsAmong } from "../../results/folder/checksums.ts";
 import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { Job, type Share, shareOf } from "../parts/job.ts";
-import type { Request } from "../parts/request.ts";
+import { type Request, requestHead } from "../parts/request.ts";
 import { type ReplicationPool, withPool } from "../replicate/pool.ts";
 import { replicate } from "../replicate/replicate.ts";
 import { keepEarlierRows } from "./earlier-rows.ts";
@@ -42,7 +42,7 @@ export function withRuns<T>(
   if (folder === undefined) return simulate();
   const variants = command === "run" ? [] : models.map(({ name }) => variantFolder(name));
   return Job.do(requestOf(command, designs, options), { ...options, folder, variants }, async (job) => {
-    if (job.had !== undefined)
+    if (job.reusesResult)
       for (const [number, own] of earlierRuns(folder, variants))
         await keepEarlierRows(job.parts, readStoredRun(own), number, options);
     return simulate(job);
@@ -89,5 +89,5 @@ function requestOf(
   { version, seed, method = "forced", migrations, confidence, replications }: Omit<RunOptions, "onProgress">,
 ): Request {
   const scenarios = designs.map(({ scenario }) => scenario);
-  return { quorate: version, command, scenarios, seed, method, migrations, confidence, replications };
+  return { ...requestHead(version, command, scenarios), seed, method, migrations, confidence, replications };
 }

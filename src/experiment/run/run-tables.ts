@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { makeFolders } from "../../results/folder/entries.ts";
+import { rewriteTable } from "../../results/rewrite-table.ts";
 import type { ColumnBatch, Table } from "../../results/table.ts";
 import { TableWriter } from "../../results/table-writer.ts";
 import {
@@ -14,6 +15,7 @@ import {
   REPLICATIONS,
   VIOLATIONS,
 } from "../../results/tables.ts";
+import { withDowntimePerYear } from "../../results/yearly-downtime-column.ts";
 import type { Design } from "../parts/parts.ts";
 import { batchOf } from "../record/columns.ts";
 import { dictionaries } from "../record/possible-rows.ts";
@@ -24,6 +26,8 @@ export function designOf(model: Model, number: number, migrations: boolean): Omi
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
   // Migrations name their incidents: with them all are kept.
   if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
+  // Version 0.1.0 wrote all incidents.
+  if (model.legacy !== undefined) return { number, model, tables };
   const thinned = (batches: readonly ColumnBatch[]) =>
     batches.map((batch) =>
       batch.table === INCIDENTS.name ? incidentsWithoutRoutine(batches, model) : batch,
@@ -31,16 +35,32 @@ export function designOf(model: Model, number: number, migrations: boolean): Omi
   return { number, model, tables, thinned };
 }
 
+/** How the tables of one run are written. */
+export interface TableLayout {
+  readonly metadata: Readonly<Record<string, string>>;
+  /** Returns a table with the column types that it has in the files of this run. */
+  readonly stored: (table: Table) => Table;
+}
+
 export class RunTables {
+  readonly #folder: string;
+  readonly #model: Model;
   readonly #writers: { table: Table; writer: TableWriter }[] = [];
 
   /** Opens all tables in `folder`. Whoever opens them closes or aborts them. */
-  constructor(folder: string, model: Model, migrations: boolean, metadata: Readonly<Record<string, string>>) {
+  constructor(folder: string, model: Model, migrations: boolean, layout: TableLayout) {
     const names = dictionaries(model);
+    this.#folder = folder;
+    this.#model = model;
     makeFolders(folder);
     try {
       for (const table of designOf(model, 0, migrations).tables) {
-        const writer = new TableWriter(join(folder, table.file), table, names, metadata);
+        const writer = new TableWriter(
+          join(folder, table.file),
+          layout.stored(table),
+          names,
+          layout.metadata,
+        );
         this.#writers.push({ table, writer });
       }
     } catch (error) {
@@ -53,10 +73,14 @@ export class RunTables {
     for (const { table, writer } of this.#writers) writer.append(batchOf(batches, table));
   }
 
-  /** Completes all tables; returns their files with the rows in each. */
-  close(): Record<string, number> {
+  /** Completes all tables, and adds what depends on the number of replications. Returns the rows of each by its file. */
+  async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};
     for (const { table, writer } of this.#writers) rows[table.file] = writer.close().rows;
+    const { horizon, warmUp } = this.#model;
+    await rewriteTable(join(this.#folder, OUTAGES.file), (outages) =>
+      withDowntimePerYear(outages, replications * (horizon - warmUp)),
+    );
     return rows;
   }
 

@@ -1,6 +1,6 @@
 /** The scenario as it was run, and what names it in run.json. */
 import type { Model } from "../../model/model.ts";
-import { type FileTexts, type Resolved, scenarioHash } from "../../scenario/index.ts";
+import { type ExplainedValue, type FileTexts, type Resolved, scenarioHash } from "../../scenario/index.ts";
 
 export interface RunScenario {
   readonly name: string;
@@ -14,11 +14,13 @@ export interface RunScenario {
   readonly files: FileTexts;
   /** SHA-256 of text and files, hex. */
   readonly sha256: string;
+  /** Every value that is in force, with its origin. */
+  readonly values: readonly ExplainedValue[];
 }
 
 /** A scenario with the model it became. */
 export function runScenario(
-  { source, files, variant, overrides }: Resolved,
+  { source, files, variant, overrides, values }: Resolved,
   { name, title }: Model,
 ): RunScenario {
   const { text } = source;
@@ -32,6 +34,7 @@ export function runScenario(
     changes,
     files,
     sha256: scenarioHash(text, files),
+    values,
   };
 }
 

@@ -6,14 +6,14 @@ import type { Model } from "../../model/model.ts";
 import { checked, checksumsIn, readJson } from "../../results/folder/checksums.ts";
 import { textOfFile } from "../../results/folder/entries.ts";
 import { runsBesideEachOther } from "../../results/folder/runs.ts";
+import { PROVENANCE, type Provenance, readableProvenance } from "../../results/provenance.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../results/run-folder.ts";
-import { compile, parseScenario, type Resolved, scenarioHash } from "../../scenario/index.ts";
+import { compile, type FileTexts, parseScenario, type Resolved, scenarioHash } from "../../scenario/index.ts";
 
 /** What is needed of run.json. */
-const RUN = z.object({
+const RUN = PROVENANCE.extend({
   version: z.literal(1),
-  quorate: z.string(),
   command: z.literal("run"),
   scenario: z.object({
     name: z.string(),
@@ -39,8 +39,8 @@ export interface StoredRun {
   readonly resolved: Resolved;
   readonly model: Model;
   readonly seed: string;
-  /** Version of quorate that made it. */
-  readonly version: string;
+  /** The build that made it. `resolved` and `model` are compiled by the installed one. */
+  readonly provenance: Provenance;
   /** Replications in it. */
   readonly finished: number;
   /** By which branches left its histories; undefined when failures were left as they come. */
@@ -56,21 +56,34 @@ const OTHER = z.object({
 /** Reads a run's folder. ResultsError for what is no run or was changed, ScenarioError for a scenario that is not right. */
 export function readStoredRun(folder: string): StoredRun {
   const run = readRun(folder);
+  const provenance = readableProvenance(run, join(folder, RUN_FILE));
+  const { text, files } = readStoredScenario(folder, run.scenario.sha256);
+  // The copy in the folder has another file name than the scenario had.
+  const { name, changes, variant } = run.scenario;
+  const resolved = parseScenario(text, join(folder, SCENARIO_FILE), { ...changes, name }, files, variant);
+  const { seed, failures } = run;
+  const { finished } = run.replications;
+  const plan = failures && readJson(checked(folder, BRANCHES_FILE), BRANCHES);
+  return { folder, resolved, model: compile(resolved), seed, provenance, finished, plan };
+}
+
+/** The text of a run's scenario, and of the files that it names. */
+export interface StoredScenario {
+  readonly text: string;
+  readonly files: FileTexts;
+}
+
+/** Reads them without compiling the scenario. Throws a ResultsError unless they have the hash `sha256` from run.json. */
+export function readStoredScenario(folder: string, sha256: string): StoredScenario {
   const file = join(folder, SCENARIO_FILE);
   const text = textOfFile(file);
   const files = checksumsIn(folder).has(FILES_FILE) ? readJson(checked(folder, FILES_FILE), FILES) : {};
-  if (scenarioHash(text, files) !== run.scenario.sha256) {
+  if (scenarioHash(text, files) !== sha256) {
     throw new ResultsError(
       `${file} is not the scenario that was run, by the hash in ${RUN_FILE}; it was changed, or belongs to another run`,
     );
   }
-  // The copy in the folder has another file name than the scenario had.
-  const { name, changes, variant } = run.scenario;
-  const resolved = parseScenario(text, file, { ...changes, name }, files, variant);
-  const { seed, quorate: version, failures } = run;
-  const { finished } = run.replications;
-  const plan = failures && readJson(checked(folder, BRANCHES_FILE), BRANCHES);
-  return { folder, resolved, model: compile(resolved), seed, version, finished, plan };
+  return { text, files };
 }
 
 function readRun(folder: string): z.infer<typeof RUN> {

@@ -1,10 +1,8 @@
 /** One run from its first replication to its folder. */
 import { join } from "node:path";
-import type { BranchPlan } from "../../engine/branches/plan.ts";
+import { withWholeOutageCounts } from "../../compat/results/old-columns.ts";
 import type { Model } from "../../model/model.ts";
 import { doubtOf } from "../../model/unknowns.ts";
-import { completeFolder } from "../../results/folder/checksums.ts";
-import { BRANCHES_FILE, writeJson, writeScenario } from "../../results/run-folder.ts";
 import type { Table } from "../../results/table.ts";
 import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../../results/tables.ts";
 import { writeRows } from "../../results/write-rows.ts";
@@ -15,15 +13,15 @@ import { ExperimentRecord, recordedModel } from "../record/record.ts";
 import { replicate } from "../replicate/replicate.ts";
 import { estimate } from "../result/estimate.ts";
 import { inputRows } from "../result/inputs.ts";
-import type { RunManifest } from "../result/manifest.ts";
 import { metricRows } from "../result/metric-rows.ts";
 import type { Estimates, Result } from "../result/result.ts";
 import { warningsOf } from "../result/warnings.ts";
+import { finishFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { Simulated } from "./method.ts";
 import type { RunOptions } from "./options.ts";
 import { type Plan, precisionWarnings } from "./precision.ts";
-import { RunTables } from "./run-tables.ts";
+import { RunTables, type TableLayout } from "./run-tables.ts";
 import type { RunScenario } from "./scenario.ts";
 
 /** A scenario that is ready to run. */
@@ -53,7 +51,7 @@ export class RunUnderWay {
   readonly record: ExperimentRecord;
   plan: Plan | undefined;
   readonly #run: PlannedRun;
-  readonly #metadata: Readonly<Record<string, string>>;
+  readonly #layout: TableLayout;
   #tables: RunTables | undefined;
   /** Time spent on its replications, s. */
   #seconds = 0;
@@ -63,9 +61,13 @@ export class RunUnderWay {
     this.#run = run;
     this.plan = run.plan;
     this.record = new ExperimentRecord(recordedModel(model), doubtOf(options.seed, model));
-    this.#metadata = tableMetadata(scenario, model, options);
+    const hasWholeCounts = model.legacy !== undefined && run.simulated.runner.plan === undefined;
+    this.#layout = {
+      metadata: tableMetadata(scenario, model, options),
+      stored: hasWholeCounts ? withWholeOutageCounts : (table) => table,
+    };
     if (options.folder !== undefined)
-      this.#tables = new RunTables(options.folder, model, options.migrations, this.#metadata);
+      this.#tables = new RunTables(options.folder, model, options.migrations, this.#layout);
   }
 
   /** Runs replications until there are so many, or it is stopped, and writes their tables as they come. */
@@ -103,11 +105,10 @@ export class RunUnderWay {
     const finished = record.replications;
     const folder = finished === 0 ? undefined : options.folder;
     if (finished === 0) this.abort();
-    const tables = this.#tables?.close();
+    const tables = await this.#tables?.close(finished);
     this.#tables = undefined;
     const estimates = estimate(record, options.confidence);
-    const written =
-      folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#metadata);
+    const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
     const run = runManifest(scenario, model, options, estimates, {
       record,
       isForced: simulated.runner.plan !== undefined,
@@ -128,8 +129,9 @@ export class RunUnderWay {
         simulated_years: (finished * model.horizon) / YEAR,
       },
     });
-    if (folder !== undefined) finishFolder(run, scenario, simulated.runner.plan, folder);
-    return { result: { run, ...estimates }, record };
+    const result = { run, ...estimates };
+    if (folder !== undefined) await finishFolder(folder, result, scenario, model, simulated.runner.plan);
+    return { result, record };
   }
 
   /** Gives up the tables that are not complete. */
@@ -144,7 +146,7 @@ async function writeEstimates(
   estimates: Estimates,
   model: Model,
   folder: string,
-  metadata: Readonly<Record<string, string>>,
+  { metadata, stored }: TableLayout,
 ): Promise<Record<string, number>> {
   const { services, risks } = estimates;
   const written: Record<string, number> = {};
@@ -155,7 +157,7 @@ async function writeEstimates(
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
   ] as const) {
-    await writeRows<Table>(join(folder, table.file), table, rows, metadata);
+    await writeRows<Table>(join(folder, table.file), stored(table), rows, metadata);
     written[table.file] = rows.length;
   }
   return written;
@@ -188,16 +190,4 @@ function tableMetadata(
     horizon_s: String(model.horizon),
     warm_up_s: String(model.warmUp),
   };
-}
-
-function finishFolder(
-  run: RunManifest,
-  scenario: RunScenario,
-  branches: BranchPlan | undefined,
-  folder: string,
-): void {
-  writeScenario(folder, scenario);
-  if (branches !== undefined)
-    writeJson(folder, BRANCHES_FILE, { ...branches, frequencies: [...branches.frequencies] });
-  completeFolder(folder, run);
 }

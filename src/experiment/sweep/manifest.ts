@@ -1,5 +1,5 @@
 /** What of a sweep goes into run.json: no absolute paths, and nothing but `timing` differs between two of the same. */
-import { RUN_FORMAT } from "../result/manifest.ts";
+import { manifestHead } from "../result/manifest.ts";
 import type { SweepOutcome } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import type { Choice } from "./selector.ts";
@@ -8,8 +8,7 @@ export function sweepManifest(outcome: SweepOutcome): Record<string, unknown> {
   const { sweep, options, points, choice, timing } = outcome;
   const { scenario, design } = sweep;
   return {
-    version: RUN_FORMAT,
-    quorate: options.version,
+    ...manifestHead(options.version),
     command: "sweep",
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     parameters: sweep.parameters.map(parameterJson),

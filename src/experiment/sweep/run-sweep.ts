@@ -7,7 +7,7 @@ import { writeRows } from "../../results/write-rows.ts";
 import { YEAR } from "../../text/units.ts";
 import { HISTORIES } from "../histories.ts";
 import { Job, type Share, shareOf } from "../parts/job.ts";
-import type { Request } from "../parts/request.ts";
+import { type Request, requestHead } from "../parts/request.ts";
 import { recordedModel } from "../record/record.ts";
 import { withPool } from "../replicate/pool.ts";
 import { replicate } from "../replicate/replicate.ts";
@@ -62,9 +62,7 @@ function withSweep<T>(
 ): Promise<T> {
   const { version, seed, method = "forced", confidence, replications, select } = given;
   const request: Request = {
-    quorate: version,
-    command: "sweep",
-    scenarios: [sweep.scenario],
+    ...requestHead(version, "sweep", [sweep.scenario]),
     sweep: { set: sweep.set, plan: sweep.design.plan, select },
     seed,
     method,

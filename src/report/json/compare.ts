@@ -1,7 +1,7 @@
 /** What `quorate compare --json` prints: each run as if run alone, their differences, and what they say. */
 import { join } from "node:path";
 import type { CompareOutcome } from "../../experiment/compare/compare.ts";
-import { RUN_FORMAT } from "../../experiment/result/manifest.ts";
+import { manifestHead } from "../../experiment/result/manifest.ts";
 import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { version } from "../../version.ts";
 import { conclusionsOfRuns } from "../conclusion.ts";
@@ -11,8 +11,7 @@ export function compareJson(outcome: CompareOutcome, folder: string): Record<str
   const { runs, notRun, differences, interrupted } = outcome;
   const [first] = runs;
   return {
-    version: RUN_FORMAT,
-    quorate: version(),
+    ...manifestHead(version()),
     command: "compare",
     folder,
     ...(first !== undefined && { seed: first.run.seed, confidence: first.run.confidence }),

@@ -2,7 +2,7 @@
 import type { ContingencyOutcome } from "../../experiment/contingency/contingency.ts";
 import type { SetGroup } from "../../experiment/contingency/groups.ts";
 import type { WorstCase } from "../../experiment/contingency/record.ts";
-import { RUN_FORMAT } from "../../experiment/result/manifest.ts";
+import { manifestHead } from "../../experiment/result/manifest.ts";
 import { groupInWords } from "../terminal/contingency/words.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
@@ -16,8 +16,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
     })),
   });
   return {
-    version: RUN_FORMAT,
-    quorate: outcome.version,
+    ...manifestHead(outcome.version),
     command: "contingency",
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     folder,

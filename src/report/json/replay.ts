@@ -1,22 +1,34 @@
 /** What `quorate replay --json` prints: the replication, its outages, and the incidents and events that are told. */
 
+import { withComponent } from "../../compat/results/old-columns.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../experiment/replay/replay.ts";
 import type { ReplaySource } from "../../experiment/replay/source.ts";
+import { ENGINE_VERSION } from "../../results/provenance.ts";
 import type { Told } from "../terminal/replay/told.ts";
 
 /** Fields may be added within a version. */
 const REPLAY_FORMAT = 1;
 
+/** Whether the timeline has the outages that its run stored, and the warning about it; both are undefined for a scenario file. */
+interface Fidelity {
+  readonly matches: boolean | undefined;
+  readonly warning: string | undefined;
+}
+
 export function replayJson(
-  { scenario, model }: ReplaySource,
+  { scenario, model, run }: ReplaySource,
   told: Told,
   version: string,
+  { matches, warning }: Fidelity,
 ): Record<string, unknown> {
   const { overview, stories, history } = told;
   return {
     version: REPLAY_FORMAT,
     quorate: version,
+    engine: ENGINE_VERSION,
     command: "replay",
+    run: run === undefined ? null : { ...run.provenance, matches_stored_outages: matches ?? null },
+    warnings: warning === undefined ? [] : [warning],
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     seed: history.seed,
     replication: history.replication,
@@ -30,8 +42,10 @@ export function replayJson(
       outages,
     })),
     outages: told.outages.map(outageRow),
-    incidents: stories.flatMap(({ incident }) => (incident === undefined ? [] : [incidentRow(incident)])),
-    timeline: told.events.map(eventRow),
+    incidents: stories.flatMap(({ incident }) =>
+      incident === undefined ? [] : [withComponent(incidentRow(incident))],
+    ),
+    timeline: told.events.map(eventRow).map(withComponent),
     cut_at_s: told.cutAt ?? null,
   };
 }

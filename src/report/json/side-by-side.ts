@@ -1,6 +1,6 @@
 /** What `quorate run --json` prints of several scenarios: each run as if run alone, and what a nine more costs. */
 import { type CostPerNine, costsPerNine } from "../../experiment/compare/cost-per-nine.ts";
-import { RUN_FORMAT } from "../../experiment/result/manifest.ts";
+import { JSON_VERSION } from "../../experiment/result/manifest.ts";
 import type { FinishedRun } from "../terminal/run/side-by-side.ts";
 import { runJson } from "./run.ts";
 
@@ -11,7 +11,7 @@ export function severalJson(
 ): Record<string, unknown> {
   const costs = costsPerNine(runs.map(({ result }) => result));
   return {
-    version: RUN_FORMAT,
+    version: JSON_VERSION,
     runs: runs.map(({ result, folder }) => runJson(result, folder)),
     not_run: notRun,
     cost_per_nine: costs.flatMap(({ service, results }) =>

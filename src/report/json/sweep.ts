@@ -6,10 +6,12 @@ import { answerOf } from "../terminal/sweep/choice.ts";
 
 export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
   const { sweep, options, points, sensitivities } = outcome;
-  const { version, quorate, command, seed, confidence, ...rest } = sweepManifest(outcome);
+  const { version, quorate, format, engine, command, seed, confidence, ...rest } = sweepManifest(outcome);
   return {
     version,
     quorate,
+    format,
+    engine,
     command,
     seed,
     confidence,

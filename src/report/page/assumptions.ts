@@ -1,6 +1,7 @@
 /** Every value of the scenario with where it comes from: what is assumed first, then defaults, then what was set. */
 
 import { grouped } from "../../format/grouped.ts";
+import { ORIGINAL_REPORT_FILE } from "../../results/run-folder.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
 import type { RunData } from "../read/run-data.ts";
 import { type Html, html } from "./html.ts";
@@ -27,11 +28,16 @@ const KINDS: readonly Kind[] = [
   { origin: "default", title: "Other defaults" },
 ];
 
+const TITLE = "What is assumed, and where it comes from";
+
 const COLUMNS = [{ title: "key" }, { title: "value" }, { title: "source or meaning" }];
 
 /** Only those that are not the same in the `first` variant, if this is another one. */
-export function assumptionsSection({ assumptions: all }: RunData, place: Place, first?: RunData): Html {
-  const assumptions = first === undefined ? all : all.filter(isNotIn(first.assumptions));
+export function assumptionsSection({ inputs, result }: RunData, place: Place, first?: RunData): Html {
+  const all = inputs.values;
+  if (all === undefined)
+    return section(place, "assumptions", TITLE, paragraph(notStored(result.run.quorate)));
+  const assumptions = all.filter(isNotIn(first?.inputs.values ?? []));
   const kinds = KINDS.map((kind) => ({
     ...kind,
     values: assumptions.filter(({ origin }) => origin === kind.origin),
@@ -39,7 +45,7 @@ export function assumptionsSection({ assumptions: all }: RunData, place: Place, 
   return section(
     place,
     "assumptions",
-    "What is assumed, and where it comes from",
+    TITLE,
     paragraph(
       first === undefined
         ? "The numbers above are as good as these values. Those that matter and are not known well are worth measuring."
@@ -49,6 +55,11 @@ export function assumptionsSection({ assumptions: all }: RunData, place: Place, 
       foldedOnScreen(`${title} (${values.length})`, groupedTable(title, COLUMNS, bySection(values))),
     ),
   );
+}
+
+/** Today's defaults are not listed in their place, because they may differ from those of the run. */
+function notStored(quorate: string): string {
+  return `quorate ${quorate} did not store the defaults that were in force. They are listed in the report that it wrote, which is kept as ${ORIGINAL_REPORT_FILE} when a newer version replaces it. The scenario itself is shown below, and quorate explain lists today's defaults for it.`;
 }
 
 function isNotIn(others: readonly ExplainedValue[]): (value: ExplainedValue) => boolean {
@@ -61,14 +72,15 @@ function isNotIn(others: readonly ExplainedValue[]): (value: ExplainedValue) => 
 function againstFirst(
   all: readonly ExplainedValue[],
   own: readonly ExplainedValue[],
-  { model, assumptions }: RunData,
+  { result, inputs: { values: assumptions = [] } }: RunData,
 ): string {
+  const { name } = result.run.scenario;
   const paths = new Set(all.map(({ path }) => path));
   const gone = assumptions.filter(({ path }) => !paths.has(path)).length;
-  const shared = `${own.length === 0 ? "All" : "The other"} ${all.length - own.length} values are those of ${model.name} and stand there.`;
+  const shared = `${own.length === 0 ? "All" : "The other"} ${all.length - own.length} values are those of ${name} and stand there.`;
   return gone === 0
     ? shared
-    : `${shared} Not in this variant: ${gone} ${gone === 1 ? "value" : "values"} of ${model.name}.`;
+    : `${shared} Not in this variant: ${gone} ${gone === 1 ? "value" : "values"} of ${name}.`;
 }
 
 /** Each value under the part of the scenario it belongs to. */

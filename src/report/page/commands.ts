@@ -18,7 +18,7 @@ export function commandsForRun(run: RunData): ShellCommand[] {
 /** For one of several, in a folder of its own below `folder`. */
 export function commandsForVariant(run: RunData, folder: string): ShellCommand[] {
   const path = relative(folder, run.folder);
-  const [service] = run.model.services;
+  const [service] = run.inputs.services;
   const replay = service && {
     purpose: "Tell the worst history of a service",
     command: `quorate replay ${shellWord(path === "" ? "." : path)} --worst ${shellWord(service.name)}`,

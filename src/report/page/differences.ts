@@ -171,9 +171,9 @@ export function sideBySideSection(runs: readonly RunData[], place: Place): Html 
   const names = [...new Set(runs.flatMap(({ shown }) => shown.map(({ name }) => name)))];
   const groups = names.map((name) => ({
     name,
-    own: runs.flatMap(({ model, result }) => {
+    own: runs.flatMap(({ result }) => {
       const service = result.services.find((one) => one.name === name);
-      return service === undefined ? [] : [{ variant: model.name, service }];
+      return service === undefined ? [] : [{ variant: result.run.scenario.name, service }];
     }),
   }));
   const rows = groups.flatMap(({ name, own }) =>

@@ -2,14 +2,14 @@
 
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
-import { endOf } from "../../experiment/replay/history.ts";
 import type { ReplayedOutage } from "../../experiment/replay/replay.ts";
-import type { WorstHistory } from "../../experiment/replay/worst-history.ts";
+import { watchedService } from "../../experiment/replay/worst-history.ts";
+import type { WorstTimeline } from "../../experiment/replay/worst-timeline.ts";
 import { formatDayMinute } from "../../format/day-time.ts";
 import { formatCount, formatDuration } from "../../format/format.ts";
 import { grouped } from "../../format/grouped.ts";
 import { formatSpan } from "../../format/span.ts";
-import type { Model } from "../../model/model.ts";
+import { engineNotice } from "../../results/provenance.ts";
 import { type Span, Story } from "../account/story.ts";
 import { howSeldom } from "../how-seldom.ts";
 import type { RunPage, StoryLine } from "../read/run-data.ts";
@@ -23,16 +23,26 @@ const OUTAGES_MAX = 40;
 /** Lines of the story. */
 const LINES_MAX = 60;
 
+const TITLE = "The worst history";
+const NOT_REPRODUCED =
+  "This run did not store its worst timeline, and the installed engine does not reproduce it, because a different engine version made the run. Its outages and their causes are in outages.arrow and chains.arrow.";
+const SIMULATED_AGAIN =
+  "This run did not store its worst timeline. A different engine version simulated it again; it has the stored outage, but other events may differ.";
+
 export function historySection(run: RunPage, place: Place): Html | undefined {
-  const { history, story, model } = run;
-  if (history === undefined) return undefined;
+  const { history, isHistoryStored, story, result } = run;
+  if (watchedService(result) === undefined) return undefined;
+  if (history === undefined) return section(place, "history", TITLE, paragraph(NOT_REPRODUCED));
   const { longest, apart } = history;
   return section(
     place,
     "history",
-    "The worst history",
-    paragraph(`${whyThis(history, model)} It is not what is to be expected, but what can happen.`),
-    apart === undefined && wholeHistory(history, endOf(model, history)),
+    TITLE,
+    paragraph(
+      `${whyThis(history, result.run.horizon_s - result.run.warm_up_s)} It is not what is to be expected, but what can happen.`,
+    ),
+    !isHistoryStored && engineNotice(result.run) !== undefined && note(SIMULATED_AGAIN),
+    apart === undefined && wholeHistory(history),
     subheading(
       place,
       `${apart === undefined ? "Its longest outage" : "The outage"}: ${formatDuration(longest.duration)} from ${formatDayMinute(longest.start)} on`,
@@ -44,13 +54,13 @@ export function historySection(run: RunPage, place: Place): Html | undefined {
 }
 
 function whyThis(
-  { service, replication, seed, branch, of, downtime, apart, longest }: WorstHistory,
-  model: Model,
-) {
+  { service, replication, seed, branch, of, downtime, apart, longest }: WorstTimeline,
+  observed: number,
+): string {
   if (apart === undefined) {
-    return `Of ${formatCount(of)} simulated histories ${service} was down longest in number ${replication} of seed ${seed}: ${formatDuration(downtime)} in ${formatSpan(model.horizon - model.warmUp)}.`;
+    return `Of ${formatCount(of)} simulated histories ${service} was down longest in number ${replication} of seed ${seed}: ${formatDuration(downtime)} in ${formatSpan(observed)}.`;
   }
-  const where = branch === undefined ? "" : `branch ${branch.number} of `;
+  const where = branch === undefined ? "" : `branch ${branch} of `;
   return `${howSeldom(service, longest.duration, apart)} It is in ${where}replication ${replication} of seed ${seed}.`;
 }
 
@@ -61,8 +71,8 @@ function spanOf({ service, start, duration }: ReplayedOutage): Span {
   return { part: service, cause: "", from: start, to: start + duration };
 }
 
-function wholeHistory({ overview, service }: WorstHistory, end: number): Html {
-  const rows = grouped(overview.outages, (outage) => outage.service)
+function wholeHistory({ outages, service, end }: WorstTimeline): Html {
+  const rows = grouped(outages, (outage) => outage.service)
     .sort(([a], [b]) => Number(b === service) - Number(a === service))
     .slice(0, LANES.outages)
     .map(([name, own]) => ({ name, kind: "down" as const, spans: own.map(spanOf) }));
@@ -72,9 +82,9 @@ function wholeHistory({ overview, service }: WorstHistory, end: number): Html {
   );
 }
 
-function closeUp({ events, overview, longest }: WorstHistory): Content {
+function closeUp({ events, outages: all, longest }: WorstTimeline): Content {
   const { from, to } = spanOf(longest);
-  const outages = overview.outages.map(spanOf).filter((span) => span.from <= to && span.to >= from);
+  const outages = all.map(spanOf).filter((span) => span.from <= to && span.to >= from);
   const courses = [{ events, outages, faults: new Story(events).faults }];
   return [
     figure("Around the outage", <CloseUp film={filmOf(courses)} courses={courses} lanes={LANES} />),
@@ -113,14 +123,14 @@ function offset(seconds: number): string {
   return seconds < 0 ? `−${formatDuration(-seconds)}` : `+${formatDuration(seconds)}`;
 }
 
-function outageTable({ overview }: WorstHistory): Html {
-  const { outages, incidents } = overview;
+function outageTable({ outages, outageCount, incidents }: WorstTimeline): Html {
+  const byNumber = new Map(incidents.map((incident) => [incident.incident, incident]));
   const longest = outages.toSorted((a, b) => b.duration - a.duration).slice(0, OUTAGES_MAX);
   const rows = longest
     .toSorted((a, b) => a.start - b.start)
     .map((outage): Row => {
-      const incident = outage.incident === undefined ? undefined : incidents[outage.incident];
-      const others = outage.contributing.map((number) => incidents[number].part);
+      const incident = outage.incident === undefined ? undefined : byNumber.get(outage.incident);
+      const others = outage.contributing.flatMap((number) => byNumber.get(number)?.part ?? []);
       return [
         outage.service,
         formatDayMinute(outage.start),
@@ -130,8 +140,8 @@ function outageTable({ overview }: WorstHistory): Html {
       ];
     });
   const count =
-    outages.length > rows.length
-      ? `The ${rows.length} longest of its ${formatCount(outages.length)}`
+    outageCount > rows.length
+      ? `The ${rows.length} longest of its ${formatCount(outageCount)}`
       : `All ${rows.length}`;
   return folded(
     `${count} outages`,

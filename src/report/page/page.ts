@@ -2,14 +2,16 @@
 
 import type { Difference } from "../../experiment/compare/comparison.ts";
 import { joined } from "../../format/joined.ts";
+import { version } from "../../version.ts";
 import { areScripts, comparisonBrief } from "../brief/comparison.ts";
 import { built } from "../built.ts";
 import { THEME } from "../charts/theme.ts";
-import type { ShellCommand, ToldRun } from "../read/run-data.ts";
+import type { RunData, ShellCommand, ToldRun } from "../read/run-data.ts";
 import { briefHtml } from "./brief.ts";
 import { conclusionSection, differencesSection, sideBySideSection } from "./differences.ts";
 import { type Content, drawn, type Html, html } from "./html.ts";
 import { note, type Place } from "./pieces.ts";
+import { engineBanner } from "./provenance.ts";
 import { commandsSection } from "./reproduce.ts";
 import { runSections } from "./run.ts";
 import { STYLE } from "./style.ts";
@@ -30,14 +32,15 @@ const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 /** One run as a page. */
 export function runPage({ run, commands }: ToldRun): string {
   const place: Place = { level: 2, prefix: "" };
-  return page(run.model.title, run.result.run.quorate, runSections({ run, commands }, place));
+  return page(run.result.run.scenario.title, [run], runSections({ run, commands }, place));
 }
 
 /** Several runs as a page: what differs first, then each of them. */
 export function comparisonPage({ runs: told, differences, commands }: ToldComparison): string {
   const runs = told.map(({ run }) => run);
   const place: Place = { level: 2, prefix: "" };
-  const contents = html`<nav aria-label="Variants"><ul>${runs.map(({ model }, i) => html`<li><a href="#v${i + 1}-title">${model.name}</a></li>`)}</ul></nav>
+  const names = runs.map(({ result }) => result.run.scenario.name);
+  const contents = html`<nav aria-label="Variants"><ul>${names.map((name, i) => html`<li><a href="#v${i + 1}-title">${name}</a></li>`)}</ul></nav>
 `;
   const results = runs.map(({ result }) => result);
   const content = [
@@ -52,7 +55,7 @@ export function comparisonPage({ runs: told, differences, commands }: ToldCompar
     note("Each variant is to be opened; on paper are the first one and those that are open."),
     told.map((one, i) => variantArticle(one, runs[0], { level: 3, prefix: `v${i + 1}-` })),
   ];
-  return page(comparisonTitle(runs.map(({ model }) => model.name)), runs[0].result.run.quorate, content);
+  return page(comparisonTitle(names), runs, content);
 }
 
 /** Names that still fit on a line or two. */
@@ -62,14 +65,14 @@ function comparisonTitle(names: readonly string[]): string {
   return names.length > NAMES_MAX ? `${names.length} designs compared` : `${joined(names)} compared`;
 }
 
-function page(title: string, version: string, content: Content): string {
+function page(title: string, runs: readonly RunData[], content: Content): string {
   const whole: Html = html`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="generator" content="quorate ${version}">
+<meta name="generator" content="quorate ${version()}">
 <title>${title}</title>
 <style>
 ${drawn(THEME)}
@@ -80,11 +83,11 @@ ${drawn(built("drawings.css"))}
 <body>
 <a class="skip" href="#main">To the answer</a>
 <header>
-<p class="kind">Availability, simulated by quorate ${version}</p>
+<p class="kind">Availability, simulated by quorate ${runs[0].result.run.quorate}</p>
 <h1>${title}</h1>
 </header>
 <main id="main">
-${content}
+${engineBanner(runs)}${content}
 </main>
 </body>
 </html>

@@ -3,18 +3,20 @@ import { toldMetrics } from "../../experiment/metrics/metric.ts";
 import { PLATFORM_METRICS } from "../../experiment/metrics/platform.ts";
 import { RULE_METRICS } from "../../experiment/metrics/rule.ts";
 import type { Result } from "../../experiment/result/result.ts";
+import type { RunData } from "../read/run-data.ts";
 import type { Html } from "./html.ts";
 import { estimate, type Place, paragraph, type Row, section, table } from "./pieces.ts";
 
 /** Must rules are there when a restart has bent them. */
-export function rulesSection({ rules }: Result, place: Place): Html | undefined {
+export function rulesSection({ result: { rules }, inputs }: RunData, place: Place): Html | undefined {
   const told = toldMetrics(RULE_METRICS, "page");
   const rows = rules
+    .map((rule, i) => ({ ...rule, must: inputs.rules[i].must }))
     .filter(({ must, metrics }) => !must || metrics.rule_violation_mean !== undefined)
     .map(
       ({ name, must, metrics }): Row => [
         name,
-        must ? "must" : "should",
+        must === undefined ? "not stored" : must ? "must" : "should",
         ...told.map(({ name: metric, tell, unit }) => {
           const value = metrics[metric];
           return value && estimate(tell(value, unit));

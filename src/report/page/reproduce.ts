@@ -1,17 +1,26 @@
 /** What is needed to get the same numbers again, and to work with the tables. */
 
+import type { RunManifest } from "../../experiment/result/manifest.ts";
 import { formatCount, formatExactPercent } from "../../format/format.ts";
 import { joined } from "../../format/joined.ts";
 import { formatSpan } from "../../format/span.ts";
 import { FILES_FILE } from "../../results/run-folder.ts";
 import { TABLES } from "../../results/tables.ts";
+import { YEAR } from "../../text/units.ts";
 import type { RunData, ShellCommand } from "../read/run-data.ts";
 import { type Content, type Html, html, lines } from "./html.ts";
 import { folded, foldedOnScreen, type Place, paragraph, section, subheading, table } from "./pieces.ts";
 
-const PYTHON = `import polars as pl
+/** A query for the downtime per year by service and cause. Older formats lack the column `downtime_per_year_s`. */
+function downtimeQuery({ format, replications, horizon_s, warm_up_s }: RunManifest): string {
+  const years = (replications.finished * (horizon_s - warm_up_s)) / YEAR;
+  const weighted = format === 1 ? 'pl.col("duration_s")' : '(pl.col("weight") * pl.col("duration_s"))';
+  const sum =
+    format >= 3 ? 'pl.col("downtime_per_year_s").sum()' : `downtime_per_year_s=${weighted}.sum() / ${years}`;
+  return `import polars as pl
 outages = pl.read_ipc("outages.arrow")
-outages.group_by("service", "cause").agg(pl.col("duration_s").sum())`;
+outages.group_by("service", "cause").agg(${sum})`;
+}
 
 /** Of another variant than the `first`: its text, if it is another one, and nothing of how tables are opened. */
 export function reproduceSection(
@@ -35,14 +44,14 @@ export function reproduceSection(
   );
 }
 
-function scenarioTexts({ resolved, result }: RunData, first: RunData | undefined): Content {
-  const { text } = resolved.source;
-  const isKnown = text === first?.resolved.source.text;
-  const files = Object.entries(resolved.files).filter(([name, own]) => own !== first?.resolved.files[name]);
+function scenarioTexts({ scenario, result }: RunData, first: RunData | undefined): Content {
+  const { text } = scenario;
+  const isKnown = text === first?.scenario.text;
+  const files = Object.entries(scenario.files).filter(([name, own]) => own !== first?.scenario.files[name]);
   return [
     isKnown
       ? paragraph(
-          `The text of the scenario is that of ${first.model.name}${result.run.scenario.variant === undefined ? "" : ", of which this is a variant"}.`,
+          `The text of the scenario is that of ${first.result.run.scenario.name}${result.run.scenario.variant === undefined ? "" : ", of which this is a variant"}.`,
         )
       : foldedOnScreen("The scenario, as it was run", pre(text)),
     files.map(([name, own]) => folded(`${name}, which it reads`, pre(own))),
@@ -53,7 +62,7 @@ function tables({ result }: RunData, place: Place): Content {
   return [
     subheading(place, "The tables"),
     paragraph("Beside the scenario are Arrow files, which polars, pyarrow, R and Julia open as they are:"),
-    pre(PYTHON),
+    pre(downtimeQuery(result.run)),
     folded("What is in them", tablesTable(result.run.tables)),
   ];
 }
@@ -64,7 +73,7 @@ function pre(text: string): Html {
 
 /** What a command that runs a scenario needs besides it; undefined when it needs nothing. */
 function filesParagraph(runs: readonly RunData[]): Html | undefined {
-  const names = [...new Set(runs.flatMap(({ resolved }) => Object.keys(resolved.files)))];
+  const names = [...new Set(runs.flatMap(({ scenario }) => Object.keys(scenario.files)))];
   if (names.length === 0) return undefined;
   return paragraph(
     `A scenario that reads files needs them where it names them, seen from its own folder: ${joined(names)}. Their texts are on this page and in ${FILES_FILE} beside the scenario.`,
@@ -94,16 +103,17 @@ function commandBlock({ purpose, command }: ShellCommand): Html {
 `;
 }
 
-function facts({ result, model }: RunData): Html {
-  const { scenario, seed, quorate, confidence, replications, method, timing } = result.run;
+function facts({ result }: RunData): Html {
+  const { horizon_s: horizon, warm_up_s: warmUp } = result.run;
+  const { scenario, seed, quorate, engine, confidence, replications, method, timing } = result.run;
   const rows: [string, Content][] = [
-    ["quorate", quorate],
+    ["quorate", `${quorate}, engine version ${engine}`],
     ["scenario", scenario.variant === undefined ? scenario.name : `${scenario.name}, a variant`],
     ["hash of the scenario (SHA-256)", html`<code class="hash">${scenario.sha256}</code>`],
     ["seed", seed],
     [
       "replications",
-      `${formatCount(replications.finished)} of ${formatSpan(model.horizon - model.warmUp)}${model.warmUp > 0 ? `, after ${formatSpan(model.warmUp)} of warm-up` : ""}`,
+      `${formatCount(replications.finished)} of ${formatSpan(horizon - warmUp)}${warmUp > 0 ? `, after ${formatSpan(warmUp)} of warm-up` : ""}`,
     ],
     [
       "how many",

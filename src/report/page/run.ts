@@ -33,7 +33,7 @@ ${siteSection(run, place)}
 ${costSection(run.result, place)}
 ${hasRates && warningsSection(run.result, place)}
 ${assumptionsSection(run, place, first)}
-${hasRates && rulesSection(run.result, place)}
+${hasRates && rulesSection(run, place)}
 ${hasRates && platformSection(run.result, place)}
 ${reproduceSection(run, commands, place, first)}`;
 }

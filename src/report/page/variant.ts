@@ -11,7 +11,7 @@ import { verdictOnObjectives } from "./sentences.ts";
 /** `first` is the variant that comes first: what it says already is not said again. */
 export function variantArticle(told: ToldRun, first: RunData, place: Place): Html {
   const { run } = told;
-  const { title, name } = run.model;
+  const { title, name } = run.result.run.scenario;
   const isFirst = run === first;
   const id = `${place.prefix}title`;
   return html`<article aria-labelledby="${id}">

@@ -1,25 +1,24 @@
-/** The page of a run or a comparison: reads its folder, simulates its worst history again, and writes report.html. */
-import { join } from "node:path";
-import { type WorstHistory, worstOfRun } from "../../experiment/replay/worst-history.ts";
+/** The page of a run or a comparison: reads its folder and writes report.html. */
+import { join, resolve } from "node:path";
 import { stillTheSame } from "../../results/folder/checksums.ts";
-import { REPORT_FILE } from "../../results/run-folder.ts";
+import { isThere, textOfFile } from "../../results/folder/entries.ts";
+import { ORIGINAL_REPORT_FILE, REPORT_FILE } from "../../results/run-folder.ts";
 import { writeWhole } from "../../results/whole-file.ts";
-import { foldedLines } from "../account/event-text.ts";
 import { readResults, type SeveralRuns } from "../read/results.ts";
-import type { Retold, RunData, ShellCommand, StoryLine, ToldRun } from "../read/run-data.ts";
-import { stillOf } from "../site/still.ts";
+import { retell } from "../read/retold.ts";
+import type { RunData, ShellCommand, ToldRun } from "../read/run-data.ts";
 import { commandsForRun, commandsForSeveral, commandsForVariant } from "./commands.ts";
 import { comparisonPage, runPage, type ToldComparison } from "./page.ts";
 
 /**
- * Writes the page into the folder, or to `file`; returns where it went and how large it is, bytes. Rejects with a
+ * Writes the page into the folder, or to `file`; returns where it went, its size in bytes and where an older page was kept. Rejects with a
  * ResultsError when the folder holds no results or damaged ones, or the page cannot be written, and with a ScenarioError
  * when its scenario is not right.
  */
 export async function writeReport(
   folder: string,
   file = join(folder, REPORT_FILE),
-): Promise<{ readonly file: string; readonly size: number }> {
+): Promise<{ readonly file: string; readonly size: number; readonly original?: string }> {
   const check = stillTheSame(folder);
   const results = await readResults(folder);
   const text =
@@ -27,8 +26,12 @@ export async function writeReport(
       ? runPage(await told(results.run, commandsForRun(results.run)))
       : comparisonPage(await several(results, folder));
   check();
+  const isInPlace = resolve(file) === resolve(folder, REPORT_FILE);
+  const original = isInPlace
+    ? keepOriginal(folder, results.kind === "run" ? [results.run] : results.runs)
+    : undefined;
   writeWhole(file, [text]);
-  return { file, size: Buffer.byteLength(text) };
+  return { file, size: Buffer.byteLength(text), original };
 }
 
 async function several({ runs, differences }: SeveralRuns, folder: string): Promise<ToldComparison> {
@@ -42,15 +45,15 @@ async function told(run: RunData, commands: readonly ShellCommand[]): Promise<To
   return { run: { ...run, ...(await retell(run)) }, commands };
 }
 
-/** What has to be simulated for the page. */
-async function retell(run: RunData): Promise<Retold> {
-  const still = stillOf(run.model, { seed: run.result.run.seed, replication: 0 }, 0);
-  const history = await worstOfRun(run);
-  return { still, history, story: history === undefined ? [] : storyOf(history) };
-}
-
-/** What happened around the longest outage, from shortly before it on. */
-function storyOf({ events, longest, overview }: WorstHistory): StoryLine[] {
-  const began = longest.incident === undefined ? undefined : overview.incidents[longest.incident];
-  return foldedLines(events, began?.start ?? longest.start);
+/**
+ * A release before format 3 stored its resolved inputs and worst timeline only in its report, so that page is kept under
+ * another name before it is replaced. Returns the path of the copy, if it made one.
+ */
+function keepOriginal(folder: string, [{ result }]: readonly RunData[]): string | undefined {
+  const [report, original] = [join(folder, REPORT_FILE), join(folder, ORIGINAL_REPORT_FILE)];
+  if (result.run.format >= 3 || !isThere(report) || isThere(original)) return undefined;
+  const text = textOfFile(report);
+  if (!text.includes(`<meta name="generator" content="quorate ${result.run.quorate}">`)) return undefined;
+  writeWhole(original, [text]);
+  return original;
 }

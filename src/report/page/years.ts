@@ -59,7 +59,9 @@ const COMPARED_MAX = 3;
 
 /** The years of every variant in one chart for each service, those with an objective first. */
 export function yearsComparedSection(runs: readonly RunData[], place: Place): Html | undefined {
-  const all = runs.flatMap(({ model, shown }) => shown.map((service) => ({ variant: model.name, service })));
+  const all = runs.flatMap(({ result, shown }) =>
+    shown.map((service) => ({ variant: result.run.scenario.name, service })),
+  );
   const having = all.filter(({ service }) => service.years.length > 0);
   const byObjective = having.toSorted(
     (a, b) => Number(b.service.objective !== undefined) - Number(a.service.objective !== undefined),

@@ -1,13 +1,11 @@
 /** What a page is made of: the result of a run, and what is read or simulated for its charts. */
-import type { WorstHistory } from "../../experiment/replay/worst-history.ts";
+import type { WorstTimeline } from "../../experiment/replay/worst-timeline.ts";
 import type { StoredResult } from "../../experiment/result/read.ts";
 import type { ServiceResult } from "../../experiment/result/result.ts";
-import type { ExplainedValue } from "../../scenario/index.ts";
 import type { StepPoint } from "../charts/index.ts";
 import type { Still } from "../site/still.ts";
 
 export interface RunData extends StoredResult {
-  readonly assumptions: readonly ExplainedValue[];
   /** Services that are shown one by one: all but most of those alike. */
   readonly shown: readonly ShownService[];
 }
@@ -27,12 +25,14 @@ export interface ShownService extends ServiceResult {
   readonly years: Float64Array;
 }
 
-/** What is simulated again for the page. */
+/** The parts of the page that come from a simulation. */
 export interface Retold {
-  /** The site at the beginning. */
-  readonly still: Still;
-  /** Undefined when no service was ever down, or another version of quorate made the run. */
-  readonly history: WorstHistory | undefined;
+  /** The site at the beginning; undefined if the installed engine refuses the scenario. */
+  readonly still: Still | undefined;
+  /** Undefined if no service was ever down, or if the run stored no timeline and the installed engine does not reproduce it. */
+  readonly history: WorstTimeline | undefined;
+  /** False if `history` was simulated again for this page. */
+  readonly isHistoryStored: boolean;
   /** What happened in it around its longest outage, in words. */
   readonly story: readonly StoryLine[];
 }

@@ -21,14 +21,21 @@ const SHOWN_MAX = 10;
 /** Rejects as `readResult` does. */
 export async function readRun(folder: string, run: RunManifest): Promise<RunData> {
   const stored = await readResult(folder, run);
-  return { ...stored, assumptions: stored.resolved.values, shown: await readShown(stored) };
+  return { ...stored, shown: await readShown(stored) };
 }
 
 /** Their outages and years, from the tables. */
-async function readShown({ folder, model, result }: StoredResult): Promise<ShownService[]> {
+async function readShown({ folder, inputs, result }: StoredResult): Promise<ShownService[]> {
   const services = servicesToTell(result, SHOWN_MAX);
   if (services.length === 0) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
+  const { horizon_s: horizon, warm_up_s: warmUp, seed, unknowns = [] } = result.run;
+  const model = {
+    services: inputs.services.map(({ name }) => ({ name, terms: undefined })),
+    horizon,
+    warmUp,
+  };
+  const doubt = doubtOf(seed, { unknowns: { inputs: unknowns } });
   const records = new ServiceRecords(model, numbers);
   const run = { folder, model, finished: result.run.replications.finished };
   for await (const { batches } of storedRows(run, [REPLICATIONS, OUTAGES]))
@@ -44,7 +51,7 @@ async function readShown({ folder, model, result }: StoredResult): Promise<Shown
       survival: hasBranches ? weightedSurvival(record, confidence) : survivalOf(record, confidence),
       outages: outages.length,
       censored: outages.ended.values().filter((ended) => ended === 0).length,
-      years: yearsOf(record, confidence, doubtOf(result.run.seed, model))?.downtimes() ?? new Float64Array(0),
+      years: yearsOf(record, confidence, doubt)?.downtimes() ?? new Float64Array(0),
     };
   });
 }

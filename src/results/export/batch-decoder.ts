@@ -1,6 +1,6 @@
 import type { Data, RecordBatch, Vector } from "apache-arrow";
-import type { ArrowTableFile, FileColumn } from "../arrow-table-file.ts";
 import { ResultsError } from "../results-error.ts";
+import type { FileColumn, TableSource } from "../table-source.ts";
 
 /** How a format says single values. A RangeError says that it cannot. */
 export interface Wording<T> {
@@ -17,7 +17,7 @@ export class BatchDecoder<T> {
   readonly #path: string;
   readonly #columns: readonly ColumnDecoder<T>[];
 
-  constructor({ path, columns }: Pick<ArrowTableFile, "path" | "columns">, wording: Wording<T>) {
+  constructor({ path, columns }: Pick<TableSource, "path" | "columns">, wording: Wording<T>) {
     this.#path = path;
     this.#columns = columns.map((column) => new ColumnDecoder(column, wording));
   }

@@ -1,5 +1,5 @@
 import type { RecordBatch } from "apache-arrow";
-import type { ArrowTableFile } from "../arrow-table-file.ts";
+import type { TableSource } from "../table-source.ts";
 import type { WholeFile } from "../whole-file.ts";
 import { BatchDecoder, type Wording } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
@@ -17,7 +17,7 @@ export class CsvExport implements TableExport {
   readonly #file: WholeFile;
   readonly #decoder: BatchDecoder<string>;
 
-  constructor(table: ArrowTableFile, file: WholeFile) {
+  constructor(table: TableSource, file: WholeFile) {
     this.#file = file;
     this.#decoder = new BatchDecoder(table, WORDING);
     this.#writeLine(table.columns.map(({ name }) => csvText(name)));

@@ -1,9 +1,10 @@
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ArrowTableFile } from "../arrow-table-file.ts";
 import { stillTheSame } from "../folder/checksums.ts";
 import { isFolder, isThere, makeFolders, removeIfEmpty } from "../folder/entries.ts";
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
+import { openTable } from "../table-migrations.ts";
+import type { TableSource } from "../table-source.ts";
 import { WholeFile } from "../whole-file.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
@@ -12,7 +13,7 @@ import { ParquetExport } from "./parquet.ts";
 import type { TableExport } from "./table-export.ts";
 import type { RunTable } from "./tables-of-run.ts";
 
-const EXPORTS: Readonly<Record<ExportFormat, new (table: ArrowTableFile, file: WholeFile) => TableExport>> = {
+const EXPORTS: Readonly<Record<ExportFormat, new (table: TableSource, file: WholeFile) => TableExport>> = {
   csv: CsvExport,
   parquet: ParquetExport,
   json: JsonExport,
@@ -82,7 +83,7 @@ async function exportTable(
   file: WholeFile,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
-  const source = await ArrowTableFile.open(table.path);
+  const source = await openTable(table.path, table.run);
   let rows = 0;
   try {
     const target = new EXPORTS[format](source, file);

@@ -1,7 +1,7 @@
 import { Message, type RecordBatch, type Schema } from "apache-arrow";
 import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
-import type { ArrowTableFile, FileColumn } from "../arrow-table-file.ts";
 import type { ColumnType } from "../table.ts";
+import type { FileColumn, TableSource } from "../table-source.ts";
 import type { WholeFile } from "../whole-file.ts";
 import { BatchDecoder, type Wording } from "./batch-decoder.ts";
 import type { TableExport } from "./table-export.ts";
@@ -17,7 +17,7 @@ export class ParquetExport implements TableExport {
   readonly #decoder: BatchDecoder<Value>;
   readonly #writer: ParquetWriter;
 
-  constructor(table: ArrowTableFile, file: WholeFile) {
+  constructor(table: TableSource, file: WholeFile) {
     const { columns, schema } = table;
     this.#columns = columns;
     this.#decoder = new BatchDecoder(table, WORDING);

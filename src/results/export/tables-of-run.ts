@@ -2,8 +2,10 @@ import { join } from "node:path";
 import { z } from "zod";
 import { checked, checkedVariant, checksumsIn, readJson, variantsAmong } from "../folder/checksums.ts";
 import { runsBesideEachOther } from "../folder/runs.ts";
+import { PROVENANCE, readableProvenance } from "../provenance.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
+import type { RunSize } from "../table-migrations.ts";
 
 /** A table in the folder of a run. */
 export interface RunTable {
@@ -14,9 +16,23 @@ export interface RunTable {
   readonly path: string;
   /** As its run says. */
   readonly rows?: number;
+  /** Undefined for the tables of a comparison, a sweep or a contingency analysis. */
+  readonly run?: RunSize;
 }
 
-const COUNTS = z.object({ tables: z.record(z.string(), z.int().nonnegative()).optional() });
+const COUNTS = z.looseObject({
+  ...PROVENANCE.partial().shape,
+  tables: z.record(z.string(), z.int().nonnegative()).optional(),
+});
+
+const RUN_SIZE = z
+  .object({
+    command: z.literal("run"),
+    horizon_s: z.number(),
+    warm_up_s: z.number(),
+    replications: z.object({ finished: z.int().positive() }),
+  })
+  .transform((run): RunSize => ({ observed: run.replications.finished * (run.horizon_s - run.warm_up_s) }));
 
 const ENDING = ".arrow";
 
@@ -26,10 +42,20 @@ const ENDING = ".arrow";
  */
 export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
   const all = runsIn(folder).flatMap(([variant, own]) => {
-    const { tables } = readJson(checked(own, RUN_FILE), COUNTS);
+    const path = checked(own, RUN_FILE);
+    const { tables, quorate = "", format, ...manifest } = readJson(path, COUNTS);
+    readableProvenance({ quorate, format }, path);
+    const run = RUN_SIZE.safeParse(manifest).data;
     return [...checksumsIn(own).keys()]
       .filter((file) => file.endsWith(ENDING) && !file.includes("/"))
-      .map((file) => ({ name: file.slice(0, -ENDING.length), variant, own, file, rows: tables?.[file] }));
+      .map((file) => ({
+        name: file.slice(0, -ENDING.length),
+        variant,
+        own,
+        file,
+        rows: tables?.[file],
+        run,
+      }));
   });
   const known = [...new Set(all.map(({ name }) => name))].sort();
   const unknown = names?.find((name) => !known.includes(name));

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { z } from "zod";
+import { filesOfFormat1 } from "../../compat/results/format-1-folder.ts";
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES, writeJson } from "../run-folder.ts";
 import { writeWhole } from "../whole-file.ts";
@@ -24,13 +25,14 @@ export function completeFolder(folder: string, manifest: unknown): void {
   writeWhole(join(folder, CHECKSUMS_FILE), lines);
 }
 
-/** By the names of the files. ResultsError if there are none, or they cannot be read. */
-export function checksumsIn(folder: string): Map<string, string> {
+/** Returns the checksums by file name; they are null in format 1, which has none. Throws a ResultsError if they cannot be read. */
+export function checksumsIn(folder: string): Map<string, string | null> {
   const path = join(folder, CHECKSUMS_FILE);
-  if (!isThere(path))
-    throw new ResultsError(
-      `${path} is missing: the folder is incomplete, or of an earlier version of quorate`,
-    );
+  if (!isThere(path)) {
+    const names = filesOfFormat1(folder);
+    if (names === undefined) throw new ResultsError(`${path} is missing: the folder is incomplete`);
+    return new Map(names.map((name) => [name, null]));
+  }
   const lines = textOfFile(path).trimEnd().split("\n");
   return new Map(
     lines.map((line, i) => {
@@ -52,7 +54,9 @@ export function checked(folder: string, name: string): string {
   const checksum = checksumsIn(folder).get(name);
   if (checksum === undefined) throw damaged(join(folder, CHECKSUMS_FILE), `it does not list ${name}`);
   if (name.includes("/") && !isFolder(dirname(path))) throw damaged(dirname(path), "it is no folder");
-  if (checksumOf(path) !== checksum)
+  if (checksum === null) {
+    if (!name.includes("/")) sizeOfFile(path);
+  } else if (checksumOf(path) !== checksum)
     throw damaged(
       path,
       `it was changed, or is of another run; its checksum is not that in ${CHECKSUMS_FILE}`,

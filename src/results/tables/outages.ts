@@ -27,6 +27,15 @@ function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Pha
   } as const satisfies Column;
 }
 
+/** This column is appended to outages.arrow when the run is complete, because it depends on the number of replications. */
+export const DOWNTIME_PER_YEAR = {
+  name: "downtime_per_year_s",
+  type: "float64",
+  unit: "s/year",
+  description:
+    "This outage's contribution to the expected downtime per year: weight times duration_s, divided by all observed years. Its sum per service is the metric downtime_per_year.",
+} as const satisfies Column;
+
 export const OUTAGES = defineTable({
   name: "outages",
   file: "outages.arrow",

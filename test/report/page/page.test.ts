@@ -273,7 +273,7 @@ test("files that a scenario reads are named where it is run again", async () => 
   const results = await readResults(run);
   if (results.kind !== "run") throw new Error("several");
   const files = { "fans.csv": "1", "data/psus.csv": "2" };
-  const reading = { ...results.run, resolved: { ...results.run.resolved, files } };
+  const reading = { ...results.run, scenario: { ...results.run.scenario, files } };
   const place = { level: 2, prefix: "" } as const;
   const command = { purpose: "Run it again", command: "quorate run scenario.yaml" };
   for (const section of [

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../src/experiment/compare/comparison.ts";
+import { writeReport } from "../../../src/report/page/write.ts";
 import { readResults } from "../../../src/report/read/results.ts";
 import type { RunData } from "../../../src/report/read/run-data.ts";
 import { completeFolder } from "../../../src/results/folder/checksums.ts";
@@ -56,8 +57,8 @@ describe("a run read back", () => {
   test("a variant is read as the variant it is", async () => {
     const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     await runInto(inFolder("run"), text, { variant: "four" });
-    const { model, result } = await readOne(inFolder("run"));
-    expect(model.hosts).toHaveLength(4);
+    const { inputs, result } = await readOne(inFolder("run"));
+    expect(inputs.values?.find(({ path }) => path.endsWith("host.count"))?.value).toBe("4");
     expect(result.run.scenario.variant).toBe("four");
   });
 });
@@ -67,7 +68,7 @@ describe("several runs", () => {
     for (const name of ["a", "b"]) await runInto(inFolder(name), TWO_OF_THREE, { name });
     const results = await readResults(inFolder());
     if (results.kind !== "several") throw new Error("one run");
-    expect(results.runs.map(({ model }) => model.name)).toEqual(["a", "b"]);
+    expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "b"]);
     expect(results.differences).toBeUndefined();
   });
 
@@ -77,7 +78,7 @@ describe("several runs", () => {
     if (results.kind !== "several") throw new Error("one run");
     const records = finished.map(({ record }) => record);
     expect(results.differences).toEqual(compareVariants(records, 0.95));
-    expect(results.runs.map(({ model }) => model.name)).toEqual(["a", "four"]);
+    expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "four"]);
   });
 });
 
@@ -97,7 +98,7 @@ describe("what cannot be read is said in one sentence", () => {
     [
       "a newer one",
       (folder) => edit(folder, (run) => Object.assign(run, { version: 2 })),
-      /format 2, written by a newer/,
+      /has version 2, .* install a newer version/,
     ],
     [
       "of a contingency",
@@ -142,7 +143,7 @@ describe("what cannot be read is said in one sentence", () => {
   test("a variant that its scenario does not have", async () => {
     cpSync(sound, inFolder("run"), { recursive: true });
     edit(inFolder("run"), (run) => Object.assign(run.scenario as object, { variant: "other" }));
-    await expect(readResults(inFolder("run"))).rejects.toMatchObject({ name: "ScenarioError" });
+    await expect(writeReport(inFolder("run"))).rejects.toMatchObject({ name: "ScenarioError" });
   });
 
   test("variants outside the comparison's folder are not read", async () => {

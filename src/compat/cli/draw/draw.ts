@@ -1,5 +1,6 @@
 /** What `quorate draw` does: it reads a scenario or a run, simulates up to a moment, and writes the picture. */
 import { writeNamedFile } from "../../../cli/running/write-file.ts";
+import { fidelityWarning } from "../../../experiment/replay/fidelity.ts";
 import { replaySource } from "../../../experiment/replay/source.ts";
 import { formatDayTime } from "../../../format/day-time.ts";
 import { formatDuration } from "../../../format/format.ts";
@@ -22,17 +23,18 @@ export function draw(path: string, options: DrawOptions): void {
   const { at, out, replication = 0 } = options;
   if (at === undefined && options.replication !== undefined)
     throw new UsageError("--replication goes with --at, which names the moment to draw");
-  const { model, seed } = replaySource(path, options.seed);
+  const { model, seed, run } = replaySource(path, options.seed);
   if (at !== undefined && at > model.horizon)
     throw new UsageError(
       `--at is ${formatDuration(at)} after the beginning of a replication, which ends after ${formatDuration(model.horizon)}`,
     );
   const clock = at === undefined ? undefined : formatDayTime(at).replace(/\.0$/, "");
   const still = stillOf(model, { seed, replication }, at ?? 0);
-  const svg = siteSvg(
-    still,
-    clock === undefined ? [] : [`Replication ${replication} of seed ${seed} at ${clock}.`],
-  );
+  const warning = run && clock !== undefined ? fidelityWarning(run, undefined) : undefined;
+  const svg = siteSvg(still, [
+    ...(clock === undefined ? [] : [`Replication ${replication} of seed ${seed} at ${clock}.`]),
+    ...(warning === undefined ? [] : [warning]),
+  ]);
   if (out === "-") {
     process.stdout.write(svg);
     return;

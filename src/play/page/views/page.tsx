@@ -2,7 +2,7 @@
 import { useComputed, useSignal } from "@preact/signals";
 import { formatDuration } from "../../../format/format.ts";
 import { servicesDown } from "../../../report/account/troubles.ts";
-import { Services, Title } from "../../services.tsx";
+import { Services, Title, Warning } from "../../services.tsx";
 import { clock, session } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
 import { Account } from "./account.tsx";
@@ -30,6 +30,7 @@ export function Page() {
           Change and see
         </button>
         <Problem />
+        <Warning text={session.choices.value.opening.warning} />
       </header>
       <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.wanted.value !== undefined}>
         {isChanging.value && <Changes />}

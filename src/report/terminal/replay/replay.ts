@@ -7,6 +7,7 @@ import { formatSpan } from "../../../format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import { everyLine, foldedLines, type Line, type Tone } from "../../account/event-text.ts";
 import type { Appearance, Colors } from "../appearance.ts";
+import { warningsText } from "../warnings.ts";
 import { wrap } from "../wrap.ts";
 import type { Told } from "./told.ts";
 
@@ -33,8 +34,16 @@ function wrapped(text: string, width: number): string[] {
   return wrap(joined, width).map((line) => line.replaceAll(JOINT, " "));
 }
 
-export function replayReport(told: Told, look: Appearance): string {
-  const sections = [heading(told, look), outageList(told, look), ...stories(told, look), notes(told, look)];
+/** `warning` is printed below the heading. */
+export function replayReport(told: Told, look: Appearance, warning?: string): string {
+  const warned = warningsText(warning === undefined ? [] : [warning], look.width).trimEnd();
+  const sections = [
+    heading(told, look),
+    warned,
+    outageList(told, look),
+    ...stories(told, look),
+    notes(told, look),
+  ];
   return `${sections.filter((section) => section !== "").join("\n\n")}\n`;
 }
 

@@ -1,0 +1,17 @@
+/** The migration of run.json from format 1 (quorate 0.1.0) to format 2. */
+import { z } from "zod";
+
+/** 0.1.0 stored no overall precision when each service stated its own. */
+const PER_SERVICE_PRECISION = z.looseObject({
+  kind: z.literal("precision"),
+  precision: z.undefined().optional(),
+  services: z.array(z.looseObject({ precision: z.number() })).min(1),
+});
+
+/** Fills in the overall precision with the strictest one that a service asked for. */
+export function manifestFromFormat1(manifest: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  const { data: method } = PER_SERVICE_PRECISION.safeParse(manifest.method);
+  if (method === undefined) return manifest;
+  const precision = Math.min(...method.services.map((service) => service.precision));
+  return { ...manifest, method: { ...method, precision } };
+}

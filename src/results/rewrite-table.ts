@@ -1,0 +1,23 @@
+import { ArrowFileWriter } from "./arrow-file.ts";
+import { ArrowTableFile } from "./arrow-table-file.ts";
+import type { TableSource } from "./table-source.ts";
+
+/**
+ * Replaces a table that was just written with a view of itself, one record batch at a time. Rejects with a ResultsError if
+ * the file cannot be read or written, and leaves it unchanged in that case.
+ */
+export async function rewriteTable(path: string, change: (table: TableSource) => TableSource): Promise<void> {
+  const original = await ArrowTableFile.open(path);
+  let writer: ArrowFileWriter | undefined;
+  try {
+    const changed = change(original);
+    writer = new ArrowFileWriter(path, changed.schema);
+    for await (const batch of changed.batches()) writer.write(batch);
+  } catch (error) {
+    writer?.abort();
+    throw error;
+  } finally {
+    await original.close();
+  }
+  writer.close();
+}
