@@ -1,5 +1,7 @@
-/** What a few histories of a model came to, as text that two versions of the code can be compared by. */
-import { createHash } from "node:crypto";
+/** Digests of results: a hash of every column and every metric, by name and to the last bit. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { tableFromIPC } from "apache-arrow";
 import { timelineDictionaries } from "../../src/engine/observers/timeline.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { dictionaries } from "../../src/experiment/record/possible-rows.ts";
@@ -8,42 +10,51 @@ import { estimate } from "../../src/experiment/result/estimate.ts";
 import { metricRows } from "../../src/experiment/result/metric-rows.ts";
 import { exponential, mean } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
-import type { Column, ColumnBatch } from "../../src/results/table.ts";
+import { type ColumnBatch, joinedBatches } from "../../src/results/table.ts";
 import { TABLES, TIMELINE } from "../../src/results/tables.ts";
+import { type Digest, hashOf } from "./answers.ts";
 
-/**
- * Downtime and activity in plain numbers, and of each table how many rows it has and a hash of all its values: names as
- * they read, numbers to the last bit. Names of columns are not in the hash.
- */
-export function digestOf(model: Model, histories: number): string {
+type Row = Readonly<Record<string, unknown>>;
+
+/** Simulates plain Monte Carlo replications of a model, with their timelines. */
+export function digestOf(model: Model, replications: number): Digest {
   const simulation = new Simulation(model, { migrations: true, timeline: true });
   const timelines: ColumnBatch[] = [];
-  for (let history = 0; history < histories; history++) {
-    simulation.run("stored", history);
+  for (let replication = 0; replication < replications; replication++) {
+    simulation.run("stored", replication);
     timelines.push(simulation.takeTimeline());
   }
   const batches = simulation.take();
   const record = new ExperimentRecord(recordedModel(model));
   record.add(batches);
   const estimates = estimate(record, 0.95);
-  const { services } = estimates;
-  const tables = [
-    ...batches.map((batch) => tableLine(batch.table, [batch], dictionaries(model))),
-    tableLine("timeline", timelines, timelineDictionaries(model)),
-    rowsLine("metrics", metricRows(estimates, model)),
-    rowsLine(
-      "importance",
-      services.flatMap(({ importance }) => importance),
-    ),
-    rowsLine(
-      "cut_sets",
-      services.flatMap(({ cutSets }) => cutSets),
-    ),
-  ];
-  return [...downtimes(record), ...activity(record), ...tables].join("\n");
+  return {
+    ...metricDigest(metricRows(estimates, model)),
+    ...Object.fromEntries(batches.map((batch) => [batch.table, batchHashes(batch, dictionaries(model))])),
+    timeline: batchHashes(joinedBatches(timelines), timelineDictionaries(model)),
+    importance: rowHashes(estimates.services.flatMap(({ importance }) => importance)),
+    cut_sets: rowHashes(estimates.services.flatMap(({ cutSets }) => cutSets)),
+    risks: rowHashes(estimates.risks),
+  };
 }
 
-/** The same site with each part failing so many times as often: what is rare otherwise is seen in a year or two. */
+/** Reads all tables of a run's folder. */
+export function digestOfFolder(folder: string): Digest {
+  const tables = readdirSync(folder).filter((file) => file.endsWith(".arrow"));
+  return Object.assign(
+    {},
+    ...tables.sort().map((file) => {
+      const rows = tableFromIPC(readFileSync(join(folder, file)))
+        .toArray()
+        .map((row) => row.toJSON());
+      return file === "metrics.arrow"
+        ? metricDigest(rows)
+        : { [file.replace(".arrow", "")]: rowHashes(rows) };
+    }),
+  );
+}
+
+/** The same site with each part failing `times` as often, so that rare events occur within a year or two. */
 export function withFailures(model: Model, times: number): Model {
   const processes = model.processes.map((process) => {
     const lifetime = mean(process.lifetime);
@@ -52,50 +63,34 @@ export function withFailures(model: Model, times: number): Model {
   return { ...model, processes };
 }
 
-function downtimes({ model, services }: ExperimentRecord): string[] {
-  return services.map(({ downtimeShares, outageCounts, observed }, i) => {
-    const seconds = sum(downtimeShares.values()) * observed;
-    return `${model.services[i].name}: ${sum(outageCounts.values())} outages, ${seconds.toFixed(3)} s`;
-  });
-}
-
-function activity({ activity: columns }: ExperimentRecord): string[] {
-  return Object.entries(columns)
-    .map(([name, numbers]) => ({ name, total: sum(numbers.values()) }))
-    .filter(({ total }) => total > 0)
-    .map(({ name, total }) => `${name}: ${Number(total.toPrecision(8))}`);
-}
-
-function sum(values: Float64Array): number {
-  return values.reduce((total, value) => total + value, 0);
-}
-
-function tableLine(
-  name: string,
-  batches: readonly ColumnBatch[],
-  names: Readonly<Record<string, readonly string[]>>,
-): string {
-  const table = [...TABLES, TIMELINE].find((one) => one.name === name);
-  if (table === undefined) throw new Error(`there is no table ${name}`);
-  const hash = createHash("sha256");
-  let rows = 0;
-  for (const batch of batches) {
-    rows += batch.rows;
-    table.columns.forEach(({ dictionary }: Column, i) => {
-      const column = batch.columns[i];
-      if (dictionary === undefined)
-        hash.update(new Uint8Array(column.buffer, column.byteOffset, column.byteLength));
-      else hash.update(JSON.stringify(Array.from(column, (code) => names[dictionary][code] ?? null)));
-    });
+/** A hash of the numbers of each metric, and the downtime per year in plain figures, which shows how large a change is. */
+export function metricDigest(rows: readonly Row[]): Digest {
+  const byMetric: Record<string, unknown[]> = {};
+  for (const { metric, subject, estimate, lower, upper, confidence } of rows) {
+    const [family] = String(metric).split("/");
+    byMetric[family] ??= [];
+    byMetric[family].push([metric, subject, estimate, lower, upper, confidence]);
   }
-  return line(name, rows, hash.digest("hex"));
+  const downtimes = rows.filter(({ metric }) => metric === "downtime_per_year");
+  return {
+    downtime_s: Object.fromEntries(downtimes.map((row) => [row.subject, Number(row.estimate).toFixed(3)])),
+    metrics: Object.fromEntries(Object.entries(byMetric).map(([name, values]) => [name, hashOf(values)])),
+  };
 }
 
-function rowsLine(name: string, rows: readonly object[]): string {
-  const values = rows.map((row) => Object.values(row));
-  return line(name, rows.length, createHash("sha256").update(JSON.stringify(values)).digest("hex"));
+export function rowHashes(rows: readonly Row[]): Record<string, string> {
+  const hashes = Object.keys(rows[0] ?? {}).map((name) => [name, hashOf(rows.map((row) => row[name]))]);
+  return { rows: String(rows.length), ...Object.fromEntries(hashes) };
 }
 
-function line(name: string, rows: number, hash: string): string {
-  return `${name}.arrow: ${rows} rows, ${hash.slice(0, 12)}`;
+function batchHashes(batch: ColumnBatch, names: Readonly<Record<string, readonly string[]>>) {
+  const { columns } = [...TABLES, TIMELINE].find(({ name }) => name === batch.table)!;
+  const hashes = columns.map(({ name, dictionary }, i) => {
+    const values = Array.from(batch.columns[i]);
+    return [
+      name,
+      hashOf(dictionary === undefined ? values : values.map((code) => names[dictionary][code] ?? null)),
+    ];
+  });
+  return { rows: String(batch.rows), ...(batch.rows > 0 && Object.fromEntries(hashes)) };
 }
