@@ -27,6 +27,7 @@ In one shell only:
 In all to come (zsh: $fpath holds the folder, and .zshrc calls compinit):
   dir=~/.local/share/bash-completion/completions
   mkdir -p $dir && quorate completion bash > $dir/quorate
+  mkdir -p ~/.zsh/completions ~/.config/fish/completions
   quorate completion zsh > ~/.zsh/completions/_quorate
   quorate completion fish > ~/.config/fish/completions/quorate.fish`;
 

@@ -70,6 +70,7 @@ const COMPLETED: [line: string, word: string][] = [
   ["quorate plat", "platforms"],
   ["quorate run -n 5 --quiet --js", "--json"],
   ["quorate replay run --worst two", "two-of-three"],
+  ["quorate init site.yaml --example kind-l", "kind-laptop"],
   // Nothing is known, and files are no answer.
   ["quorate run --seed si", "si"],
   ["quorate schema si", "si"],

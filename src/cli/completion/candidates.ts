@@ -93,6 +93,10 @@ async function valuesOf(
       const { FIELD_DATA } = await import("../../field-data/index.ts");
       return FIELD_DATA.map(({ name, title }) => ({ text: name, description: title }));
     }
+    case "example": {
+      const { examples } = await import("../../starters/examples.ts");
+      return examples().map(({ name, title }) => ({ text: name, description: title }));
+    }
     case "service":
       return namesIn("services", given);
     case "variant":
