@@ -29,7 +29,7 @@ const textOf = (file: string) => readFileSync(join(REPOSITORY, file), "utf8");
 
 const SCENARIOS: Tree[] = [
   ...readdirSync(join(REPOSITORY, "scenarios"))
-    .filter((name) => name.endsWith(".yaml") && !/two-hundred|google|trace/.test(name))
+    .filter((name) => name.endsWith(".yaml") && !/two-hundred|google|trace|same-workload-/.test(name))
     .sort()
     .map((name) => textOf(`scenarios/${name}`)),
   ...PLATFORMS.map((platform) => starterText(platform, "FILE")),

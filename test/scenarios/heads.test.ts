@@ -1,10 +1,11 @@
 /** Every scenario says at its head what it models, and has an answer for each service; test/prove/ says whether it is true. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { compile, parseVariants } from "../../src/scenario/index.ts";
 import { answersIn, calledIn, isShown } from "./answers.ts";
+import { CURRENT_SCENARIOS } from "./current.ts";
 
-it.each(readdirSync("scenarios").filter((file) => file.endsWith(".yaml")))("%s", (file) => {
+it.each(CURRENT_SCENARIOS)("%s", (file) => {
   const path = `scenarios/${file}`;
   const text = readFileSync(path, "utf8");
   const head = text.slice(0, text.indexOf("\ntitle:")).replaceAll(/^# ?/gm, "");

@@ -1,0 +1,81 @@
+# yaml-language-server: $schema=schema.json
+#
+# The same workload as in every scenario same-workload-*: twelve servers in three racks, a Kubernetes cluster of three
+# control-plane and 24 worker nodes, patches every month. Only what the platform makes different differs.
+#
+# SUSE Harvester: all twelve servers run VMs and hold Longhorn replicas, three of each volume; three of them carry the
+# control plane. Rebuilds and migrations share the 25 Gb/s link. There is no array; Longhorn as a whole is taken to fail as
+# often. Every loss of a server costs the VMs with a replica on it eight seconds, until Longhorn goes on without it: many
+# short outages.
+#
+# Answer (95 % intervals from 200 simulated years):
+#   kubernetes-api: available 99.9985 % (99.9976 to 99.9990 %)
+#   worker-capacity: available 99.9940 % (99.9902 to 99.9958 %)
+#   management-plane: available 99.9999942 % (99.9999935 to 99.9999949 %)
+name: same-workload-harvester
+title: The same workload on SUSE Harvester
+horizon: 1y
+replications: 200
+
+domains:
+  feed:
+    level: power-feed
+    count: 2
+    failures:
+      outage: {mtbf: 5y, repair: {lognormal: {median: 1h, p95: 8h}}}
+  rack:
+    level: rack
+    count: 3
+    failures:
+      outage: {mtbf: 25y, repair: {uniform: {min: 1h, max: 6h}}}
+  tor:
+    level: switch
+    count: 3
+    in: [rack]
+    failures:
+      outage: {afr: 5%, repair: {lognormal: {median: 15m, p95: 6h}}}
+  # Longhorn itself, its software, is taken to fail as often as the array of the other platforms; assumption.
+  longhorn:
+    level: storage-backend
+    failures:
+      outage: {mtbf: 10y, repair: {lognormal: {median: 30m, p95: 3h}}}
+
+crews:
+  engineers: {size: 2}
+
+clusters:
+  prod:
+    platform: harvester
+    hosts:
+      cores: 32
+      memory: 512GiB
+      network: 25Gbps
+      failures:
+        crash: {mtbf: 1y, repair: {uniform: {min: 10m, max: 15m}}}
+        hardware: {afr: 8%, repair: {lognormal: {mean: 24h, p95: 3d}}, crew: engineers}
+      # Each group is spread over the racks.
+      groups:
+        controller: {count: 3, in: [rack, {of: [feed], atLeast: 1}, tor, longhorn]}
+        compute: {count: 9, in: [rack, {of: [feed], atLeast: 1}, tor, longhorn]}
+    instances:
+      control-plane: {count: 3, cpu: 8, memory: 16GB}
+      worker: {count: 24, cpu: 8, memory: 32GB}
+    rules:
+      control-plane-apart: {separate: [control-plane], strength: must, over: host}
+    management: management-plane
+    maintenance: {every: 30d, first: 15d, concurrent: 1}
+
+quorums:
+  etcd:
+    members: {instances: control-plane}
+  platform-etcd:
+    members: {hosts: prod/controller}
+
+services:
+  kubernetes-api:
+    requires: [{quorum: etcd}, {instances: control-plane, atLeast: 1}]
+    objective: 99.95%
+  worker-capacity:
+    requires: [{instances: worker, atLeast: 80%}]
+  management-plane:
+    requires: [{quorum: platform-etcd}]
