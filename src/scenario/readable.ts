@@ -12,7 +12,7 @@ export function givenFile(file: string, most = TABLE_MAX): Buffer {
     return givenBytes(file, most);
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
-    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message: error.message }]);
+    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message: error.message }], error.code);
   }
 }
 

@@ -1,29 +1,30 @@
 /** What `quorate convert` asks of the language as it is now. */
-import type { Language } from "../../compat/scenario/variants.ts";
-import { compile, parseScenario, ScenarioError } from "../../scenario/index.ts";
-import { applyOverrides } from "../../scenario/load/overrides.ts";
-import { pathText } from "../../scenario/paths.ts";
-import { UsageError } from "../../usage-error.ts";
+import type { Language } from "../../compat/scenario/convert.ts";
+import type { Model } from "../../model/model.ts";
+import { compile, ownNameOf, parseScenario, ScenarioError } from "../../scenario/index.ts";
+import { textOf } from "../../scenario/load/files.ts";
+import { readScenario } from "../../scenario/load/load.ts";
 
-/** For scenarios as data, whose file would be `file`. `changed` throws a UsageError for what is no path. */
+/** For scenarios whose file is, or would be, `file`. */
 export function languageFor(file: string): Language {
+  const ownName = ownNameOf(file);
   return {
-    meaningOf: (scenario) => meaningOf(scenario, file),
-    changed(scenario, changes) {
-      try {
-        return applyOverrides(scenario, changes);
-      } catch (error) {
-        throw error instanceof SyntaxError ? new UsageError(`${file}: ${error.message}`) : error;
-      }
+    ownName,
+    open(text, variant) {
+      const written = { text, fileName: file, ownName, overrides: {}, files: {}, variant };
+      const resolved = readScenario(written, { textOf, forConversion: true });
+      const { legacy, scenario } = resolved;
+      if (legacy === undefined) throw new Error(`${file} is not a scenario of 0.1.0`);
+      return { legacy, model: compile({ ...resolved, scenario: { ...scenario, only: undefined } }) };
     },
-    pathText,
+    modelOf: (scenario) => modelOf(scenario, file),
+    meaningOf: (scenario) => JSON.stringify(modelOf(scenario, file), inFull),
   };
 }
 
-/** What a scenario comes to, as text: two that come to the same differ in what they say, not in what they mean. */
-function meaningOf(scenario: object, file: string): string | undefined {
+function modelOf(scenario: object, file: string): Model | undefined {
   try {
-    return JSON.stringify(compile(parseScenario(JSON.stringify(scenario), file)), inFull);
+    return compile(parseScenario(JSON.stringify(scenario), file));
   } catch (error) {
     if (error instanceof ScenarioError) return undefined;
     throw error;

@@ -1,55 +1,49 @@
 /** Clusters of 0.1.0: hosts, instances with the rules that held for them, and what was chosen of the platform. */
-import { effectOf, failuresOf, timeOf } from "./failures.ts";
-import { compact, entriesOf, few, isMap, mapOf, type Old } from "./old.ts";
-import { kindOf, type Places } from "./places.ts";
+import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
+import { clockOf } from "./defaults.ts";
+import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
+import {
+  amountOf,
+  compact,
+  entriesOf,
+  few,
+  hertzOf,
+  hostGroupsOf,
+  isMap,
+  mapOf,
+  type Old,
+  percent,
+  rounded,
+} from "./old.ts";
+import type { Places } from "./places.ts";
+import { type Disks, disksOf } from "./stores.ts";
 
-export interface Context {
+export interface Context extends Omit<Owner, "kind"> {
   readonly places: Places;
-  readonly crews: readonly string[];
-  /** What has no words any more, by path, for a comment at the top. */
-  readonly lost: Map<string, unknown>;
 }
 
-export function clusterOf(name: string, cluster: Old, context: Context): Old {
-  const {
-    platform,
-    evc,
-    pools,
-    management,
-    storage,
-    rebalancing,
-    admission,
-    placement,
-    proactive,
-    migration,
-  } = cluster;
+export function clusterOf(cluster: Old, context: Context): Old {
+  const { platform, evc, pools, management, rebalancing, admission, placement, proactive, migration } =
+    cluster;
   const { hosts, array } = hostsOf(cluster, context);
-  const clock = Number.parseFloat(String(mapOf(cluster.hosts).clock ?? "2.5GHz"));
-  const instances = instancesOf(name, cluster, clock, context);
-  const store = storageOf(String(platform), mapOf(storage), instances);
+  const clock = clockOf(mapOf(cluster.hosts));
+  const disks = disksOf(cluster, context.places);
+  const instances = instancesOf(cluster, clock, disks, context);
   const { cpuOvercommit: cpu, memoryOvercommit: memory } = mapOf(placement);
-  for (const [section, known] of Object.entries({
-    migration: ["enabled"],
-    placement: ["cpuOvercommit", "memoryOvercommit"],
-  })) {
-    for (const [key, value] of Object.entries(mapOf(cluster[section]))) {
-      if (!known.includes(key)) context.lost.set(`clusters.${name}.${section}.${key}`, value);
-    }
-  }
   return compact({
     platform,
     management: management ?? "none",
-    storage: array ?? store,
+    storage: array ?? disks.ofCluster,
     evc,
     pools: isMap(pools)
       ? Object.fromEntries(entriesOf(pools).map(([pool, given]) => [pool, poolOf(given, clock)]))
       : undefined,
-    recovery: recoveryOf(name, cluster, context),
+    recovery: recoveryOf(cluster),
     rebalancing: rebalancingOf(String(platform), mapOf(rebalancing)),
-    spare: spareOf(mapOf(admission)),
+    spare: spareOf(String(platform), mapOf(admission)),
     overcommit: cpu === undefined && memory === undefined ? undefined : compact({ cpu, memory }),
     migration: mapOf(migration).enabled === false ? "none" : undefined,
-    proactive: mapOf(proactive).mode,
+    proactive: mapOf(proactive).mode === "off" ? "none" : mapOf(proactive).mode,
     hosts,
     instances: Object.keys(instances).length === 0 ? undefined : instances,
   });
@@ -61,14 +55,12 @@ const ON_HOSTS = ["harvester", "bare-metal", "kind", "plain"];
 /** Hosts always have a name now; those without were called `host`. */
 function hostsOf(
   { hosts: written, maintenance, platform, storage, instances }: Old,
-  { places, crews }: Context,
+  context: Context,
 ): { hosts: Old; array: unknown } {
-  const { groups, ...common } = mapOf(written);
-  // What a change sets off is said at the change.
+  const { places } = context;
+  // What only a change sets off is said at the change.
   const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
-  const all = isMap(groups)
-    ? entriesOf(groups).map(([name, own]): [string, Old] => [name, { ...common, ...own }])
-    : [["host", common] as [string, Old]];
+  const all = hostGroupsOf(mapOf(written));
   const hanging = all.map(([, given]) => places.of(given.in));
   // All are on one array: so is the cluster, unless its disks are elsewhere.
   const [first] = hanging;
@@ -95,7 +87,7 @@ function hostsOf(
     } = given;
     const needs = [...hanging[i].needs, ...(isOne ? [] : hanging[i].arrays)];
     const { cores: kept, memory: held } = mapOf(reserved);
-    const of = (value: unknown) => (value === "instance" ? undefined : value);
+    const of = (value: unknown) => (value === "instance" && instances !== undefined ? undefined : value);
     return [
       name,
       compact({
@@ -103,46 +95,47 @@ function hostsOf(
         instances,
         cpu: of(cores),
         memory: of(memory),
-        network: withoutOthers(network, otherTraffic),
+        network: withoutOthers(network, otherTraffic, platform),
         reserved: reserved === undefined ? undefined : compact({ cpu: kept, memory: held }),
         in: few(hanging[i].in),
         needs: few(needs),
         start: of(timeOf(boot)),
         joins,
-        age,
+        age: dependOnAge(given.failures) ? age : undefined,
         numa,
         hugePages,
         generation,
-        failures: failuresOf(without(given.failures, bad), "host", crews),
+        failures: failuresOf(without(given.failures, bad), { ...context, kind: "host" }),
       }),
     ];
   });
   return { hosts: Object.fromEntries(hosts), array: isOne ? first.arrays[0] : undefined };
 }
 
-/** What other traffic leaves of a network, which was 10 Gb/s unless said. */
-function withoutOthers(network: unknown, share: unknown): unknown {
+/** What other traffic leaves of a network. */
+function withoutOthers(network: unknown, share: unknown, platform: unknown): unknown {
   if (share === undefined) return network;
-  const left = 1 - Number.parseFloat(String(share)) / 100;
-  return String(network ?? "10Gbps").replace(/^[\d.]+/, (all) =>
-    String(Number((Number(all) * left).toPrecision(12))),
-  );
+  const whole = amountOf(network ?? (platform === "kind" ? "1Gbps" : "10Gbps"), "bandwidth");
+  return `${rounded((whole * (1 - amountOf(share, "percentage"))) / 1.25e8)}Gbps`;
 }
 
+/** Without the failure of this name, unless it also happens by itself. */
 function without(failures: unknown, name: string): unknown {
   return isMap(failures)
-    ? Object.fromEntries(Object.entries(failures).filter(([key]) => key !== name))
+    ? Object.fromEntries(
+        Object.entries(failures).filter(
+          ([key, failure]) => key !== name || mapOf(failure).lifetime !== "never",
+        ),
+      )
     : failures;
 }
 
-/** `24GHz` were so many cores of this clock. */
+/** `24GHz` were so many cores of this clock, Hz. */
 function resourcesOf(given: unknown, clock: number): Old | undefined {
   if (!isMap(given)) return undefined;
   const { cpu, memory } = given;
-  return compact({
-    cpu: typeof cpu === "string" ? Number((Number.parseFloat(cpu) / clock).toPrecision(12)) : cpu,
-    memory,
-  });
+  const hertz = hertzOf(cpu);
+  return compact({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
 }
 
 function poolOf({ shares, reservation }: Old, clock: number): Old {
@@ -153,27 +146,21 @@ function poolOf({ shares, reservation }: Old, clock: number): Old {
 }
 
 function instancesOf(
-  cluster: string,
-  { instances, rules, storage }: Old,
+  { instances, rules, platform }: Old,
   clock: number,
-  { lost }: Context,
+  disks: Disks,
+  { places }: Context,
 ): Record<string, Record<string, unknown>> {
   const result = Object.fromEntries(
-    entriesOf(instances).map(([name, given]) => [name, groupOf(given, clock, mapOf(storage))]),
+    entriesOf(instances).map(([name, given]) => [name, groupOf(given, platform, clock, disks)]),
   );
-  for (const [name, rule] of entriesOf(rules)) {
+  for (const [, rule] of entriesOf(rules)) {
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
-    const over = levelOf(rule.over ?? "host");
+    const over = places.called(rule.over ?? "host");
     const members = [separate ?? spread ?? pin ?? []].flat().map(String);
-    // Rules among several groups, or to be together, have no words.
-    if (
-      rule.together !== undefined ||
-      (pin === undefined && members.length > 1) ||
-      members.some((member) => result[member] === undefined)
-    ) {
-      lost.set(`clusters.${cluster}.rules.${name}`, rule);
-      continue;
-    }
+    // The current language has rules for one whole group only, and its pins are never broken.
+    const hasKey = pin === undefined ? members.length === 1 : strength === "must";
+    if (!hasKey || members.some((member) => !Object.hasOwn(result, member))) continue;
     for (const member of members) {
       const group = result[member];
       if (pin !== undefined) group.in = few([to].flat());
@@ -186,7 +173,7 @@ function instancesOf(
   return result;
 }
 
-export function groupOf(given: Old, clock: number, stores: Old): Record<string, unknown> {
+function groupOf(given: Old, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
   const {
     count,
     cpu,
@@ -195,7 +182,6 @@ export function groupOf(given: Old, clock: number, stores: Old): Record<string, 
     pool,
     priority,
     start,
-    storage,
     disk,
     accessMode,
     eviction,
@@ -205,7 +191,6 @@ export function groupOf(given: Old, clock: number, stores: Old): Record<string, 
     dirtyRate,
     demand,
   } = given;
-  const external = mapOf(stores[String(storage)]).domain;
   return compact({
     count,
     cpu,
@@ -215,9 +200,7 @@ export function groupOf(given: Old, clock: number, stores: Old): Record<string, 
     priority: priority === "disabled" ? undefined : priority,
     recovery: priority === "disabled" ? "none" : undefined,
     start: timeOf(start),
-    storage:
-      external ??
-      (storage === "ephemeral" ? "empty" : stores[String(storage)] === undefined ? storage : undefined),
+    storage: disks.ofGroup(given),
     disk,
     eviction,
     migration: accessMode === "ReadWriteOnce" ? "none" : undefined,
@@ -225,44 +208,15 @@ export function groupOf(given: Old, clock: number, stores: Old): Record<string, 
     hugePages,
     generation,
     dirtyRate,
-    demand: demandOf(demand),
+    demand: demandOf(demand, platform),
   });
 }
 
-/** What instances or copies are kept apart over. */
-function levelOf(level: unknown): unknown {
-  return level === "host" ? level : kindOf({ level });
-}
-
-function demandOf(demand: unknown): unknown {
+function demandOf(demand: unknown, platform: unknown): unknown {
   if (!isMap(demand)) return undefined;
-  const mean = Number.parseFloat(String(demand.mean ?? "30%"));
-  const swing = (mean * Number.parseFloat(String(demand.daily ?? "40%"))) / 100;
-  const share = (value: number) => `${Number(value.toPrecision(6))}%`;
-  return swing === 0 ? share(mean) : `${share(mean - swing)}..${share(mean + swing)}`;
-}
-
-/** Products for disks on the hosts; of other platforms it is Ceph. */
-const STORES: Old = { vsphere: "vsan", harvester: "longhorn", nutanix: "aos" };
-
-/** The store on the hosts, if there is one. */
-function storageOf(platform: string, stores: Old, instances: Old): unknown {
-  const [store] = entriesOf(stores).filter(([, { domain }]) => domain === undefined);
-  if (Object.keys(instances).length === 0) return undefined;
-  // Its own store is the default now.
-  if (store === undefined) return platform === "nutanix" ? "shared" : undefined;
-  const [name, { replicas: copies, witnesses, over, rebuildAfter: awaits, restore }] = store;
-  const isOwn = name === (STORES[platform] ?? "ceph");
-  return {
-    [isOwn ? name : "replicated"]: compact({
-      copies,
-      // Of two copies a third piece would vote unless told not to.
-      witness: witnesses || (!isOwn && copies === 2 ? 0 : undefined),
-      apart: over === undefined ? undefined : levelOf(over),
-      awaits,
-      rebuild: timeOf(restore),
-    }),
-  };
+  const mean = amountOf(demand.mean ?? "30%", "percentage");
+  const swing = mean * amountOf(demand.daily ?? (platform === "plain" ? "0%" : "40%"), "percentage");
+  return swing === 0 ? percent(mean) : `${percent(mean - swing)}..${percent(Math.min(1, mean + swing))}`;
 }
 
 /** What vSphere HA was told; other platforms have no words for it. */
@@ -272,16 +226,15 @@ const HA: Old = {
   respectSeparation: "keepApart",
 };
 
-function recoveryOf(cluster: string, { platform, recovery }: Old, { lost }: Context): unknown {
+function recoveryOf({ platform, recovery }: Old): unknown {
   const { method, by, ...settings } = mapOf(recovery);
+  const choices = CURRENT.find(({ name }) => name === platform)?.recovery ?? {};
   // Pods that are made anew elsewhere.
-  if (method === undefined && by === "automatic") return "reschedule";
-  const ha: Record<string, unknown> = {};
-  for (const [key, value] of Object.entries(settings)) {
-    if (platform === "vsphere" && HA[key] !== undefined) ha[String(HA[key])] = value;
-    else lost.set(`clusters.${cluster}.recovery.${key}`, value);
-  }
-  if (Object.keys(ha).length > 0) return { [String(method ?? "ha")]: ha };
+  if (method === undefined && by === "automatic" && Object.hasOwn(choices, "reschedule")) return "reschedule";
+  const ha = Object.entries(settings).flatMap(([key, value]) =>
+    Object.hasOwn(HA, key) ? [[HA[key], value]] : [],
+  );
+  if (platform === "vsphere" && ha.length > 0) return { ha: Object.fromEntries(ha) };
   return method === "operator" ? "people" : method;
 }
 
@@ -292,6 +245,7 @@ const REBALANCING: Old = {
   proxmox: "ha-auto-rebalance",
   nutanix: "ads",
   "bare-metal": "none",
+  kind: "none",
   plain: "none",
 };
 
@@ -304,9 +258,13 @@ function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: O
   return repairsRules === true && name === "descheduler" ? { [name]: { topologySpread: true } } : name;
 }
 
-function spareOf({ policy, hosts }: Old): unknown {
-  if (policy === "none") return 0;
-  return policy === "dedicated" || policy === "slots" ? { [policy]: hosts ?? 1 } : hosts;
+/** Only vSphere had admission control by default; it and Nutanix tolerated one lost host. */
+function spareOf(platform: string, admission: Old): unknown {
+  if (admission.policy === undefined && admission.hosts === undefined) return undefined;
+  const { policy = platform === "vsphere" ? "percentage" : "none" } = admission;
+  const { hosts = platform === "vsphere" || platform === "nutanix" ? 1 : 0 } = admission;
+  if (policy === "none" || hosts === 0) return 0;
+  return policy === "percentage" ? hosts : { [String(policy)]: hosts };
 }
 
 /** Lines of the script; disks that a host loses are an effect. */

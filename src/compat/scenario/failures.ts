@@ -1,5 +1,10 @@
 /** Failures and times of 0.1.0 in the words of the language. */
-import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
+import { FIELD_DATA } from "../../field-data/index.ts";
+import { exp, log1p } from "../../numerics/elementary.ts";
+import { amountOf, compact, isMap, mapOf, type Old, percent, rounded } from "./old.ts";
+
+/** The 95th percentile of the standard normal distribution. */
+const Z_95 = 1.6448536269514722;
 
 /** `{uniform: {min: 1h, max: 6h}}` was what is `1h..6h`. */
 export function timeOf(value: unknown): unknown {
@@ -7,22 +12,52 @@ export function timeOf(value: unknown): unknown {
   const [[family, parameters]] = Object.entries(value);
   if (family === "fixed") return parameters;
   if (family === "uniform" && isMap(parameters)) return `${parameters.min}..${parameters.max}`;
-  if (family === "lognormal") return parameters;
+  if (family === "lognormal") return lognormalOf(mapOf(parameters));
   if (family === "exponential" && isMap(parameters)) return { exponential: parameters.mean };
   if (family === "empirical" && isMap(parameters)) return { empirical: parameters.values };
-  if (family === "hazard" && isMap(parameters)) return { hazard: parameters.steps };
+  if (family === "hazard" && isMap(parameters)) return hazardOf(parameters.steps);
   if (family === "mixture" && Array.isArray(parameters)) return mixtureOf(parameters.map(mapOf));
   return value;
 }
 
+/** A mean with a coefficient of variation becomes the median and 95th percentile of the same distribution. */
+function lognormalOf(parameters: Old): Old {
+  if (parameters.cv === undefined) return parameters;
+  const cv = amountOf(parameters.cv, "percentage");
+  const median = amountOf(parameters.mean, "duration") / Math.sqrt(1 + cv * cv);
+  return {
+    median: `${rounded(median)}s`,
+    p95: `${rounded(median * exp(Z_95 * Math.sqrt(log1p(cv * cv))))}s`,
+  };
+}
+
+/** A step has an `mtbf` now, which can be a rate, but not zero. */
+function hazardOf(steps: unknown, units = 1): Old {
+  const hazard = [steps]
+    .flat()
+    .map(mapOf)
+    .map(({ until, rate, mtbf }) => {
+      const perSecond = rate === undefined ? 1 / amountOf(mtbf, "duration") : amountOf(rate, "eventRate");
+      const asWritten = units === 1 ? (rate ?? mtbf) : `${rounded(1 / perSecond / units)}s`;
+      return compact({ until, mtbf: perSecond === 0 ? "1e30y" : asWritten });
+    });
+  return { hazard };
+}
+
 function mixtureOf(parts: readonly Old[]): Old {
   const total = parts.reduce((sum, { weight }) => sum + Number(weight), 0);
-  return Object.fromEntries(
-    parts.map(({ weight, ...part }) => [
-      `${Number(((100 * Number(weight)) / total).toPrecision(12))}%`,
-      timeOf(part),
-    ]),
-  );
+  return byShare(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
+}
+
+/** Shares are keys, so equal ones are told apart by trailing zeros: `50%` and `50.0%`. */
+export function byShare(parts: readonly (readonly [number, unknown])[]): Old {
+  const result: Record<string, unknown> = {};
+  for (const [share, value] of parts) {
+    let key = percent(share);
+    while (Object.hasOwn(result, key)) key = key.replace(/(?=e|%)/, key.includes(".") ? "0" : ".0");
+    result[key] = value;
+  }
+  return result;
 }
 
 const EFFECTS: Old = { isolate: "isolated", partition: "partitioned", stall: "hanging" };
@@ -30,50 +65,71 @@ const EFFECTS: Old = { isolate: "isolated", partition: "partitioned", stall: "ha
 export function effectOf({ effect, slow, diskLoss }: Old): unknown {
   if (effect === "slow") return { slow };
   if (typeof effect === "string" && effect !== "down") return EFFECTS[effect] ?? effect;
-  const lost = Number(String(diskLoss ?? "0%").replace("%", ""));
-  if (lost === 0) return undefined;
-  return lost === 100
-    ? "destroyed"
-    : { [`${Number((100 - lost).toPrecision(12))}%`]: "down", [`${lost}%`]: "destroyed" };
-}
-
-/** `crews`: names of those there are; of hosts the first repair unless others are named. */
-export function failuresOf(failures: unknown, owner: "host" | "domain", crews: readonly string[]): unknown {
-  if (failures === undefined) return owner === "domain" ? "none" : undefined;
-  if (!isMap(failures)) return failures;
-  const all = Object.entries(failures);
-  if (all.length === 0) return "none";
-  const { from, ...own } = failures;
-  const translated = entriesOf(own).map(([name, failure]) => [
-    name,
-    failureOf(failure, owner, crews, from !== undefined),
+  if (diskLoss === undefined) return effect;
+  const lost = amountOf(diskLoss, "percentage");
+  if (lost === 0 || lost === 1) return lost === 0 ? "down" : "destroyed";
+  return byShare([
+    [1 - lost, "down"],
+    [lost, "destroyed"],
   ]);
-  return { from: from ?? "none", ...Object.fromEntries(translated) };
 }
 
-/** `isChange`: of a failure that field data have. */
-function failureOf(failure: Old, owner: "host" | "domain", crews: readonly string[], isChange: boolean): Old {
-  const { mtbf, afr, fit, lifetime, ageing, units, mttr, repair, crew, commonCause, warning } = failure;
-  const first = owner === "host" ? crews[0] : undefined;
-  const isNobody = crew === undefined && first !== undefined && !isChange;
+export interface Owner {
+  /** "host", or the kind of a domain. */
+  readonly kind: string;
+  /** The names of all crews. The first one now repairs hosts unless a failure says otherwise. */
+  readonly crews: readonly string[];
+  /** What a level of domains is called now. */
+  readonly levelCalled: (level: unknown) => unknown;
+  /** The effect of a domain, if its kind has another one. Each of its failures has to state it. */
+  readonly effect?: unknown;
+}
+
+export function failuresOf(failures: unknown, owner: Owner): unknown {
+  if (failures === undefined && owner.kind === "host") return undefined;
+  const { from, ...own } = typeof failures === "string" ? { from: failures } : mapOf(failures);
+  const inherited = FIELD_DATA.find(({ name }) => name === from)?.kinds[owner.kind] ?? {};
+  const translated = Object.keys({ ...inherited, ...own })
+    .map((name) => [name, failureOf(mapOf(mapOf(own)[name]), owner)] as const)
+    .filter(([, failure]) => Object.keys(failure).length > 0);
+  if (translated.length > 0) return { from: from ?? "none", ...Object.fromEntries(translated) };
+  if (from !== undefined || owner.effect === undefined) return from ?? "none";
+  return { from: "none", scripted: { lifetime: "never", repair: "never", effect: owner.effect } };
+}
+
+/** Whether the age of their owner matters to the translation of these failures. */
+export function dependOnAge(failures: unknown): boolean {
+  return Object.values(mapOf(failures)).some(
+    (failure) => [mapOf(mapOf(failure).ageing).afr].flat().length > 1,
+  );
+}
+
+function failureOf(failure: Old, { kind, crews, levelCalled, effect }: Owner): Old {
+  const { mtbf, afr, fit, lifetime, units, mttr, repair, crew, commonCause, warning } = failure;
+  const { afr: byYear, steps } = mapOf(failure.ageing);
+  const first = kind === "host" ? crews[0] : undefined;
+  const hasLifetime = steps !== undefined || (lifetime !== undefined && lifetime !== "never");
   return compact({
     mtbf,
-    afr: afr ?? mapOf(ageing).afr,
+    afr: afr ?? byYear,
     fit,
-    lifetime: timeOf(lifetime),
-    renewed: owner === "host" && lifetime !== undefined && lifetime !== "never" ? "repair" : undefined,
-    count: units,
+    lifetime: steps === undefined ? timeOf(lifetime) : hazardOf(steps, Number(units ?? 1)),
+    renewed: kind === "host" && hasLifetime ? "repair" : undefined,
+    count: steps === undefined ? units : undefined,
     mttr,
     repair: timeOf(repair),
-    by: isNobody ? "nobody" : crew === first ? undefined : crew,
-    hits: commonCause === undefined ? undefined : hitsOf(mapOf(commonCause)),
-    effect: effectOf(failure),
+    by: crew === first ? undefined : (crew ?? "nobody"),
+    hits: commonCause === undefined ? undefined : hitsOf(mapOf(commonCause), levelCalled),
+    effect: effect ?? effectOf(failure),
     warning: isMap(warning) ? { ...warning, ahead: timeOf(warning.ahead) } : undefined,
   });
 }
 
-function hitsOf({ shocks, ...others }: Old): Old {
-  if (shocks === undefined) return others;
+function hitsOf({ shocks, among, ...model }: Old, levelCalled: Owner["levelCalled"]): Old {
   const { mtbf, probability: chance, lethal } = mapOf(shocks);
-  return { shocks: compact({ mtbf, chance, lethal: mapOf(lethal).mtbf }), ...others };
+  return compact({
+    shocks: shocks && compact({ mtbf, chance, lethal: mapOf(lethal).mtbf }),
+    ...model,
+    among: among === undefined || among === "all" ? among : levelCalled(among),
+  });
 }

@@ -2,7 +2,9 @@
  * Where things are and what they need. In 0.1.0 a host named all it hung on; now it names its place, a place what hosts in it
  * need, and a cluster the array its disks are on.
  */
-import { failuresOf } from "./failures.ts";
+import { KINDS as CURRENT } from "../../scenario/language/kinds.ts";
+import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
+import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
 import { compact, entriesOf, few, mapOf, type Old } from "./old.ts";
 
 /** Kinds that levels had other names for; a level that is no kind is told by what its loss does. */
@@ -92,35 +94,64 @@ export class Places {
     };
   }
 
+  /** The current word for the domains of a level: their kind, or their name if other domains have that kind too. */
+  called(level: unknown): unknown {
+    const names = domainsOfLevel(this.#domains, level);
+    if (names.length === 0) return level;
+    const kind = kindOf(mapOf(this.#domains[names[0]]));
+    const isShared = entriesOf(this.#domains).some(
+      ([name, other]) => !names.includes(name) && kindOf(other) === kind,
+    );
+    return isShared && names.length === 1 ? names[0] : kind;
+  }
+
   /** Without what is said at the place. */
   of(membership: unknown): Hanging {
     const hanging = this.#sorted(membership);
     return this.#needs.has(hanging.place) ? { ...hanging, needs: [] } : hanging;
   }
 
-  translated(crews: readonly string[]): Old {
+  translated(owner: Omit<Owner, "kind">, isForRun: boolean): Old {
     return Object.fromEntries(
       entriesOf(this.#domains).map(([name, domain]) => {
-        const { in: membership, after, age, count } = domain;
+        const { in: membership, after, age, count, slow, failures } = domain;
         const entries = Array.isArray(membership) ? membership : [];
         const needs = [
           ...(this.#needs.get(name) ?? []),
           ...entries.flatMap((entry) => (typeof entry === "string" ? [] : [redundancyOf(mapOf(entry))])),
         ];
+        const kind = kindOf(domain);
+        const loss = effectOfDomain(domain);
+        const effect =
+          isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
+        // In 0.1.0 a loss was felt at once by default, and a delay was as long every time.
+        const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,
           compact({
-            kind: kindOf(domain),
+            kind,
             count,
-            in: few(entries.filter((entry) => typeof entry === "string")),
+            in: this.#placesOf(
+              entries.filter((entry) => typeof entry === "string"),
+              count,
+            ),
             needs: few(needs),
-            lasts: after,
-            age,
-            failures: failuresOf(domain.failures, "domain", crews),
+            lasts,
+            recharge: after === undefined ? undefined : 0,
+            age: dependOnAge(failures) ? age : undefined,
+            failures: failuresOf(failures, { ...owner, kind, effect }),
           }),
         ];
       }),
     );
+  }
+
+  /** Fewer domains than the places that they are in now have to say where each of them is. */
+  #placesOf(places: readonly string[], count: unknown): unknown {
+    const available = places.length === 1 ? Number(mapOf(this.#domains[places[0]]).count) : 0;
+    if (typeof count !== "number" || !(available > count)) return few(places);
+    const numbers = Array.from({ length: count }, (_, i) => Math.floor((i * available) / count) + 1);
+    return Object.fromEntries(numbers.map((number) => [`${places[0]}-${number}`, 1]));
   }
 }
 

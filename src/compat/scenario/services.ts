@@ -1,7 +1,7 @@
 /** Services and quorums of 0.1.0: the voters are now said at the service that hangs on them, and others name them. */
 import { timeOf } from "./failures.ts";
 import { Names } from "./names.ts";
-import { compact, entriesOf, few, isMap, mapOf, type Old } from "./old.ts";
+import { compact, entriesOf, few, isMap, isSame, mapOf, type Old } from "./old.ts";
 
 export function servicesOf(old: Old): Old {
   const { services, quorums, cost } = old;
@@ -61,30 +61,40 @@ function needOf(term: Old, names: Names): string[] {
   return atLeast === undefined ? all : [`${atLeast} of ${all.join(" + ")}`];
 }
 
-/** Tenants alike: their instances are now `per` a service with a count. */
-export function hostedOf(hosted: Old): { instances: Record<string, Old>; services: Old } {
-  const instances: Record<string, Old> = {};
-  const services: Record<string, Old> = {};
-  for (const [name, given] of entriesOf(hosted)) {
-    const { count, cluster, etcd, api, spread, to, objective } = given;
-    const { over = "host", strength = "must", maxSkew } = mapOf(spread);
-    const place =
-      maxSkew === undefined
-        ? { [strength === "must" ? "apart" : "spread"]: over }
-        : { spread: { over, skew: maxSkew, strict: strength === "must" } };
-    const group = ({ members, count: number, start, ...fields }: Old) =>
-      compact({
-        per: name,
-        count: members ?? number ?? 3,
-        ...fields,
-        start: timeOf(start),
-        ...place,
-        in: to === undefined ? undefined : few([to].flat()),
-      });
-    instances[String(cluster)] = { etcd: group(mapOf(etcd)), api: group(mapOf(api)) };
-    services[name] = compact({ count, quorum: { etcd: "etcd" }, needs: "1 of api", objective });
-    services[`${name}-all`] = { needs: name };
-    services[`${name}-most`] = { needs: `${Math.floor(Number(count) / 2) + 1} of ${name}` };
-  }
-  return { instances, services };
+/**
+ * Rewrites the expanded tenants of a hosted control plane as one service with a count, and instances `per` that service. They
+ * stay expanded if they differ, if the names `etcd` and `api` are taken, or if other tenants follow them.
+ */
+export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
+  const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<
+    string,
+    unknown
+  >;
+  const services = mapOf(scenario.services) as Record<string, unknown>;
+  const tenants = Array.from({ length: Number(count) }, (_, i) => `${name}-${i + 1}`);
+  const [first] = tenants;
+  const isAlike = (things: Old, suffix: string, of: (thing: Old) => unknown) =>
+    tenants.every((tenant) =>
+      isSame(of(mapOf(things[`${tenant}${suffix}`])), of(mapOf(things[`${first}${suffix}`]))),
+    );
+  const canFold =
+    tenants.length > 1 &&
+    Object.keys(services).at(-1) === `${name}-most` &&
+    !Object.hasOwn(services, name) &&
+    ROLES.every(
+      (role) => !Object.hasOwn(instances, role) && isAlike(instances, `-${role}`, (group) => group),
+    ) &&
+    isAlike(services, "", ({ quorum, downtime }) => [quorum === undefined, downtime]) &&
+    mapOf(services[first]).quorum !== undefined;
+  if (!canFold) return;
+  for (const role of ROLES) instances[role] = { per: name, ...mapOf(instances[`${first}-${role}`]) };
+  const { objective, downtime } = mapOf(services[first]);
+  for (const tenant of tenants) for (const role of ROLES) delete instances[`${tenant}-${role}`];
+  const [all, most] = [`${name}-all`, `${name}-most`].map((one) => mapOf(services[one]));
+  for (const one of [...tenants, `${name}-all`, `${name}-most`]) delete services[one];
+  services[name] = compact({ count, quorum: { etcd: "etcd" }, needs: "1 of api", objective, downtime });
+  services[`${name}-all`] = { ...all, needs: name };
+  services[`${name}-most`] = { ...most, needs: `${Math.floor(tenants.length / 2) + 1} of ${name}` };
 }
+
+const ROLES = ["etcd", "api"];

@@ -2,9 +2,8 @@
 import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
 
-/** Puts them into a scenario that is translated otherwise; returns what has no words, by path. */
-export function addSetOff(old: Old, scenario: Old): ReadonlyMap<string, unknown> {
-  const lost = new Map<string, unknown>();
+/** Puts those that the current language can express into a scenario that is otherwise translated. */
+export function addSetOff(old: Old, scenario: Old): void {
   for (const [name, cause] of entriesOf(old.commonCauses)) {
     const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
     const { cluster, domain, group, in: place, failure } = mapOf(hits);
@@ -13,11 +12,8 @@ export function addSetOff(old: Old, scenario: Old): ReadonlyMap<string, unknown>
     const change = isMap(when)
       ? { chance, when: nameOf(when), after }
       : { hits: { shocks: { mtbf, chance } } };
-    const hasWords =
-      place === undefined &&
-      (isMap(when) ? when.whenBack !== "go-on" : mtbf !== undefined && after === undefined);
-    if (!hasWords || !changeFailure(owners, String(failure), name, change))
-      lost.set(`commonCauses.${name}`, cause);
+    if (place === undefined && (isMap(when) || (mtbf !== undefined && after === undefined)))
+      changeFailure(owners, String(failure), name, change);
   }
   for (const [cluster, { maintenance }] of entriesOf(old.clusters)) {
     const { mistake } = mapOf(maintenance);
@@ -27,27 +23,25 @@ export function addSetOff(old: Old, scenario: Old): ReadonlyMap<string, unknown>
     const isOfHost = of === "host" || of === "another-host";
     const owners = isOfHost ? hostsOf(scenario, cluster) : domainOf(scenario, of);
     const change = compact({ chance, when, hits: of === "another-host" ? "another" : undefined });
-    if (when === undefined || !changeFailure(owners, String(failure), "mistake", change))
-      lost.set(`clusters.${cluster}.maintenance.mistake`, mistake);
+    if (when !== undefined) changeFailure(owners, String(failure), "mistake", change);
   }
-  return lost;
 }
 
 /**
  * What is set off is a failure of its own beside the one it was, unless that never came by itself; shocks belong to the one there
- * is. False if that is not described.
+ * is. Nothing changes if the scenario does not describe that failure.
  */
-function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): boolean {
+function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);
-  if (known.length === 0 || !known.every(isMap)) return false;
+  if (known.length === 0 || !known.every((one) => isMap(one) && (one.repair ?? one.mttr) !== undefined))
+    return;
   owners.forEach(({ failures }, i) => {
     const { repair, mttr, by, effect, lifetime } = mapOf(known[i]);
     const isOwn = change.chance !== undefined;
     (failures as Record<string, unknown>)[isOwn && lifetime !== "never" ? name : failure] = isOwn
       ? compact({ ...change, repair, mttr, by, effect })
-      : { ...mapOf(known[i]), ...change };
+      : { ...mapOf(known[i]), hits: mapOf(known[i]).hits ?? change.hits };
   });
-  return true;
 }
 
 function hostsOf(scenario: Old, cluster: unknown, group?: unknown): Old[] {

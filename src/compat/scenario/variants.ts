@@ -1,38 +1,12 @@
-/**
- * Variants of 0.1.0. Each is translated as the scenario it is, made as like the base as can be, and written as what still
- * differs, by path.
- */
-import { entriesOf, isMap, isSame, keysOf, mapOf, type Old } from "./old.ts";
-import { simplify } from "./simplify.ts";
-import { type Translated, translate } from "./translate.ts";
+/** A converted variant is written as its differences from the converted scenario, by path. */
+import { pathText } from "../../scenario/paths.ts";
+import { isMap, isSame, keysOf, mapOf, type Old } from "./old.ts";
 
-/** What translation asks of the language as it is now. */
-export interface Language {
-  /** What a scenario comes to, undefined if it is wrong. */
-  readonly meaningOf: (scenario: object) => string | undefined;
-  /** A scenario with values changed by path, which is written as it was in 0.1.0; null takes a key away. */
-  readonly changed: (scenario: Old, changes: Old) => Old;
-  readonly pathText: (path: readonly string[]) => string;
-}
-
-/** The variants of `old`, which was translated to `base` and then simplified to `simple`. */
-export function variantsOf(old: Old, base: Translated, simple: Old, language: Language): Translated {
-  const isRight = (scenario: Old) => language.meaningOf(scenario) !== undefined;
-  const lost = new Map<string, unknown>();
-  const variants = entriesOf(old.variants).map(([name, changes]) => {
-    const variant = translate(language.changed(old, changes), base.scenario);
-    for (const [path, value] of variant.lost)
-      if (!isSame(value, base.lost.get(path))) lost.set(`${path} in variants.${name}`, value);
-    // One that is wrong, as where its platform lacks what it had, stays as it was translated and is compared with what was.
-    const [before, after] = isRight(variant.scenario)
-      ? [simple, simplify(variant.scenario, language.meaningOf, simple)]
-      : [base.scenario, variant.scenario];
-    if (after === variant.scenario && isRight(base.scenario))
-      lost.set(`variants.${name} as a whole (as it was, it is wrong now)`, changes);
-    const parts = changesBetween(before, after, base.scenario);
-    return [name, Object.fromEntries(parts.map(([path, value]) => [language.pathText(path), value]))];
-  });
-  return { scenario: Object.fromEntries(variants), lost };
+/** The changes that make `after` of `before`. `said` is `before` with the values that equal their defaults. */
+export function changesOf(before: Old, after: Old, said: Old): Old {
+  return Object.fromEntries(
+    changesBetween(before, after, said).map(([path, value]) => [pathText(path), value]),
+  );
 }
 
 type Change = readonly [path: readonly string[], value: unknown];

@@ -1,4 +1,5 @@
 /** The values of a scenario that people most often ask "what if" about. */
+import { withOldPaths } from "../../compat/scenario/knobs.ts";
 import { PLATFORMS } from "../../platforms/index.ts";
 import type { Resolved } from "../../scenario/load/load.ts";
 import { isMap, parsePath, pathText, valueAt } from "../../scenario/paths.ts";
@@ -17,7 +18,13 @@ export interface Knob {
 const PLACES = ["site", "zone", "room", "row", "rack"];
 const RATES: Readonly<Record<string, string>> = { mtbf: "every", afr: "in a year", tested: "tested every" };
 
-export function knobsOf({ values, raw }: Resolved): Knob[] {
+export function knobsOf({ values, raw, legacy }: Resolved): Knob[] {
+  return legacy === undefined
+    ? knobsIn(values, raw)
+    : withOldPaths(knobsIn(values, legacy.translation), legacy);
+}
+
+function knobsIn(values: Resolved["values"], raw: Resolved["raw"]): Knob[] {
   const inForce = new Map(values.map(({ path, value }) => [path, value]));
   const keysAt = (...path: string[]) => {
     const found = valueAt(raw, path);

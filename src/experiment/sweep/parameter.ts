@@ -1,4 +1,5 @@
 /** What a sweep varies: paths into a scenario and the values they take. */
+import { hertzOf } from "../../compat/scenario/old.ts";
 import { type Dimension, parseUnit } from "../../text/units.ts";
 
 /** What a scenario is given at a path: a YAML scalar; null takes the key away. */
@@ -61,7 +62,8 @@ export function quantityOf(raw: unknown): Quantity | undefined {
     const parsed = parseUnit(raw, dimension as Dimension);
     if ("value" in parsed) return { value: parsed.value, unit };
   }
-  return undefined;
+  const hertz = hertzOf(raw);
+  return hertz === undefined ? undefined : { value: hertz, unit: "Hz" };
 }
 
 export function isRange(values: Parameter["values"]): values is Range {

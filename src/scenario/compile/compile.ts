@@ -1,5 +1,6 @@
 /** From a scenario that was read to the model the engine runs: names become indices, groups become single things. */
 
+import { applyLegacy } from "../../compat/scenario/apply/apply.ts";
 import { infrastructureOf } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
@@ -114,16 +115,16 @@ function sizesOf(scenario: Scenario): Limits {
 function assemble(compilation: Compilation, { name, scenario, record, legacy }: Resolved): Model {
   addDomains(compilation);
   for (const [cluster, given] of Object.entries(scenario.clusters)) addCluster(compilation, cluster, given);
+  const complete = legacy && applyLegacy(compilation, legacy);
   for (const cluster of compilation.clusters.keys()) addRulesAndStores(compilation, cluster);
   addServices(compilation);
   addSharedFailures(compilation);
   addTriggers(compilation);
   addStandbys(compilation);
   const changes = compileChanges(compilation);
-  checkJoining(compilation);
   const script = compileScript(compilation);
   const traces = compileOutages(compilation, record);
-  return {
+  const assembled: Model = {
     name,
     title: scenario.title ?? name,
     horizon: scenario.horizon,
@@ -146,8 +147,10 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     quorums: compilation.quorums,
     services: finishedServices(compilation),
     cost: compileCost(compilation),
-    ...(legacy && { legacy: legacy.run }),
   };
+  const model = complete?.(assembled) ?? assembled;
+  checkJoining(compilation);
+  return model;
 }
 
 function addCluster(compilation: Compilation, name: string, given: Given): void {

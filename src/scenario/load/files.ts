@@ -5,10 +5,9 @@ import { decoded } from "../../text/decoded.ts";
 import { shown } from "../language/type.ts";
 import type { Path, RawMap } from "../paths.ts";
 import { scenarioText, TABLE_MAX } from "../readable.ts";
-import { type FileTexts, type Resolved, readScenario, wholeOf, writtenIn } from "./load.ts";
+import { type FileTexts, type Resolved, readScenario, variantsIn, wholeOf, writtenIn } from "./load.ts";
 import { allRight, type Source, scenarioError } from "./problems.ts";
 import { namedBytes, Unreadable } from "./read-file.ts";
-import { takeVariants } from "./variants.ts";
 
 /** Reads a scenario file. ScenarioError when its content is wrong, or it cannot be read. */
 export function loadScenario(path: string): Resolved {
@@ -40,7 +39,7 @@ export function ownNameOf(fileName: string): string {
 }
 
 /** The text of a file that a scenario names at `path`: a regular one, in its folder or below. ScenarioError for any other. */
-function textOf(name: string, source: Source, path: Path): string {
+export function textOf(name: string, source: Source, path: Path): string {
   try {
     return decoded(namedBytes(name, source.fileName, TABLE_MAX));
   } catch (error) {
@@ -56,7 +55,7 @@ export function parseVariants(
   overrides: Readonly<Record<string, unknown>> = {},
 ): Resolved[] {
   const { name: _, ...changes } = overrides;
-  const { variants } = takeVariants(writtenIn(text, fileName).data, ownNameOf(fileName));
+  const { variants } = variantsIn(writtenIn(text, fileName), ownNameOf(fileName), overrides);
   const readVariant = (name: string) => () => parseScenario(text, fileName, changes, {}, name);
   return allRight([() => parseScenario(text, fileName, overrides), ...[...variants.keys()].map(readVariant)]);
 }

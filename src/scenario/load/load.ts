@@ -1,8 +1,7 @@
 /** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
 import { isLegacy } from "../../compat/scenario/detect.ts";
-import { entriesOf } from "../../compat/scenario/old.ts";
-import { translate } from "../../compat/scenario/translate.ts";
-import type { LegacyRunSettings } from "../../model/model.ts";
+import { inForceByOldPath, valuesInForce } from "../../compat/scenario/explained.ts";
+import { type Legacy, openLegacy } from "../../compat/scenario/open.ts";
 import type { Written } from "../../model/unknowns.ts";
 import { positionsBy } from "../compile/positions-by.ts";
 import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
@@ -16,7 +15,7 @@ import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
 import { strangersIn } from "./strangers.ts";
-import { takeVariants, writtenInVariant } from "./variants.ts";
+import { takeVariants, type WithVariants, writtenInVariant } from "./variants.ts";
 import { checkDocument, parsed } from "./yaml.ts";
 
 /** Texts of files by the names that a scenario gives them. */
@@ -48,8 +47,8 @@ export interface Resolved {
   readonly variant: string | undefined;
   /** What was changed in it from outside, by path. */
   readonly overrides: Readonly<Record<string, unknown>>;
-  /** Present only if the file is written in the language of 0.1.0. */
-  readonly legacy?: { readonly run: LegacyRunSettings };
+  /** Present only for a file of 0.1.0. Then `written` and `raw` are in that language, and `scenario` is only its translated part. */
+  readonly legacy?: Legacy;
 }
 
 interface ReadOptions {
@@ -57,6 +56,8 @@ interface ReadOptions {
   readonly textOf?: (name: string, source: Source, path: Path) => string;
   /** Ranges have their middle values unless given. */
   readonly levelOf?: LevelOf;
+  /** A file of 0.1.0 is read even if it has settings that cannot be simulated. */
+  readonly forConversion?: boolean;
 }
 
 /**
@@ -64,47 +65,57 @@ interface ReadOptions {
  */
 export function readScenario(
   { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
-  { textOf = notAtHand, levelOf = () => 0.5 }: ReadOptions = {},
+  { textOf = notAtHand, levelOf = () => 0.5, forConversion = false }: ReadOptions = {},
 ): Resolved {
   const files = { ...fileTexts };
   const textAt = (name: string, source: Source, path: Path) => {
     if (!Object.hasOwn(files, name)) files[name] = textOf(name, source, path);
     return files[name];
   };
-  const { file, data } = wholeOf(writtenIn(text, fileName), textAt);
-  const { base, variants, findings: wrongVariants } = takeVariants(data, ownName);
-  const changes = variant === undefined ? {} : variants.get(variant);
+  const own = writtenIn(text, fileName);
+  const isOld = isLegacy(own.data);
+  const { file, data } = isOld ? own : wholeOf(own, textAt);
+  const { base, variants, findings: wrongVariants } = variantsIn({ file, data }, ownName, overrides);
+  // A variant stays what it is when an override takes it off the list.
+  const changes =
+    variant === undefined ? {} : (variants.get(variant) ?? takeVariants(data, ownName).variants.get(variant));
   if (changes === undefined)
     throw scenarioError(file, [
       { path: ["variants"], message: `there is no variant ${JSON.stringify(variant)}`, atKey: true },
     ]);
-  const source = { ...file, variant, writtenAt: writtenInVariant(variant ?? "", changes, base) };
-  const isOld = isLegacy(data);
+  const inFile = { ...file, variant, writtenAt: writtenInVariant(variant ?? "", changes, base) };
   const { name = variant ?? (isOld ? data.name : ownName), ...others } = overrides;
-  const user = changed(file, base, { ...changes, ...others });
-  const written = isOld ? translate(user).scenario : user;
-  const { numbers, ranges, findings: wrongRanges } = withNumbers(written, source, levelOf);
+  const ofBase = Object.entries(others).filter(([path]) => !isOfVariants(path));
+  const written = changed(file, base, { ...changes, ...Object.fromEntries(ofBase) });
+  if (isOld && wrongVariants.length > 0) throw scenarioError(inFile, wrongVariants);
+  const { legacy, source } = isOld
+    ? openLegacy(written, inFile, { textOf: textAt, forConversion })
+    : { legacy: undefined, source: inFile };
+  const current = legacy?.translation ?? written;
+  const { numbers, ranges, findings: wrongRanges } = withNumbers(current, source, levelOf);
   if (wrongRanges.length > 0) throw scenarioError(source, wrongRanges);
 
   const reading = new Reading();
-  const given = new Given(reading, [], numbers, managementOf(written), "platform default");
+  const given = new Given(reading, [], numbers, managementOf(current), "platform default");
   const scenario = given.read(scenarioType);
   const findings = [...wrongVariants, ...reading.findings];
-  if (findings.length > 0) throw wrongAs(source, [...findings, ...strangersIn(reading, written)]);
+  if (findings.length > 0) throw wrongAs(source, [...findings, ...strangersIn(reading, current)]);
   const recorded = scenario.script?.record;
   const record = recorded && readOutages(recorded, textAt(recorded.file, source, ["script", "file"]));
   if (Array.isArray(record)) throw scenarioError(source, record);
   const aboveRanges = new Set(
     ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
   );
+  const read = reading.values.map((value) =>
+    aboveRanges.has(value.path) ? withRanges(value, written) : value,
+  );
+  const values = bySection(legacy === undefined ? read : valuesInForce(legacy, scenario, read));
   return {
     name: String(name),
     scenario,
     written,
-    raw: reading.raw,
-    values: bySection(
-      reading.values.map((value) => (aboveRanges.has(value.path) ? withRanges(value, written) : value)),
-    ),
+    raw: legacy === undefined ? reading.raw : inForceByOldPath(legacy, values),
+    values,
     ranges,
     asWritten: { text, fileName, ownName, overrides, files, variant },
     source,
@@ -113,15 +124,22 @@ export function readScenario(
     variants: [...variants.keys()],
     variant,
     overrides,
-    ...(isOld && { legacy: { run: runSettingsOf(user) } }),
+    ...(legacy && { legacy }),
   };
 }
 
-function runSettingsOf({ replications = 200, services }: RawMap): LegacyRunSettings {
-  const precision = entriesOf(services).flatMap(([name, { precision }]) =>
-    precision === undefined ? [] : [[name, Number.parseFloat(String(precision)) / 100]],
-  );
-  return { replications: Number(replications), precision: Object.fromEntries(precision) };
+/** The variants of a scenario after the overrides that concern them, such as `{variants: null}`. */
+export function variantsIn(
+  { file, data }: Parsed,
+  ownName: string,
+  overrides: Written["overrides"],
+): WithVariants {
+  const own = Object.entries(overrides).filter(([path]) => isOfVariants(path));
+  return takeVariants(own.length === 0 ? data : changed(file, data, Object.fromEntries(own)), ownName);
+}
+
+function isOfVariants(path: string): boolean {
+  return path === "variants" || path.startsWith("variants.");
 }
 
 /** A scenario with what it includes. */
@@ -159,14 +177,14 @@ function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
   );
 }
 
-/** Of a file in the language of 0.1.0 a few lines are told, then how to convert it all. */
+/** A file in the language of 0.1.0 that lacks its `name` gets a few errors, and then the remedy for all of them. */
 const MOST_OLD = 5;
 
 function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
   const old = findings.filter(({ isOld }) => isOld);
   const { problems } = scenarioError(source, old.length > MOST_OLD ? old : findings);
   if (old.length <= MOST_OLD) return new ScenarioError(problems);
-  const message = `and more: this is the language of 0.1.0; "quorate convert ${source.fileName}" prints it as it is written now`;
+  const message = `and more: this is the language of 0.1.0, which needs a "name"; with one the file runs, and "quorate convert ${source.fileName}" prints it as it is written now`;
   return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }]);
 }
 

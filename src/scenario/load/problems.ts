@@ -56,11 +56,14 @@ export interface Source {
 /** The scenario is wrong; the message is the text for a person, with the first ten problems. */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
+  /** The system's error code, such as ENOENT, if the file itself cannot be read. */
+  declare readonly code?: string;
 
-  constructor(problems: readonly Problem[]) {
+  constructor(problems: readonly Problem[], code?: string) {
     super(problemsText(problems));
     this.name = "ScenarioError";
     this.problems = problems;
+    if (code !== undefined) this.code = code;
   }
 }
 

@@ -3,7 +3,15 @@ import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, stat
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
 
 /** Why a file is not read; says nothing of what is in it. */
-export class Unreadable extends Error {}
+export class Unreadable extends Error {
+  /** The system's code for the reason, such as ENOENT, if it has one. */
+  readonly code: string | undefined;
+
+  constructor(message: string, code?: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
 export const MB = 1_000_000;
 
@@ -43,7 +51,7 @@ function below(folder: string, path: string): string {
 function bytesAt(file: string, most: number, mayBePipe: boolean): Buffer {
   // Looked at before it is opened: to open a device can do something.
   const kind = statSync(file);
-  if (kind.isDirectory()) throw new Unreadable("this is a folder, not a file");
+  if (kind.isDirectory()) throw new Unreadable("this is a folder, not a file", "EISDIR");
   if (!kind.isFile() && !(mayBePipe && (kind.isFIFO() || STREAM.test(file))))
     throw new Unreadable(`this is a ${kind.isFIFO() ? "pipe" : "device"}, not a file`);
   // Or a pipe that nobody writes to would be waited for for ever.
@@ -90,7 +98,10 @@ function orUnreadable(read: () => Buffer): Buffer {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof Error && "code" in error)) throw error;
-    throw new Unreadable(WHY[String(error.code)] ?? `the file cannot be read (${error.code})`);
+    if (error instanceof Unreadable || !(error instanceof Error && "code" in error)) throw error;
+    throw new Unreadable(
+      WHY[String(error.code)] ?? `the file cannot be read (${error.code})`,
+      String(error.code),
+    );
   }
 }

@@ -2,6 +2,7 @@
  * Variants of a scenario: what each changes in it, by path. A variant is a scenario of its own, named after the variant;
  * what is wrong with it is reported where the variant sets it.
  */
+import { isLegacy } from "../../compat/scenario/detect.ts";
 import type { Finding } from "../language/given.ts";
 import { scenario } from "../language/scenario.ts";
 import { shortText } from "../language/type.ts";
@@ -30,8 +31,10 @@ export function takeVariants(user: RawMap, scenario: string): WithVariants {
     return { base, variants, findings: [{ path: ["variants"], message }] };
   }
   const findings: Finding[] = [];
+  const isOld = isLegacy(user);
   for (const [name, changes] of Object.entries(written)) {
-    const wrong = name === scenario ? [ownName(name)] : wrongIn(name, changes, base);
+    const wrong =
+      name === (isOld ? user.name : scenario) ? [ownName(name)] : wrongIn(name, changes, base, isOld);
     findings.push(...wrong);
     if (wrong.length === 0) variants.set(name, changes as RawMap);
   }
@@ -43,20 +46,20 @@ function ownName(name: string): Finding {
   return { path: ["variants", name], message, atKey: true };
 }
 
-function wrongIn(name: string, changes: unknown, base: RawMap): Finding[] {
+function wrongIn(name: string, changes: unknown, base: RawMap, isOld: boolean): Finding[] {
   const path = ["variants", name];
   if (!isMap(changes)) {
     const message = "a map is needed of what the variant changes: clusters.prod.hosts.esx.count: 16";
     return [{ path, message }];
   }
   return Object.entries(changes).flatMap(([key, value]): Finding[] => {
-    const message = wrongWith(key, value, base);
+    const message = wrongWith(key, value, base, isOld);
     return message === undefined ? [] : [{ path: [...path, key], message, atKey: true }];
   });
 }
 
 /** What is wrong with one change, or undefined. */
-function wrongWith(key: string, value: unknown, base: RawMap): string | undefined {
+function wrongWith(key: string, value: unknown, base: RawMap, isOld: boolean): string | undefined {
   const byPath = (path: Path) => `write what changes by its path: ${changeByPath(path, value)}`;
   let changed: Path;
   try {
@@ -65,6 +68,8 @@ function wrongWith(key: string, value: unknown, base: RawMap): string | undefine
     return (error as Error).message;
   }
   if (changed[0] === "variants") return "a variant has no variants";
+  // In 0.1.0 a variant could replace any map.
+  if (isOld) return changed[0] === "name" ? "a variant has the name under which it is written" : undefined;
   const there = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});
   if (changed.length === 1 && cluster !== undefined && isOfClusters(key))

@@ -1,5 +1,6 @@
 /** Scenarios of 0.1.0 as they are written now: the same model, the comments where they were. */
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { languageFor } from "../../../src/cli/input/language.ts";
 import { convert } from "../../../src/compat/scenario/convert.ts";
 import { compile, parseScenario, writtenIn } from "../../../src/scenario/index.ts";
@@ -42,7 +43,11 @@ services:
 const converted = convertedOf(OLD);
 
 function convertedOf(text: string): string {
-  return convert(text, writtenIn(text, "shop.yaml").data, languageFor("shop.yaml"));
+  return convert(
+    text,
+    writtenIn(text, "shop.yaml").data,
+    languageFor("test/compat/scenario/fixtures/shop.yaml"),
+  );
 }
 
 test("says the same", () => {
@@ -86,9 +91,11 @@ test("reads files of Windows", () => {
   expect(convertedOf(OLD.replaceAll("\n", "\r\n"))).toBe(converted);
 });
 
-test("keeps what a record of outages calls otherwise, and witnesses", () => {
-  const old = `name: tickets
-traces: {last-year: {file: outages.csv, component: host, start: down, end: up, map: {esx1: prod/host-01}}}
+test("keeps the columns of a record of outages, the names that it uses, and witnesses", () => {
+  const old = `name: shop
+horizon: 30d
+traces:
+  last-year: {file: outages.csv, component: what, start: went, end: came, map: {rack-2: prod/host-02, gone: prod/host-04}}
 clusters:
   prod:
     platform: vsphere
@@ -99,8 +106,13 @@ services:
   all: {requires: [{instances: vm}]}
 `;
   const text = convertedOf(old);
-  expect(text).toContain("  names: {esx1: prod/host-01}");
-  expect(text).toContain("storage: {vsan: {copies: 2, witness: 2}}");
+  expect(parse(text).script).toEqual({
+    file: "outages.csv",
+    start: "went",
+    end: "came",
+    names: { "rack-2": "prod/host-02" },
+  });
+  expect(text).toContain("storage: {vsan: {witness: 2}}");
   expect(text).not.toContain("Not carried over");
 });
 
@@ -127,7 +139,7 @@ services:
 });
 
 test("says of what fails what sets it off, and of a network what is left of it", () => {
-  const old = `name: chains
+  const old = `name: shop
 domains:
   feed: {level: power-feed, count: 2, failures: {outage: {mtbf: 7y, mttr: 3h}}}
 clusters:
@@ -168,18 +180,57 @@ services:
   expect(compile(parseScenario(text, "chains.yaml")).mistakes[0].of).toBe("another");
 });
 
-test("keeps disks that never failed, and copies that both had to be there", () => {
-  const inNewWords = (cluster: string) =>
-    convertedOf(`name: s
+test("keeps disks where they were, and gives a store of any name the defaults of the platform's product", () => {
+  const storageOf = (cluster: string, storage = "shared") =>
+    parse(
+      convertedOf(`name: s
 clusters:
   c:
     ${cluster}
-    hosts: {count: 3, cores: 8, memory: 64GB}
-    instances: {vm: {count: 1, cpu: 1, memory: 1GB}}
+    hosts: {count: 3, cores: 16, memory: 128GB}
+    instances: {vm: {count: 1, cpu: 1, memory: 1GB, storage: ${storage}}}
 services: {s: {requires: [{instances: vm}]}}
+`),
+    ).clusters.c.storage;
+  expect(storageOf("platform: nutanix")).toBe("shared");
+  expect(storageOf("platform: vsphere\n    storage: {own: {replicas: 2}}")).toBeUndefined();
+  expect(storageOf("platform: proxmox\n    storage: {own: {replicas: 2}}", "own")).toEqual({
+    ceph: { copies: 2 },
+  });
+});
+
+test("names the settings that the current language cannot hold, and no others", () => {
+  const old = `${OLD}replications: 8\ncost: {period: 5y, items: {servers: {amount: 9 kUSD}}}\n`
+    .replace("name: shop", "name: other")
+    .replace("    rules:", "    recovery: {by: operator, deadAfter: 18s, storageLoss: restart}\n    rules:")
+    .replace("control-plane}}", "control-plane}, electionTimeout: 5s, heartbeat: 100ms}")
+    .replace("cores: 16", "cores: 16\n      storageNetwork: 1Gbps")
+    .replace("level: network,", "level: network, effect: isolate,");
+  const text = convertedOf(old);
+  expect(/Not carried over: (.*)/.exec(text)?.[1].split(", ")).toEqual([
+    "name",
+    "replications",
+    "clusters.prod.hosts.storageNetwork",
+    "clusters.prod.recovery.by",
+    "quorums.etcd.electionTimeout",
+    "cost.period",
+  ]);
+  expect(compile(parseScenario(text, "shop.yaml")).domains.at(-1)?.effect).toBe("isolate");
+  expect(converted).not.toContain("Not carried over");
+});
+
+test("does not name what only has a default: quorums of the same voters, and Longhorn on fewer hosts than its copies", () => {
+  const text = convertedOf(`name: shop
+clusters:
+  c: {platform: harvester, management: db, hosts: {count: 2, cores: 16, memory: 128GB}, instances: {vm: {count: 3}}}
+quorums: {galera: {members: {instances: vm}}, rabbitmq: {members: {instances: vm}}}
+services: {db: {requires: [{quorum: galera}, {quorum: rabbitmq}]}}
 `);
-  expect(inNewWords("platform: nutanix")).toContain("storage: shared");
-  expect(inNewWords("platform: vsphere\n    storage: {own: {replicas: 2}}")).toContain(
-    "storage: {replicated: {witness: 0}}",
+  expect(text).not.toContain("#");
+});
+
+test("refuses a misspelled key at its line", () => {
+  expect(() => convertedOf(OLD.replace("cores:", "coers:"))).toThrow(
+    /shop\.yaml:15:7 .*did you mean "cores"/,
   );
 });

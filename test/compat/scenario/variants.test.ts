@@ -195,54 +195,56 @@ test.each(Object.entries(VARIANTS))("%s", (name, [, byHand, now]) => {
 });
 
 test("the scenario itself is as it is without variants", () => {
-  expect(converted.startsWith(convertedOf(OLD))).toBe(true);
+  const withoutHead = converted.replace(/^# Not carried over: .*\n/, "");
+  expect(withoutHead.startsWith(`${convertedOf(OLD)}variants:\n`)).toBe(true);
 });
 
 test("what a variant has no words for is named at the head, once if it is the scenario's own", () => {
   const near = "    rules: {near: {together: [control-plane, worker], strength: should}, ";
-  const old = withVariants(`  strict: {clusters.prod.rules.near.strength: must}
-  patient: {clusters.store.recovery: {attempts: 3}, clusters.prod.hosts.count: 5}
+  const old = withVariants(`  strict: {clusters.prod.rules.near.together: [worker]}
+  patient: {clusters.store.recovery: {attempts: [3m]}, clusters.prod.hosts.count: 5}
 `).replace("    rules: {", near);
   const [head] = convertedOf(old).split("\n");
   expect(head).toBe(
-    "# Not carried over: clusters.prod.rules.near, clusters.prod.rules.near in variants.strict, clusters.store.recovery.attempts in variants.patient",
+    "# Not carried over: clusters.prod.rules.near.together, clusters.prod.rules.near.together in variants.strict, clusters.store.recovery.attempts in variants.patient",
   );
 });
 
 test("another platform takes along what it has words for", () => {
-  const tuned = "    storage: {vsan: {replicas: 3}}\n    recovery: {isolationResponse: power-off}\n  store:";
+  const tuned = "    storage: {vsan: {replicas: 1}}\n    recovery: {isolationResponse: power-off}\n  store:";
   const text = convertedOf(
-    withVariants("  elsewhere: {clusters.prod.platform: proxmox}\n").replace("  store:", tuned),
+    withVariants("  elsewhere: {clusters.prod.platform: proxmox}\n")
+      .replace("  store:", tuned)
+      .replace("count: 6,", "count: 6, storage: vsan,"),
   );
   expect(text).toContain(
-    "# Not carried over: clusters.prod.recovery.isolationResponse in variants.elsewhere\n",
+    "# Not carried over: clusters.prod.recovery.isolationResponse in variants.elsewhere, clusters.prod.rebalancing.threshold in variants.elsewhere\n",
   );
   expect(parse(text).variants.elsewhere).toEqual({
     "clusters.prod.platform": "proxmox",
     "clusters.prod.rebalancing": "ha-auto-rebalance",
     "clusters.prod.recovery": null,
-    "clusters.prod.storage": { replicated: { copies: 3 } },
+    "clusters.prod.storage": { ceph: { copies: 1 } },
   });
   expect(() => compile(parseScenario(text, FILE, {}, {}, "elsewhere"))).not.toThrow();
 });
 
-test("one that is wrong says what it did, and is named at the head", () => {
-  const variants = `  misspelt: {domains.hall.failures.outage.mtbf: often}
-  recorded: {script: null, traces: {last-year: {file: missing.csv}}}
-`;
-  const text = convertedOf(withVariants(variants));
-  expect(text).toContain("variants.misspelt as a whole (as it was, it is wrong now)");
-  expect(parse(text).variants).toEqual({
-    misspelt: { "domains.hall.failures.outage.mtbf": "often" },
-    recorded: { script: { file: "missing.csv" } },
-  });
+test("a wrong value is an error in the variant that has it", () => {
+  expect(() => convertedOf(withVariants("  misspelt: {domains.hall.failures.outage.mtbf: often}\n"))).toThrow(
+    /shop\.yaml:26:\d+ variants\.misspelt.*"often" is not a duration/,
+  );
 });
 
-test("where the scenario itself is wrong its variants are not blamed", () => {
-  const wrong = withVariants("  larger: {clusters.prod.hosts.count: 8}\n").replace("vsphere", "vshpere");
-  const text = convertedOf(wrong);
-  expect(text).not.toContain("Not carried over");
-  expect(parse(text).variants).toEqual({ larger: { "clusters.prod.hosts.host.count": 8 } });
+test("one whose record of outages cannot be read is converted, and named at the head", () => {
+  const trace = "{file: missing.csv, component: host, start: down, end: up}";
+  const text = convertedOf(withVariants(`  recorded: {script: null, traces: {last-year: ${trace}}}\n`));
+  expect(text.split("\n", 2)).toEqual([
+    "# Not carried over: traces.last-year in variants.recorded",
+    '# Needs editing, see "quorate validate": variants.recorded',
+  ]);
+  expect(parse(text).variants).toEqual({
+    recorded: { script: { file: "missing.csv", part: "host", start: "down", end: "up" } },
+  });
 });
 
 test("comments of variants stay, also in files of Windows", () => {
@@ -281,6 +283,6 @@ test("names with dots and quotes, and what YAML says once for several", () => {
 
 test("a path that is none is told", () => {
   expect(() => convertedOf(withVariants("  a: {clusters..count: 5}\n"))).toThrow(
-    'shop.yaml: "clusters..count" is not a path',
+    '"clusters..count" is not a path',
   );
 });

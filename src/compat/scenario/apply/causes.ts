@@ -1,0 +1,143 @@
+/** What sets off failures of hosts and domains: common causes, bad patches, and mistakes during maintenance. */
+import { type Distribution, exponential, mean, mixture } from "../../../kernel/distributions.ts";
+import type { Change, Flaw, Mistake } from "../../../model/changes.ts";
+import { log1p } from "../../../numerics/elementary.ts";
+import { NEVER } from "../../../scenario/compile/compilation.ts";
+import type { Path } from "../../../scenario/paths.ts";
+import { HOUR, YEAR } from "../../../text/units.ts";
+import type { OldScenario } from "../grammar/scenario.ts";
+import { asOld } from "../positions.ts";
+import { type ClusterEntry, type Context, setsOf, within } from "./context.ts";
+import { processesNamed } from "./failures.ts";
+
+type OldCause = NonNullable<OldScenario["commonCauses"]>[string];
+
+export function applyCommonCauses(context: Context): void {
+  const { compilation } = context;
+  for (const [name, given] of Object.entries(context.old.commonCauses ?? {})) {
+    const { when, hits, probability = 1, spread } = given;
+    const path = ["commonCauses", name];
+    const interval = intervalOf(given);
+    compilation.checkLifetime(asOld(path), mean(interval));
+    const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
+    const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
+    const isInstant = spread === undefined || mean(spread) === 0;
+    // Parts that trigger each other would do so for ever without time passing.
+    if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
+      context.report(
+        [...path, "when"],
+        'the failure is set off at once and repaired in no time; give it a repair time, or give the cause a "spread"',
+        true,
+      );
+    compilation.addCommonCause(asOld(path), {
+      name,
+      cause: compilation.cause(name),
+      interval,
+      processes,
+      probability,
+      ...(spread && { spread }),
+      ...(when && { trigger: subjectsOf(context, when, [...path, "when"]) }),
+    });
+  }
+}
+
+function intervalOf({ mtbf, afr, fit, lifetime = NEVER }: OldCause): Distribution {
+  if (mtbf !== undefined) return exponential(mtbf);
+  if (afr !== undefined) return exponential(YEAR / -log1p(-afr));
+  return fit === undefined ? lifetime : exponential((1e9 * HOUR) / fit);
+}
+
+function subjectsOf(
+  context: Context,
+  { cluster = "", domain, group, in: place }: Partial<OldCause["hits"]>,
+  path: Path,
+): { owner: "host" | "domain"; subjects: readonly number[] } {
+  if (domain !== undefined)
+    return {
+      owner: "domain",
+      subjects: context.find(context.domains, domain, "domain", [...path, "domain"]),
+    };
+  const clusters = setsOf(context.compilation.hosts.map((host) => [context.clusters[host.cluster].name]));
+  let subjects = context.find(clusters, cluster, "cluster", [...path, "cluster"]);
+  if (group !== undefined && subjects.length > 0)
+    subjects = context.find(within(cluster, context.hosts), group, "group of hosts", [...path, "group"]);
+  if (place === undefined || subjects.length === 0) return { owner: "host", subjects };
+  const domains = context.find(context.domains, place, "domain", [...path, "in"]);
+  subjects = context.hostsIn(subjects, domains);
+  if (domains.length > 0 && subjects.length === 0)
+    context.report([...path, "in"], `none of these hosts is in "${place}"`);
+  return { owner: "host", subjects };
+}
+
+/** The index of the change that the maintenance of a cluster became, or -1 if it has no rounds. */
+function changeOf(context: Context, changes: readonly Change[], { index }: ClusterEntry): number {
+  return changes.findIndex(
+    ({ stages }) => context.compilation.hosts[stages[0].subjects[0]].cluster === index,
+  );
+}
+
+export function flawsOf(context: Context, changes: readonly Change[]): Flaw[] {
+  const { compilation } = context;
+  return context.clusters.flatMap((cluster): Flaw[] => {
+    const { badPatch } = cluster.given.maintenance ?? {};
+    if (badPatch === undefined) return [];
+    const { probability, failure, after, share = 1, noticed } = badPatch;
+    const path = [...cluster.path, "maintenance", "badPatch", "failure"];
+    const processes = processesNamed(
+      context,
+      "host",
+      compilation.clusters[cluster.index].hosts,
+      failure,
+      path,
+    );
+    const change = changeOf(context, changes, cluster);
+    if (change < 0 || processes.length === 0) return [];
+    const { repair: rollback, crew } = compilation.processes[processes[0]];
+    return [
+      {
+        name: `${cluster.name} bad patch`,
+        change,
+        probability,
+        cause: compilation.cause("bad patch"),
+        processes,
+        after: share === 1 ? after : share === 0 ? NEVER : mixture([share, 1 - share], [after, NEVER]),
+        noticed,
+        rollback,
+        crew,
+      },
+    ];
+  });
+}
+
+export function mistakesOf(context: Context, changes: readonly Change[]): Mistake[] {
+  const { compilation } = context;
+  return context.clusters.flatMap((cluster): Mistake[] => {
+    const { mistake } = cluster.given.maintenance ?? {};
+    if (mistake === undefined) return [];
+    const { probability, failure, of } = mistake;
+    const path = [...cluster.path, "maintenance", "mistake"];
+    const { hosts } = compilation.clusters[cluster.index];
+    const isOfHost = of === "host" || of === "another-host";
+    const targets = new Map([
+      ["host", hosts],
+      ["another-host", hosts],
+    ]);
+    const subjects = context.find(new Map([...context.domains, ...targets]), of, "domain", [...path, "of"]);
+    const all = processesNamed(context, isOfHost ? "host" : "domain", subjects, failure, [
+      ...path,
+      "failure",
+    ]);
+    const change = changeOf(context, changes, cluster);
+    if (change < 0) return [];
+    const cause = compilation.cause("operator error");
+    return hosts.flatMap((subject): Mistake[] => {
+      const processes =
+        of === "host" ? all.filter((one) => compilation.processes[one].subject === subject) : all;
+      const name = `${compilation.hosts[subject].name}|${failure}`;
+      const whose = of === "host" ? "itself" : "another";
+      return processes.length === 0
+        ? []
+        : [{ name, change, owner: "host", subject, probability, cause, of: whose, processes }];
+    });
+  });
+}

@@ -1,0 +1,119 @@
+/** Placement rules. Unlike current ones, they have names and can cover several groups, or single instances. */
+import type { Rule } from "../../../model/rules.ts";
+import type { Path } from "../../../scenario/paths.ts";
+import type { OldRule } from "../grammar/clusters.ts";
+import { asOld } from "../positions.ts";
+import { type ClusterEntry, type Context, replaceAll, type Sets, within } from "./context.ts";
+
+const NOWHERE = -1;
+
+export function applyRules(context: Context): void {
+  const rules = context.clusters.flatMap((cluster) => {
+    const members = within(cluster.name, context.instances);
+    return Object.entries(cluster.given.rules ?? {})
+      .filter(([, rule]) => rule.together === undefined)
+      .map(([name, rule]) => ruleOf(context, cluster, members, name, rule));
+  });
+  const pins = rules.filter(({ kind, must }) => kind === "pin" && must);
+  replaceAll(
+    context.compilation.rules,
+    rules.map((rule) => (rule.kind === "spread" ? withoutExcludedHosts(rule, pins) : rule)),
+  );
+}
+
+function ruleOf(context: Context, cluster: ClusterEntry, members: Sets, name: string, rule: OldRule): Rule {
+  const path = [...cluster.path, "rules", name];
+  const kind = rule.separate ? "separate" : rule.spread ? "spread" : "pin";
+  const { over = "host", strength = "must", maxSkew } = rule;
+  const sets = (rule[kind] ?? []).map((member, i) =>
+    context.find(members, member, "instance or group", [...path, kind, i]),
+  );
+  const instances = [...new Set(sets.flat())];
+  const { placeOfHost, places } = placesOf(context, cluster, over, [...path, "over"]);
+  const must = strength === "must";
+  if (kind === "separate" && must && places > 0 && instances.length > places)
+    context.report(
+      [...path, kind],
+      `${instances.length} instances must be apart, but there are only ${places} places: ${over}`,
+    );
+  if (kind !== "spread" && maxSkew !== undefined)
+    context.report([...path, "maxSkew"], '"maxSkew" requires "spread"', true);
+  if ((kind === "pin") !== (rule.to !== undefined))
+    context.report([...path, "to"], '"pin" and "to" require each other', true);
+  context.compilation.limits.take("ties", placeOfHost.length / 10, asOld(path));
+  return {
+    name: `${cluster.name}/${name}`,
+    kind,
+    must,
+    instances,
+    placeOfHost,
+    places,
+    allowed:
+      rule.to === undefined ? new Uint8Array(0) : allowedHosts(context, cluster, rule.to, [...path, "to"]),
+    ...(kind === "spread" && { maxSkew: maxSkew ?? 1 }),
+  };
+}
+
+/** A host that no instance of the rule may run on would always be empty, so it does not count as a place. */
+function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
+  const pinsOf = rule.instances.map((instance) =>
+    pins.filter(({ instances }) => instances.includes(instance)),
+  );
+  const isOpen = (host: number) => pinsOf.some((own) => own.every(({ allowed }) => allowed[host] === 1));
+  return { ...rule, placeOfHost: rule.placeOfHost.map((place, host) => (isOpen(host) ? place : NOWHERE)) };
+}
+
+/** Numbers the places of a cluster from 0: its hosts, or the domains of a level that they are in. */
+export function placesOf(
+  context: Context,
+  cluster: ClusterEntry,
+  over: string,
+  path: Path,
+): Pick<Rule, "placeOfHost" | "places"> {
+  const { clusters, domains, domainsOfHost } = context.compilation;
+  const { hosts } = clusters[cluster.index];
+  const placeOfHost = new Int32Array(domainsOfHost.length).fill(NOWHERE);
+  const numbers = new Map<number, number>();
+  for (const host of hosts) {
+    const at =
+      over === "host" ? host : [...domainsOfHost[host]].find((domain) => domains[domain].level === over);
+    if (at === undefined) continue;
+    placeOfHost[host] = numbers.get(at) ?? numbers.size;
+    numbers.set(at, placeOfHost[host]);
+  }
+  const outside = hosts.filter((host) => placeOfHost[host] === NOWHERE).length;
+  if (over !== "host" && !domains.some(({ level }) => level === over))
+    context.reportUnknown(
+      path,
+      "level of domains",
+      over,
+      new Set(["host", ...domains.map(({ level }) => level)]),
+    );
+  else if (outside > 0)
+    context.report(path, `${outside} of ${hosts.length} hosts are in no domain of level ${over}`);
+  return { placeOfHost, places: numbers.size };
+}
+
+/** 1 for each host that is named in `to`, by its name, its group or a domain. */
+function allowedHosts(
+  context: Context,
+  cluster: ClusterEntry,
+  to: readonly string[],
+  path: Path,
+): Uint8Array {
+  const { hosts, clusters } = context.compilation;
+  const allowed = new Uint8Array(hosts.length);
+  const own = within(cluster.name, context.hosts);
+  to.forEach((place, i) => {
+    const domains = context.domains.get(place);
+    const found = own.get(place) ?? (domains && context.hostsIn(clusters[cluster.index].hosts, domains));
+    if (found === undefined)
+      context.reportUnknown([...path, i], "host or domain", place, [
+        ...own.keys(),
+        ...context.domains.keys(),
+      ]);
+    else if (found.length === 0) context.report([...path, i], `no host of the cluster is in "${place}"`);
+    for (const host of found ?? []) allowed[host] = 1;
+  });
+  return allowed;
+}

@@ -1,0 +1,102 @@
+/** Quorums, and what services require. A name in 0.1.0 says what kind of part it means, so it is never ambiguous. */
+import type { Part, Term } from "../../../model/services.ts";
+import { checkDepth } from "../../../scenario/compile/limits.ts";
+import { reach } from "../../../scenario/compile/reach.ts";
+import type { Path } from "../../../scenario/paths.ts";
+import type { OldTerm } from "../grammar/scenario.ts";
+import { quorumDefaults } from "../inherited.ts";
+import { asOld } from "../positions.ts";
+import { type Context, replaceAll, type Sets, setsOf } from "./context.ts";
+
+type Key = Exclude<keyof OldTerm, "atLeast">;
+
+/** By key of a term: the kind of part that it names, and the names there are. */
+type Kinds = Readonly<Record<Key, readonly [Part["kind"], Sets]>>;
+
+/** `tenants`: by service of a hosted control plane, the name under which all of them are written. */
+export function applyServices(context: Context, tenants: ReadonlyMap<string, string>): void {
+  const { quorums = {}, services = {} } = context.old;
+  const { compilation } = context;
+  const numbered = (things: object) => setsOf(Object.keys(things).map((name) => [name]));
+  const kinds: Kinds = {
+    quorum: ["quorum", numbered(quorums)],
+    instances: ["instance", groupsOf(context)],
+    hosts: ["host", context.hosts],
+    domain: ["domain", context.domains],
+    service: ["service", numbered(services)],
+    services: ["service", numbered(services)],
+  };
+  const compiled = Object.entries(quorums).map(([name, { members: sets, ...times }]) => {
+    const path = ["quorums", name, "members"];
+    const members = sets.flatMap((set, i) =>
+      partsOf(context, kinds, set, sets.length > 1 ? [...path, i] : path),
+    );
+    checkDistinct(context, members, path);
+    return { name, members, ...quorumDefaults(name).values, ...times };
+  });
+  replaceAll(compilation.quorums, compiled);
+  Object.entries(services).forEach(([name, { requires }], i) => {
+    const terms = requires.map((term, n) => termOf(context, kinds, term, ["services", name, "requires", n]));
+    const oneOf = tenants.get(name);
+    compilation.services[i] = { ...compilation.services[i], terms, ...(oneOf !== undefined && { oneOf }) };
+  });
+  checkCycles(context);
+}
+
+/** Groups of instances by their full names, and by their short names where these are unique. */
+function groupsOf({ compilation: { groups }, instances }: Context): Sets {
+  const short = setsOf(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
+  const members = (group: number) => instances.get(groups[group].name) ?? [];
+  return new Map([
+    ...groups.map(({ name }, group) => [name, members(group)] as const),
+    ...[...short].flatMap(([name, found]) =>
+      found.length === 1 ? [[name, members(found[0])] as const] : [],
+    ),
+  ]);
+}
+
+function partsOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Part[] {
+  return (Object.keys(kinds) as Key[]).flatMap((key) => {
+    const [kind, sets] = kinds[key];
+    return [term[key] ?? []]
+      .flat()
+      .flatMap((name) =>
+        context.find(sets, name, kind === "instance" ? "group of instances" : kind, [...path, key]),
+      )
+      .map((index) => ({ kind, index }));
+  });
+}
+
+function termOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Term {
+  const parts = partsOf(context, kinds, term, path);
+  checkDistinct(context, parts, path);
+  const { atLeast } = term;
+  if (atLeast === undefined || parts.length === 0) return { need: parts.length, parts };
+  // 80% of 60 is 48, although 0.8 * 60 is slightly more in floating point.
+  const need = atLeast.isShare ? Math.ceil(atLeast.value * parts.length - 1e-9) : atLeast.value;
+  if (need < 1 || need > parts.length)
+    context.report(
+      [...path, "atLeast"],
+      `between 1 and ${parts.length} can be required, not ${Math.max(need, 0)}`,
+    );
+  return { need, parts };
+}
+
+function checkDistinct(context: Context, parts: readonly Part[], path: Path): void {
+  context.compilation.limits.take("ties", parts.length, asOld(path));
+  if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
+    context.report(path, "a member is named twice");
+}
+
+function checkCycles(context: Context): void {
+  const { services } = context.compilation;
+  const required = services.map(({ terms }) =>
+    terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),
+  );
+  const next = (service: number) => required[service];
+  const pathOf = (service: number) => ["services", services[service].name, "requires"];
+  checkDepth(services.length, next, (service) => asOld(pathOf(service)));
+  for (const service of services.keys())
+    if (reach(next(service), next).has(service))
+      context.report(pathOf(service), "the service requires itself, directly or through others");
+}

@@ -1,0 +1,78 @@
+/** Stores. Unlike current ones, they have names, and a cluster can have several of the same product. */
+import type { ReplicatedStore, Store } from "../../../model/stores.ts";
+import { PLATFORMS, storesOf } from "../defaults.ts";
+import type { OldStore } from "../grammar/clusters.ts";
+import { storeDefaults } from "../inherited.ts";
+import { type ClusterEntry, type Context, replaceAll } from "./context.ts";
+import { placesOf } from "./rules.ts";
+
+/** What `storage` of an instance can be besides the name of a store. */
+const WITHOUT_STORE = ["shared", "local", "ephemeral"];
+
+export function applyStores(context: Context): void {
+  const { groups, stores } = context.compilation;
+  replaceAll(
+    stores,
+    context.clusters.flatMap((cluster) =>
+      Object.entries(storesOf(cluster.given.platform, cluster.given.storage)).map(([name, given]) =>
+        storeOf(context, cluster, name, given),
+      ),
+    ),
+  );
+  groups.forEach((group, i) => {
+    const { name, given, path } = context.clusters[group.cluster];
+    const key = group.name.slice(name.length + 1);
+    const { storage = PLATFORMS[given.platform].storage } = given.instances?.[key] ?? {};
+    if (WITHOUT_STORE.includes(storage)) return;
+    const store = stores.findIndex((one) => one.name === `${name}/${storage}`);
+    const known = [...WITHOUT_STORE, ...Object.keys(given.storage ?? {})];
+    if (store < 0) context.reportUnknown([...path, "instances", key, "storage"], "storage", storage, known);
+    else
+      groups[i] = { ...group, storage: "store", store, hangsWithHost: stores[store].kind === "replicated" };
+  });
+}
+
+function storeOf(context: Context, cluster: ClusterEntry, name: string, given: OldStore): Store {
+  const path = [...cluster.path, "storage", name];
+  const common = { name: `${cluster.name}/${name}`, cluster: cluster.index };
+  const { platform, maintenance } = cluster.given;
+  const { domain, over = "host", ...settings } = given;
+  if (WITHOUT_STORE.includes(name))
+    context.report(path, `"${name}" is reserved; give the store another name`, true);
+  if (domain !== undefined) {
+    const found = context.find(context.domains, domain, "domain", [...path, "domain"]);
+    if (found.length > 1)
+      context.report(
+        [...path, "domain"],
+        `"${domain}" stands for ${found.length} domains; name one (${domain}-1)`,
+      );
+    return { ...common, kind: "external", domain: found[0] ?? 0 };
+  }
+  if ((given.replicas ?? PLATFORMS[platform].replicas) === undefined)
+    context.report(path, "one of domain, replicas is missing");
+  const policy = { ...storeDefaults(platform, name, given).values, ...settings };
+  const places = placesOf(context, cluster, over, [...path, "over"]);
+  const most = Math.min(policy.replicas + policy.witnesses, places.places || Infinity);
+  if (policy.need > most)
+    context.report(
+      [...path, "need"],
+      `${policy.need} pieces must be reachable, but a volume has only ${most}`,
+    );
+  if (policy.layout === "spread" && policy.witnesses > 0)
+    context.report([...path, "witnesses"], 'a store with the layout "spread" has no witnesses');
+  return {
+    ...common,
+    kind: "replicated",
+    ...places,
+    ...policy,
+    maintenance: maintenanceOf(policy.maintenance, maintenance?.keepsVolumes),
+  };
+}
+
+type Maintenance = ReplicatedStore["maintenance"];
+
+/** `keepsVolumes` of a cluster is now a policy of each store. */
+export function maintenanceOf(byDefault: Maintenance, keepsVolumes: boolean | undefined): Maintenance {
+  if (keepsVolumes === false) return "anytime";
+  return keepsVolumes && byDefault === "anytime" ? "while-available" : byDefault;
+}

@@ -1,0 +1,75 @@
+/** Traces. Unlike the current `script`, a file can have several, and scripted events beside them. */
+import type { Trace } from "../../../model/traces.ts";
+import type { Path } from "../../../scenario/paths.ts";
+import { DAY } from "../../../text/units.ts";
+import type { OldTrace } from "../grammar/scenario.ts";
+import { rounded } from "../old.ts";
+import { asOld } from "../positions.ts";
+import type { Recording } from "../tables.ts";
+import type { Context } from "./context.ts";
+
+export function tracesOf(context: Context, recordings: ReadonlyMap<string, Recording>): Trace[] {
+  return Object.entries(context.old.traces ?? {}).flatMap(([name, given]) => {
+    const recording = recordings.get(name);
+    return recording === undefined ? [] : [traceOf(context, name, given, recording)];
+  });
+}
+
+function traceOf(context: Context, name: string, given: OldTrace, { length, outages }: Recording): Trace {
+  const { compilation } = context;
+  const path = ["traces", name];
+  const block = given.mode === "bootstrap" ? (given.block ?? 7 * DAY) : Infinity;
+  const covers = `the record covers ${rounded(Math.round((10 * length) / DAY) / 10)} days`;
+  if (block === Infinity && length < compilation.scenario.horizon)
+    context.report(
+      path,
+      `${covers}, less than the horizon; shorten the horizon, give "until", or use mode: bootstrap`,
+      true,
+    );
+  if (block < Infinity && length < block)
+    context.report([...path, "block"], `${covers}, less than a block; shorten the block`);
+  const cause = compilation.cause(`trace ${name}`);
+  const byPart = new Map<string, number>();
+  const byComponent = new Map<string, number>();
+  for (const { component, line } of outages) {
+    if (byComponent.has(component)) continue;
+    const part = partOf(context, given, component, line, path);
+    byComponent.set(component, -1);
+    if (part === undefined) continue;
+    // Two names in the file may be mapped to one part.
+    const called = `${compilation.nameOf(part.owner, part.subject)} trace ${name}`;
+    const process =
+      byPart.get(called) ?? compilation.addProcess(asOld(path), { name: called, ...part, cause });
+    byPart.set(called, process);
+    byComponent.set(component, process);
+  }
+  return {
+    name,
+    cause,
+    length,
+    block,
+    starts: Float64Array.from(outages, ({ start }) => start),
+    durations: Float64Array.from(outages, ({ duration }) => duration),
+    processes: Int32Array.from(outages, ({ component }) => byComponent.get(component) ?? -1),
+  };
+}
+
+function partOf(
+  context: Context,
+  { file, map = {} }: OldTrace,
+  component: string,
+  line: number,
+  path: Path,
+): { owner: "host" | "domain"; subject: number } | undefined {
+  const isMapped = Object.hasOwn(map, component);
+  const name = isMapped ? map[component] : component;
+  const [hosts, domains] = [context.hosts.get(name) ?? [], context.domains.get(name) ?? []];
+  if (hosts.length + domains.length === 1)
+    return hosts.length === 1
+      ? { owner: "host", subject: hosts[0] }
+      : { owner: "domain", subject: domains[0] };
+  const problem = `${JSON.stringify(name)} is not a single host (prod/host-01) or domain`;
+  if (isMapped) context.report([...path, "map", component], problem);
+  else context.report([...path, "file"], `${file}:${line}: ${problem}; say what it is under "map"`);
+  return undefined;
+}

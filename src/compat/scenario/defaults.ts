@@ -1,0 +1,90 @@
+/**
+ * The defaults of 0.1.0 that decide what a file describes: which parts exist and how they are connected. All other defaults, such
+ * as failure rates and timeouts, are the current ones.
+ */
+import type { Effect } from "../../model/effects.ts";
+import { entriesOf, hertzOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
+
+interface OldPlatform {
+  /** The values of `recovery.method`. */
+  readonly methods: readonly string[];
+  /** Where the disks of instances are by default. */
+  readonly storage: string;
+  /** The default number of replicas of a store; without one, a store must state it. */
+  readonly replicas?: number;
+  /** The platform had no storage product, so one reachable replica was enough by default. */
+  readonly hasPlainStores?: true;
+}
+
+const KUBEVIRT: OldPlatform = {
+  methods: ["none", "operator", "self-remediation", "fence-agent"],
+  storage: "shared",
+};
+
+export const PLATFORMS: Readonly<Record<string, OldPlatform>> = {
+  vsphere: { methods: ["ha"], storage: "shared", replicas: 2 },
+  openstack: { methods: ["none", "operator", "masakari"], storage: "shared", replicas: 3 },
+  kubevirt: KUBEVIRT,
+  harvester: { methods: ["force-reset", ...KUBEVIRT.methods], storage: "longhorn" },
+  kubermatic: KUBEVIRT,
+  openshift: KUBEVIRT,
+  "bare-metal": { methods: ["none", "operator", "health-check"], storage: "ephemeral", hasPlainStores: true },
+  proxmox: { methods: ["ha-manager", "none"], storage: "shared", replicas: 3 },
+  nutanix: { methods: ["ha"], storage: "shared", replicas: 2 },
+  kind: { methods: ["none"], storage: "local", hasPlainStores: true },
+  plain: { methods: ["none"], storage: "local", hasPlainStores: true },
+};
+
+/** The stores of a cluster. Harvester always had Longhorn. */
+export function storesOf<T extends object>(
+  platform: unknown,
+  written: Readonly<Record<string, T>> = {},
+): Readonly<Record<string, T>> {
+  return platform === "harvester" ? { ...written, longhorn: { replicas: 3, ...written.longhorn } } : written;
+}
+
+/**
+ * The defaults of a rebalancing strategy that the platform itself does not use. The current platforms have none for it, so the
+ * strategy would never move an instance.
+ */
+export function strategyDefaults(
+  platform: string,
+  strategy: string | undefined,
+): Readonly<Record<string, number>> {
+  const { methods, hasPlainStores } = PLATFORMS[platform];
+  if (strategy === "drs") return hasPlainStores ? {} : { threshold: 3 };
+  if (platform === "openshift")
+    return strategy === undefined || strategy === "deviation" ? {} : { above: 0.5, below: 0.2 };
+  return strategy === "deviation" && (platform === "vsphere" || methods.includes("fence-agent"))
+    ? { deviation: 0.1 }
+    : {};
+}
+
+const CUT_OFF = ["switch", "router", "network", "load-balancer"];
+
+/** The usual levels of domains. */
+export const LEVELS: readonly string[] = [
+  ...["region", "zone", "site", "room", "row", "power-feed", "cooling", "rack", "hardware-batch"],
+  ...CUT_OFF,
+  ...["management", "storage-backend"],
+];
+
+/** What the loss of a domain does to the hosts in it. */
+export function effectOfDomain({ level, effect }: Old): Effect {
+  if (effect !== undefined) return effect as Effect;
+  if (CUT_OFF.includes(String(level))) return "cut-off";
+  return level === "management" ? "isolate" : level === "storage-backend" ? "stall" : "down";
+}
+
+/** The lowest clock rate of a cluster's hosts, Hz, which turns GHz into cores. `hosts` is as written, or in SI units. */
+export function clockOf(hosts: Old): number {
+  const clocks = hostGroupsOf(hosts).map(([, { clock = "2.5GHz" }]) =>
+    typeof clock === "number" ? clock : (hertzOf(clock) ?? Number.NaN),
+  );
+  return clocks.reduce((lowest, clock) => Math.min(lowest, clock), Infinity);
+}
+
+/** The names of the domains of a level. */
+export function domainsOfLevel(domains: unknown, level: unknown): string[] {
+  return entriesOf(mapOf(domains)).flatMap(([name, domain]) => (domain.level === level ? [name] : []));
+}

@@ -1,0 +1,190 @@
+/** The values in force in a scenario of 0.1.0: those of its translation, corrected for the settings that are applied. */
+import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
+import type { Options } from "../../platforms/platform.ts";
+import type { ExplainedValue } from "../../scenario/language/given.ts";
+import { POLICY_SETTINGS } from "../../scenario/language/policies.ts";
+import type { Scenario } from "../../scenario/language/scenario.ts";
+import { type Settings, shortText } from "../../scenario/language/type.ts";
+import { type Path, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { policyValuesOf } from "./apply/policies.ts";
+import { maintenanceOf } from "./apply/stores.ts";
+import { storesOf } from "./defaults.ts";
+import { type Defaults, quorumDefaults, storeDefaults } from "./inherited.ts";
+import { isMap, mapOf, percent } from "./old.ts";
+import type { Legacy } from "./open.ts";
+import { oldPathOf } from "./positions.ts";
+
+const FAMILIES = [
+  "fixed",
+  "exponential",
+  "weibull",
+  "lognormal",
+  "gamma",
+  "uniform",
+  "empirical",
+  "hazard",
+  "mixture",
+];
+
+/** `translated` are the values of the translation. Applied settings keep their old paths, except for policies of the engine. */
+export function valuesInForce(
+  legacy: Legacy,
+  scenario: Scenario,
+  translated: readonly ExplainedValue[],
+): ExplainedValue[] {
+  const { expanded, isRepeated } = legacy.expansion;
+  const rows = new Map(
+    translated.filter(({ path }) => !isPlaceholder(parsePath(path))).map((row) => [row.path, row]),
+  );
+  const put = (path: Path, row: Omit<ExplainedValue, "path" | "section">) => {
+    const depth = Math.min(path[0] === "clusters" && path.length > 4 ? 4 : 2, path.length - 1);
+    rows.set(pathText(path), { ...row, section: pathText(path.slice(0, depth)), path: pathText(path) });
+  };
+  const putDefaults = (path: Path, { explained }: Defaults<unknown>) => {
+    for (const [key, row] of explained) put([...path, key], row);
+  };
+  const policies = new Set<string>();
+  for (const [name, given] of Object.entries(legacy.settings.clusters)) {
+    const path = ["clusters", name];
+    const set = policyValuesOf(given);
+    for (const { policy, key, value } of set) {
+      const written = valueAt(expanded, [...path, policy, key]);
+      const { meaning } = (POLICY_SETTINGS[policy] as Settings)[key];
+      const byDefault = key === "threshold" ? String(value) : percent(Number(value));
+      put(
+        [...path, "policies", policy, key],
+        written === undefined
+          ? { value: byDefault, origin: "default", source: "as in 0.1.0", meaning }
+          : { value: shortText(written), origin: "set by you", meaning },
+      );
+      policies.add(pathText([...path, policy, key]));
+    }
+    for (const option of optionsFor(scenario.clusters[name], set))
+      rows.delete(pathText([...path, ...option]));
+    for (const [group, { storage }] of Object.entries(given.instances ?? {}))
+      if (storage !== undefined)
+        put([...path, "instances", group, "storage"], { value: storage, origin: "set by you" });
+    for (const [store, own] of Object.entries(storesOf(given.platform, given.storage))) {
+      if (own.domain !== undefined) continue;
+      const defaults = storeDefaults(given.platform, store, own);
+      putDefaults([...path, "storage", store], defaults);
+      const value = maintenanceOf(defaults.values.maintenance, given.maintenance?.keepsVolumes);
+      if (value !== defaults.values.maintenance)
+        put([...path, "storage", store, "maintenance"], {
+          value,
+          origin: "set by you",
+          source: "keepsVolumes",
+        });
+    }
+  }
+  for (const name of Object.keys(legacy.settings.quorums ?? {}))
+    putDefaults(["quorums", name], quorumDefaults(name));
+  for (const applied of legacy.applied.filter((path) => !policies.has(pathText(path))))
+    for (const path of leavesOf(valueAt(expanded, applied), applied)) {
+      const { meaning } = rows.get(pathText(path)) ?? {};
+      put(path, {
+        value: shortText(valueAt(expanded, path)),
+        origin: "set by you",
+        ...(meaning && { meaning }),
+      });
+    }
+  if (legacy.settings.demandStep !== undefined)
+    put(["demandStep"], { value: "1h", origin: "default", source: "the engine has no other step" });
+  return [...rows.values()].filter(({ path }) => !isRepeated(parsePath(path)));
+}
+
+/** Whether a value of the translation is replaced when the scenario is compiled. */
+function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
+  if (section === "clusters") return key === "storage" || (key === "instances" && inside === "storage");
+  return section === "services"
+    ? key === "needs"
+    : section === "domains" && (key === "lasts" || key === "recharge");
+}
+
+/** The paths in a cluster of the product options, such as `recovery.ha.isolation`, whose policy the file sets directly. */
+function optionsFor(
+  cluster: Scenario["clusters"][string],
+  set: readonly { policy: string; key: string }[],
+): Path[] {
+  const platform = CURRENT.find(({ name }) => name === cluster.on.name);
+  const options: Readonly<Record<"platform" | "recovery" | "rebalancing", Options | undefined>> = {
+    platform: platform?.options,
+    recovery: platform?.recovery[cluster.recovery.name]?.settings,
+    rebalancing: platform?.rebalancing[cluster.rebalancing.name]?.settings,
+  };
+  return (["platform", "recovery", "rebalancing"] as const).flatMap((choice) =>
+    Object.entries(options[choice] ?? {}).flatMap(([option, { sets }]) => {
+      const { name, values } = cluster[choice];
+      const policies = sets(values[option] as never, cluster.platform.values as Record<string, number>);
+      return set.some(({ policy, key }) => valueAt(policies, [policy, key]) !== undefined)
+        ? [[choice, name, option]]
+        : [];
+    }),
+  );
+}
+
+/** The paths of the single values, lists and distributions in a value. */
+export function leavesOf(value: unknown, path: Path): Path[] {
+  const keys = Object.keys(mapOf(value));
+  if (!isMap(value) || (keys.length === 1 && FAMILIES.includes(keys[0]))) return [path];
+  return keys.flatMap((key) => leavesOf(value[key], [...path, key]));
+}
+
+const SECTIONS = [
+  "recovery",
+  "admission",
+  "placement",
+  "migration",
+  "rebalancing",
+  "maintenance",
+  "proactive",
+];
+
+/** The scenario under its old paths, with defaults filled in: what `--set` can refer to. */
+export function inForceByOldPath(
+  { written, expansion, translation }: Legacy,
+  values: readonly ExplainedValue[],
+): RawMap {
+  const tree = structuredClone(written) as RawMap;
+  const fill = (path: Path, value: unknown) => {
+    let parent: unknown = tree;
+    for (const key of path.slice(0, -1)) {
+      if (!isMap(parent)) return;
+      const map = parent as RawMap;
+      if (!Object.hasOwn(map, key)) map[key] = {};
+      else if (key === "failures" && typeof map[key] === "string") map[key] = { from: map[key] };
+      parent = map[key];
+    }
+    if (isMap(parent)) (parent as RawMap)[path[path.length - 1]] ??= value;
+  };
+  for (const [name, cluster] of Object.entries(mapOf(written.clusters))) {
+    for (const section of SECTIONS) fill(["clusters", name, section], {});
+    fill(["clusters", name, "hosts", "reserved"], {});
+    for (const group of Object.keys(mapOf(mapOf(cluster).instances)))
+      fill(["clusters", name, "instances", group, "demand"], {});
+  }
+  for (const name of Object.keys(mapOf(written.hostedControlPlanes)))
+    for (const section of ["etcd", "api", "spread"]) fill(["hostedControlPlanes", name, section], {});
+  for (const { path, value, origin } of values) {
+    const keys = parsePath(path);
+    const isOld = keys[0] === "quorums" || keys[2] === "storage";
+    const old = isOld ? keys : oldPathOf(keys, expansion.expanded, translation);
+    // Ranges and maps are written differently in 0.1.0, and the names of choices may be.
+    if (
+      origin === "set by you" ||
+      /\.\.|[{[]/.test(value) ||
+      old.at(-1) === "method" ||
+      expansion.writtenAt(old) !== old
+    )
+      continue;
+    fill(
+      old,
+      value === "true" || value === "false"
+        ? value === "true"
+        : Number.isNaN(Number(value))
+          ? value
+          : Number(value),
+    );
+  }
+  return tree;
+}

@@ -1,0 +1,177 @@
+/** Clusters in the grammar of 0.1.0: hosts, instances, rules and stores. */
+import { HOUR } from "../../../text/units.ts";
+import { PLATFORMS } from "../defaults.ts";
+import { hostFailures } from "./failures.ts";
+import * as policies from "./policies.ts";
+import {
+  applied,
+  either,
+  list,
+  map,
+  named,
+  oneOrMore,
+  type Parsed,
+  refined,
+  removed,
+  section,
+  sections,
+  translated,
+} from "./rules.ts";
+import {
+  amount,
+  bandwidthOrUnlimited,
+  count,
+  cpuAmount,
+  distribution,
+  duration,
+  durationOrNever,
+  flag,
+  frequency,
+  isText,
+  number,
+  orWord,
+  percentage,
+  positiveDuration,
+  size,
+  text,
+  word,
+} from "./values.ts";
+
+const redundancy = map(
+  { of: list(text), atLeast: count(), after: distribution },
+  { required: ["of", "atLeast"] },
+);
+
+/** The domains that a host or domain is in. */
+export const membership = applied(list(either(isText, text, redundancy), 0));
+export type Membership = Parsed<typeof membership>;
+
+const hostFields = {
+  count: translated(count()),
+  instances: translated(oneOrMore(text)),
+  cores: translated(orWord(count(), "instance")),
+  clock: translated(frequency),
+  memory: translated(orWord(size, "instance")),
+  reserved: translated(map({ cores: number(0), memory: size })),
+  numaNodes: translated(count(1, 64)),
+  hugePages: translated(size),
+  network: translated(amount("bandwidth", { isPositive: true })),
+  otherTraffic: translated(amount("percentage", { most: 0.99 })),
+  storageNetwork: removed(
+    amount("bandwidth", { isPositive: true, infinite: "shared" }),
+    (value) => value === Infinity,
+    "rebuilds share the network of migrations; remove it, and limit rebuilds with rebuildBandwidth of the store",
+  ),
+  cpuClass: translated(count(1, 1000)),
+  in: membership,
+  boot: translated(orWord(distribution, "instance")),
+  joins: translated(positiveDuration),
+  age: translated(duration),
+  failures: hostFailures,
+};
+
+const hosts = section(
+  { ...hostFields, groups: sections(section(hostFields, { oneOf: [["count", "instances"]] })) },
+  { oneOf: [["count", "instances", "groups"]] },
+);
+
+const shares = either(isText, word("low", "normal", "high"), count(1, 1_000_000));
+const reservation = map({ cpu: cpuAmount, memory: size });
+
+const workingSet = either(
+  (written) => typeof written === "number" || String(written).includes("%"),
+  refined(percentage, (value) => ({ isShare: true, value })),
+  refined(size, (value) => ({ isShare: false, value })),
+);
+
+/** The keys of a group of instances, except for its count. */
+export const instanceFields = {
+  cpu: translated(number(0.001, 100_000)),
+  memory: translated(size),
+  pool: translated(text),
+  reservation: translated(reservation),
+  // Whether a limit is refused depends on the size of the instance; see refusals.ts.
+  limit: applied(map({ cpu: cpuAmount }, { required: ["cpu"] })),
+  shares: applied(shares),
+  priority: translated(word("highest", "high", "medium", "low", "lowest", "disabled")),
+  start: translated(distribution),
+  storage: translated(text),
+  disk: translated(size),
+  accessMode: translated(word("ReadWriteMany", "ReadWriteOnce")),
+  eviction: translated(word("migrate", "migrate-if-possible", "restart")),
+  dedicatedCpu: translated(flag),
+  hugePages: translated(flag),
+  cpuClass: translated(count(1, 1000)),
+  dirtyRate: translated(amount("bandwidth", { usualUnit: "MB/s" })),
+  workingSet: applied(workingSet),
+  demand: applied(
+    map({
+      mean: percentage,
+      daily: percentage,
+      peak: refined(duration, (value, _, path, checked) => {
+        if (value > 24 * HOUR) checked.report(path, "a time of day is at most 24h");
+        return value;
+      }),
+      noise: amount("percentage", { most: 10 }),
+      correlation: amount("percentage", { most: 0.999999 }),
+    }),
+  ),
+};
+
+export const strength = word("must", "should");
+
+const rule = map(
+  {
+    separate: list(text),
+    together: removed(
+      list(text),
+      () => false,
+      "instances cannot be kept together; remove the rule, or pin them to the same hosts: {pin: [a, b], to: [rack-1]}",
+    ),
+    pin: list(text),
+    to: list(text),
+    spread: list(text),
+    maxSkew: count(),
+    strength,
+    over: text,
+  },
+  { oneOf: [["separate", "together", "pin", "spread"]] },
+);
+
+const store = map(
+  {
+    domain: text,
+    replicas: count(1, 100),
+    witnesses: count(0, 100),
+    need: count(1, 100),
+    layout: word("volumes", "spread"),
+    over: text,
+    pause: distribution,
+    rebuildAfter: durationOrNever,
+    rebuildAfterDiskLoss: durationOrNever,
+    rebuildBandwidth: bandwidthOrUnlimited,
+    rebuildsPerHost: count(),
+    resync: distribution,
+    restore: distribution,
+  },
+  { exclusive: [["domain", "replicas"]] },
+);
+
+export const cluster = section(
+  {
+    platform: translated(word(...Object.keys(PLATFORMS))),
+    hosts,
+    evc: translated(flag),
+    pools: translated(named(map({ shares, reservation }))),
+    instances: sections(section({ count: translated(count(1, 1_000_000)), ...instanceFields })),
+    rules: applied(named(rule)),
+    storage: applied(named(store)),
+    management: translated(text),
+    ...policies,
+  },
+  { required: ["platform", "hosts"] },
+);
+
+export type OldCluster = Parsed<typeof cluster>;
+export type OldRule = Parsed<typeof rule>;
+export type OldStore = Parsed<typeof store>;

@@ -1,0 +1,128 @@
+/** Failures and common causes in the grammar of 0.1.0. */
+import { isMap, mapOf } from "../old.ts";
+import { applied, either, list, map, named, type Rule, refined, removal, translated } from "./rules.ts";
+import {
+  amount,
+  count,
+  distribution,
+  duration,
+  effect,
+  hazardSteps,
+  number,
+  percentage,
+  positiveDuration,
+  slowness,
+  text,
+  withSlowness,
+  word,
+} from "./values.ts";
+
+const afr = amount("percentage", { isPositive: true, most: 0.999999 });
+const lifetimes = { mtbf: positiveDuration, afr, fit: number(1e-9, 1e12), lifetime: distribution };
+
+const shared = map(
+  {
+    beta: percentage,
+    alpha: list(percentage),
+    mgl: list(percentage),
+    shocks: map(
+      {
+        mtbf: positiveDuration,
+        probability: percentage,
+        lethal: map({ mtbf: positiveDuration }, { required: ["mtbf"] }),
+      },
+      { required: ["mtbf", "probability"] },
+    ),
+    among: text,
+  },
+  { oneOf: [["beta", "alpha", "mgl", "shocks"]] },
+);
+
+const process = {
+  ...lifetimes,
+  // The translation has the right hazard by age; apply/failures.ts makes it follow the calendar.
+  ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
+  units: count(),
+  mttr: duration,
+  repair: distribution,
+  crew: text,
+  commonCause: shared,
+};
+
+const ALTERNATIVES = [
+  ["mtbf", "afr", "fit", "lifetime", "ageing"],
+  ["mttr", "repair"],
+] as const;
+
+const ofHost = {
+  ...process,
+  effect,
+  slow: slowness,
+  diskLoss: percentage,
+  warning: map(
+    { share: percentage, ahead: distribution, severity: word("moderate", "severe") },
+    { required: ["share", "ahead"] },
+  ),
+};
+
+/** The name of field data, or failures by name. With `from`, a failure may state only what differs from the field data. */
+function failures<T>(whole: Rule<T>, partial: Rule<T>): Rule<Readonly<Record<string, T>>> {
+  return either(
+    isMap,
+    (written, path, checked) => {
+      const { from, ...own } = mapOf(written);
+      if (from !== undefined) text(from, [...path, "from"], checked);
+      return named(from === undefined ? whole : partial)(own, path, checked);
+    },
+    refined(text, () => ({})),
+  );
+}
+
+const ONLY_RATES = ["lifetime", "units"] as const;
+const WHOLE = { oneOf: ALTERNATIVES, exclusive: [ONLY_RATES] };
+const PARTIAL = { exclusive: [...ALTERNATIVES, ONLY_RATES] };
+
+export const hostFailures = translated(
+  failures(withSlowness(map(ofHost, WHOLE)), withSlowness(map(ofHost, PARTIAL))),
+);
+export const domainFailures = translated(failures(map(process, WHOLE), map(process, PARTIAL)));
+
+const commonCause = map(
+  {
+    ...lifetimes,
+    when: map(
+      { domain: text, cluster: text, group: text, whenBack: word("spare", "go-on") },
+      { oneOf: [["domain", "cluster"]], exclusive: [["domain", "group"]] },
+    ),
+    hits: map(
+      { cluster: text, domain: text, group: text, in: text, failure: text },
+      {
+        required: ["failure"],
+        oneOf: [["cluster", "domain"]],
+        exclusive: [
+          ["domain", "group"],
+          ["domain", "in"],
+        ],
+      },
+    ),
+    probability: percentage,
+    spread: distribution,
+  },
+  { required: ["hits"], oneOf: [["mtbf", "afr", "fit", "lifetime", "when"]] },
+);
+
+export const commonCauses = applied(
+  named(
+    refined(commonCause, (cause, _, path, checked) => {
+      // Without a spread every part is hit at once, and nothing is left to spare.
+      if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
+        checked.removed.push(
+          removal(
+            [...path, "when", "whenBack"],
+            "parts that have not been hit are spared once the trigger is back; remove it, or remove spread",
+          ),
+        );
+      return cause;
+    }),
+  ),
+);

@@ -1,0 +1,214 @@
+/** The grammar of 0.1.0, from the top of a file. It is frozen: it lists every key of that release, and no other. */
+import { money } from "../../../scenario/language/money.ts";
+import { nearest } from "../../../text/nearest.ts";
+import { HOUR } from "../../../text/units.ts";
+import { LEVELS } from "../defaults.ts";
+import { mapOf } from "../old.ts";
+import { cluster, instanceFields, membership, strength } from "./clusters.ts";
+import { commonCauses, domainFailures } from "./failures.ts";
+import {
+  applied,
+  either,
+  list,
+  map,
+  named,
+  oneOrMore,
+  type Parsed,
+  type Rule,
+  refined,
+  removed,
+  scalar,
+  section,
+  sections,
+  translated,
+} from "./rules.ts";
+import {
+  count,
+  distribution,
+  duration,
+  effect,
+  flag,
+  isText,
+  name,
+  number,
+  percentage,
+  positiveDuration,
+  positivePercentage,
+  slowness,
+  text,
+  withSlowness,
+  word,
+} from "./values.ts";
+
+/** A misspelled level would silently give the domain another effect. */
+const level = refined(name, (value, _, path, checked) => {
+  const meant = LEVELS.includes(value) ? undefined : nearest(value, LEVELS);
+  if (meant !== undefined) checked.report(path, `"${value}" is not a usual level; did you mean "${meant}"?`);
+  return value;
+});
+
+const domain = section(
+  {
+    level: translated(level),
+    count: translated(count(1, 10_000)),
+    in: membership,
+    effect: applied(effect),
+    slow: applied(slowness),
+    after: applied(distribution),
+    age: translated(duration),
+    failures: domainFailures,
+  },
+  { required: ["level"] },
+);
+
+/** It is expanded into plain instances, rules, quorums and services, which are then checked again; see hosted.ts. */
+const hostedControlPlane = map(
+  {
+    count: count(1, 1000),
+    cluster: text,
+    etcd: map({ members: count(), ...instanceFields }),
+    api: map({ count: count(), ...instanceFields }),
+    spread: map({ strength, over: text, maxSkew: count() }),
+    to: list(text),
+    objective: positivePercentage,
+    precision: positivePercentage,
+  },
+  { required: ["count", "cluster"] },
+);
+
+const scriptLine = map(
+  {
+    at: duration,
+    fail: oneOrMore(text),
+    maintain: oneOrMore(text),
+    for: positiveDuration,
+    effect,
+    slow: slowness,
+    losesDisks: flag,
+  },
+  { required: ["at"], oneOf: [["fail", "maintain"]] },
+);
+
+const script = list(
+  refined(withSlowness(scriptLine), (line, _, path, checked) => {
+    if (line.losesDisks && (line.effect ?? "down") !== "down")
+      checked.report(
+        [...path, "losesDisks"],
+        `a host that loses its disks is down, not ${line.effect}`,
+        true,
+      );
+    return line;
+  }),
+  0,
+);
+
+const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
+
+/** Names in a log can hold any character, unlike the names of a scenario. */
+const renaming: Rule<Readonly<Record<string, string>>> = (written, path, checked) =>
+  map(Object.fromEntries(Object.keys(mapOf(written)).map((key) => [key, text])))(
+    written,
+    path,
+    checked,
+  ) as Record<string, string>;
+
+const trace = map(
+  {
+    file: text,
+    component: text,
+    start: text,
+    end: text,
+    duration: text,
+    unit: word("s", "m", "h", "d"),
+    from: moment,
+    until: moment,
+    map: renaming,
+    mode: word("recorded", "bootstrap"),
+    block: positiveDuration,
+  },
+  { required: ["file", "component", "start"], oneOf: [["end", "duration"]] },
+);
+
+const quorum = map(
+  {
+    members: oneOrMore(map({ instances: text, hosts: text }, { oneOf: [["instances", "hosts"]] })),
+    electionTimeout: duration,
+    heartbeat: duration,
+    settle: distribution,
+    voteWindow: duration,
+    replacement: distribution,
+    restore: distribution,
+  },
+  { required: ["members"] },
+);
+
+const term = map(
+  {
+    quorum: text,
+    instances: text,
+    hosts: text,
+    domain: text,
+    service: text,
+    services: list(text),
+    atLeast: either(
+      isText,
+      refined(percentage, (value) => ({ isShare: true, value })),
+      refined(count(1, 1_000_000), (value) => ({ isShare: false, value })),
+    ),
+  },
+  { oneOf: [["quorum", "instances", "hosts", "domain", "service", "services"]] },
+);
+
+const service = section(
+  {
+    requires: applied(list(term)),
+    objective: translated(positivePercentage),
+    precision: applied(positivePercentage),
+  },
+  { required: ["requires"] },
+);
+
+const cost = map(
+  {
+    period: positiveDuration,
+    items: named(
+      map({ amount: scalar(money()), count: number(1e-9, 1e9), optional: flag }, { required: ["amount"] }),
+    ),
+    downtime: named(scalar(money("per time"))),
+  },
+  { required: ["period"] },
+);
+
+/** Without `variants`, which the loader takes out first. */
+export const scenario = section(
+  {
+    name: translated(name),
+    title: translated(text),
+    horizon: translated(positiveDuration),
+    warmUp: translated(duration),
+    replications: applied(count(1, 1_000_000_000)),
+    // A longer step only traded resolution for speed. The engine uses its finer step, and the loader warns about it.
+    demandStep: removed(
+      positiveDuration,
+      (step) => step >= HOUR,
+      "demand changes once an hour; remove it, or write 1h",
+    ),
+    domains: sections(translated(withSlowness(domain))),
+    crews: translated(named(map({ size: count() }, { required: ["size"] }))),
+    clusters: sections(cluster),
+    hostedControlPlanes: translated(named(hostedControlPlane)),
+    commonCauses,
+    randomFaults: translated(flag),
+    script: translated(script),
+    traces: applied(named(trace)),
+    quorums: applied(named(quorum)),
+    services: sections(service),
+    cost: applied(cost),
+  },
+  { required: ["name", "clusters"] },
+);
+
+/** A scenario of 0.1.0 in SI units, without defaults. */
+export type OldScenario = Parsed<typeof scenario>;
+export type OldTrace = Parsed<typeof trace>;
+export type OldTerm = Parsed<typeof term>;

@@ -1,0 +1,128 @@
+/** Values of 0.1.0: numbers with units, and distributions. */
+import type { Distribution } from "../../../kernel/distributions.ts";
+import { Wrong } from "../../../scenario/language/given.ts";
+import { quantity } from "../../../scenario/language/quantities.ts";
+import { time } from "../../../scenario/language/time.ts";
+import * as current from "../../../scenario/language/type.ts";
+import { timeOf } from "../failures.ts";
+import { hertzOf, isMap } from "../old.ts";
+import { either, list, map, type Rule, refined, scalar } from "./rules.ts";
+
+export const text = scalar(current.text);
+export const flag = scalar(current.flag);
+export const count = (least = 1, most = 100_000): Rule<number> => scalar(current.count(least, most));
+export const number = (least: number, most?: number): Rule<number> => scalar(current.number(least, most));
+export const word = <const W extends string>(...words: readonly W[]): Rule<W> =>
+  scalar(current.word(...words));
+export const amount = (...kind: Parameters<typeof quantity>): Rule<number> => scalar(quantity(...kind));
+
+export const duration = amount("duration");
+export const positiveDuration = amount("duration", { isPositive: true });
+export const durationOrNever = amount("duration", { infinite: "never" });
+export const size = amount("size");
+export const percentage = amount("percentage", { most: 1 });
+export const positivePercentage = amount("percentage", { isPositive: true, most: 1 });
+export const bandwidthOrUnlimited = amount("bandwidth", { isPositive: true, infinite: "unlimited" });
+
+export const isText = (written: unknown): boolean => typeof written === "string";
+
+/** A value, or one word in its place. */
+export function orWord<T, const W extends string>(rule: Rule<T>, alternative: W): Rule<T | W> {
+  return either((written) => written === alternative, word(alternative), rule);
+}
+
+export const name = refined(text, (value, _, path, checked) => {
+  const problem = current.nameProblem(value);
+  if (problem !== undefined) checked.report(path, problem);
+  return value;
+});
+
+/** Hz. */
+export const frequency = scalar({
+  read: ({ written }): number => {
+    const hertz = hertzOf(written);
+    if (hertz !== undefined) return hertz;
+    throw new Wrong(`${current.shown(written)} is not a clock rate such as 2.5GHz or 500MHz`);
+  },
+});
+
+/** Cores as a number, or a clock rate that the clock of the hosts turns into cores. */
+export const cpuAmount = either(
+  isText,
+  refined(frequency, (hertz) => ({ cores: 0, hertz })),
+  refined(number(0), (cores) => ({ cores, hertz: 0 })),
+);
+
+export const hazardSteps = list(
+  map(
+    { until: positiveDuration, rate: amount("eventRate"), mtbf: positiveDuration },
+    { oneOf: [["rate", "mtbf"]] },
+  ),
+);
+
+const shaped = map(
+  { shape: number(0.05, 1000), scale: positiveDuration, mean: positiveDuration },
+  { required: ["shape"], oneOf: [["scale", "mean"]] },
+);
+
+const FAMILIES = {
+  fixed: duration,
+  exponential: map({ mean: positiveDuration }, { required: ["mean"] }),
+  weibull: shaped,
+  gamma: shaped,
+  lognormal: map(
+    {
+      median: positiveDuration,
+      mean: positiveDuration,
+      p90: positiveDuration,
+      p95: positiveDuration,
+      cv: amount("percentage", { isPositive: true, most: 100 }),
+    },
+    {
+      oneOf: [
+        ["median", "mean"],
+        ["p90", "p95", "cv"],
+      ],
+      exclusive: [["median", "cv"]],
+    },
+  ),
+  uniform: map({ min: duration, max: duration }, { required: ["min", "max"] }),
+  // The values of a file have been read by now.
+  empirical: map({ values: list(duration), file: text, column: text, unit: text }, { required: ["values"] }),
+  hazard: map({ steps: hazardSteps }, { required: ["steps"] }),
+};
+const families = Object.keys(FAMILIES) as (keyof typeof FAMILIES)[];
+
+const mixture = list(
+  map(
+    { weight: number(Number.MIN_VALUE, Number.MAX_VALUE), ...FAMILIES },
+    { required: ["weight"], oneOf: [families] },
+  ),
+);
+
+/** A distribution of times, s. */
+export const distribution: Rule<Distribution> = either(
+  isMap,
+  refined(map({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }), (_, written, path, checked) =>
+    scalar(time)(timeOf(written), path, checked),
+  ),
+  scalar(time),
+);
+
+export const effect = word("down", "cut-off", "isolate", "partition", "stall", "slow");
+
+export const slowness = refined(
+  map({ network: positivePercentage, cpu: positivePercentage, pause: duration }),
+  ({ network = 1, cpu = 1, pause = 0 }) => ({ network, cpu, pause }),
+);
+
+/** Adds the check that `slow` is given with `effect: slow`, and only with it. */
+export function withSlowness<T extends { effect?: string; slow?: unknown }>(rule: Rule<T>): Rule<T> {
+  return refined(rule, (value, _, path, checked) => {
+    if (value.effect === "slow" && value.slow === undefined)
+      checked.report([...path, "effect"], "say what is left: slow: {network: 50%, cpu: 50%}");
+    if (value.effect !== "slow" && value.slow !== undefined)
+      checked.report([...path, "slow"], '"slow" requires effect: slow', true);
+    return value;
+  });
+}

@@ -1,0 +1,87 @@
+/** Expands the hosted control planes of 0.1.0 into the instances, rules, quorums and services that they stand for. */
+import type { Finding } from "../../scenario/language/given.ts";
+import { type Path, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { suggestion } from "../../text/nearest.ts";
+import { compact, entriesOf, mapOf, type Old } from "./old.ts";
+
+export interface Expansion {
+  readonly expanded: Old;
+  readonly errors: readonly Finding[];
+  /** The path in the file for a path of the expanded scenario. */
+  readonly writtenAt: (path: Path) => Path;
+  /** Whether a path belongs to the second or a later tenant, which repeats the first. */
+  readonly isRepeated: (path: Path) => boolean;
+  /** By service of a tenant: the name under which the tenants are written. */
+  readonly tenants: ReadonlyMap<string, string>;
+}
+
+/** `old` has passed the grammar. */
+export function expandHosted(old: Old): Expansion {
+  const { hostedControlPlanes, ...rest } = old;
+  const expanded: RawMap = hostedControlPlanes === undefined ? rest : structuredClone(rest);
+  const errors: Finding[] = [];
+  const tenants = new Map<string, string>();
+  const added = new Map<string, { from: Path; depth: number; isRepeated: boolean }>();
+
+  function add(path: readonly string[], value: Old, from: Path, isRepeated = false): void {
+    if (valueAt(expanded, path) !== undefined)
+      errors.push({ path: from.slice(0, 2), message: `${pathText(path)} exists already`, atKey: true });
+    let parent = expanded;
+    for (const key of path.slice(0, -1)) {
+      parent[key] ??= {};
+      parent = parent[key] as RawMap;
+    }
+    parent[path[path.length - 1]] = structuredClone(value);
+    added.set(pathText(path), { from, depth: path.length, isRepeated });
+  }
+
+  for (const [name, given] of entriesOf(hostedControlPlanes)) {
+    const from = ["hostedControlPlanes", name];
+    const cluster = String(given.cluster);
+    const clusters = Object.keys(mapOf(old.clusters));
+    if (!clusters.includes(cluster)) {
+      const message = `there is no cluster "${cluster}"; ${suggestion(cluster, clusters)}`;
+      errors.push({ path: [...from, "cluster"], message });
+      continue;
+    }
+    const { members = 3, ...member } = mapOf(given.etcd);
+    const roles = { etcd: { count: members, ...member }, api: { count: 3, ...mapOf(given.api) } };
+    const spread = mapOf(given.spread);
+    const names = Array.from({ length: Number(given.count) }, (_, i) => `${name}-${i + 1}`);
+    for (const [i, tenant] of names.entries()) {
+      for (const [role, instances] of Object.entries(roles)) {
+        const group = `${tenant}-${role}`;
+        const rule = { [spread.maxSkew === undefined ? "separate" : "spread"]: [group], ...spread };
+        add(["clusters", cluster, "instances", group], instances, [...from, role], i > 0);
+        add(["clusters", cluster, "rules", `${group}-apart`], rule, [...from, "spread"], i > 0);
+      }
+      add(["quorums", tenant], { members: { instances: `${cluster}/${tenant}-etcd` } }, from, i > 0);
+      const requires = [{ quorum: tenant }, { instances: `${cluster}/${tenant}-api`, atLeast: 1 }];
+      const { objective, precision } = given;
+      add(["services", tenant], compact({ requires, objective, precision }), from, i > 0);
+      tenants.set(tenant, name);
+    }
+    const pin = names.flatMap((tenant) => [`${tenant}-etcd`, `${tenant}-api`]);
+    if (given.to !== undefined)
+      add(["clusters", cluster, "rules", `${name}-hosts`], { pin, to: given.to }, from);
+    if (names.length === 1) continue;
+    const atLeast = Math.floor(names.length / 2) + 1;
+    add(["services", `${name}-all`], { requires: [{ services: names }] }, from);
+    add(["services", `${name}-most`], { requires: [{ services: names, atLeast }] }, from);
+  }
+
+  const partAt = (path: Path) =>
+    added.get(pathText(path.slice(0, 4))) ?? added.get(pathText(path.slice(0, 2)));
+  return {
+    expanded,
+    errors,
+    tenants,
+    isRepeated: (path) => partAt(path)?.isRepeated ?? false,
+    writtenAt: (path) => {
+      const part = partAt(path);
+      if (part === undefined) return path;
+      const inside = [...part.from, ...path.slice(part.depth)];
+      return valueAt(old, inside) === undefined ? part.from : inside;
+    },
+  };
+}

@@ -1,0 +1,83 @@
+/** Finds the key of a file of 0.1.0 that a path of its translation comes from, so that messages point into the file. */
+import { type Path, valueAt } from "../../scenario/paths.ts";
+import { entriesOf, mapOf, type Old } from "./old.ts";
+
+const OLD = "0.1.0";
+
+/** Marks a path that is one of the old file already, among the findings of the compiler. */
+export function asOld(path: Path): Path {
+  return [OLD, ...path];
+}
+
+type Renamed = Readonly<Record<string, Path>>;
+
+const TOP: Renamed = { only: ["randomFaults"], people: ["crews"] };
+const DOMAIN: Renamed = { kind: ["level"], needs: ["in"], lasts: ["after"] };
+const FAILURE: Renamed = { count: ["units"], by: ["crew"], hits: ["commonCause"], renewed: ["lifetime"] };
+const HOSTS: Renamed = {
+  cpu: ["cores"],
+  start: ["boot"],
+  numa: ["numaNodes"],
+  generation: ["cpuClass"],
+  needs: ["in"],
+};
+const INSTANCES: Renamed = {
+  reserved: ["reservation"],
+  pinned: ["dedicatedCpu"],
+  generation: ["cpuClass"],
+  migration: ["accessMode"],
+  recovery: ["priority"],
+};
+const CLUSTER: Renamed = { spare: ["admission", "hosts"], proactive: ["proactive", "mode"], policies: [] };
+
+function renamed(names: Renamed, [key, ...rest]: Path): Path {
+  if (key === undefined) return [];
+  return Object.hasOwn(names, key) ? [...names[key], ...rest] : [key, ...rest];
+}
+
+/** `translation` was made from `old`. The result may go deeper than what is written. */
+export function oldPathOf(path: Path, old: Old, translation: Old): Path {
+  const [section, name, ...rest] = path;
+  if (section === OLD) return path.slice(1);
+  if (name === undefined) return renamed(TOP, path);
+  if (section === "people") return ["crews", name, ...renamed({ count: ["size"] }, rest)];
+  if (section === "domains") return [section, name, ...inFailures(renamed(DOMAIN, rest))];
+  if (section === "services") return [section, name, ...renamed({ needs: ["requires"] }, rest.slice(0, 1))];
+  if (section === "clusters")
+    return [section, name, ...inCluster(rest, mapOf(valueAt(old, [section, name])))];
+  if (section !== "changes") return path;
+  const cluster = String(valueAt(translation, [section, name, "to"]));
+  return ["clusters", cluster, "maintenance", ...renamed({ atOnce: ["concurrent"], to: [] }, rest)];
+}
+
+function inCluster(path: Path, cluster: Old): Path {
+  const [key, name, ...rest] = path;
+  if (key === "overcommit") return name === undefined ? ["placement"] : ["placement", `${name}Overcommit`];
+  if (key === "recovery") return ["recovery", "method"];
+  if (name === undefined || key === "policies" || key === "spare")
+    return renamed(CLUSTER, key === "spare" ? [key] : path);
+  if (key === "pools") return [key, name, ...renamed(INSTANCES, rest)];
+  if (key === "instances") return ruleAt(rest[0], name, cluster) ?? [key, name, ...renamed(INSTANCES, rest)];
+  if (key !== "hosts") return [key];
+  const inside =
+    rest[0] === "reserved"
+      ? ["reserved", ...renamed(HOSTS, rest.slice(1))]
+      : inFailures(renamed(HOSTS, rest));
+  const { groups, ...common } = mapOf(cluster.hosts);
+  const isInherited =
+    inside.length > 0 && valueAt(groups, [name, inside[0]]) === undefined && inside[0] in common;
+  return groups === undefined || isInherited ? [key, ...inside] : [key, "groups", name, ...inside];
+}
+
+/** The rule that keeps the instances of a group apart. */
+function ruleAt(key: Path[number] | undefined, group: Path[number], { rules }: Old): Path | undefined {
+  if (key !== "apart" && key !== "spread") return undefined;
+  const found = entriesOf(rules).find(([, { separate, spread }]) =>
+    [separate ?? spread].flat().includes(group),
+  );
+  return found === undefined ? ["rules"] : ["rules", found[0]];
+}
+
+function inFailures(path: Path): Path {
+  return path[0] === "failures" ? [...path.slice(0, 2), ...renamed(FAILURE, path.slice(2))] : path;
+}

@@ -1,0 +1,36 @@
+/** Settings of 0.1.0 whose mechanism is gone, where that depends on other settings. The grammar finds all others. */
+import type { Finding } from "../../scenario/language/given.ts";
+import { HOUR } from "../../text/units.ts";
+import { coresOf } from "./apply/policies.ts";
+import { removal } from "./grammar/rules.ts";
+import type { OldScenario } from "./grammar/scenario.ts";
+
+export function refusalsOf({ clusters, script = [], randomFaults = true }: OldScenario): Finding[] {
+  const maintained = new Set(
+    script.flatMap(({ maintain = [] }) => maintain.map((name) => name.split("/")[0])),
+  );
+  return Object.entries(clusters).flatMap(([name, cluster]) => {
+    const refusals = Object.entries(cluster.instances ?? {})
+      .filter(([, { limit, cpu = Infinity }]) => limit !== undefined && coresOf(limit.cpu, cluster) < cpu)
+      .map(([group]) =>
+        removal(
+          ["clusters", name, "instances", group, "limit"],
+          "an instance can use all of its vCPUs; remove it, and lower cpu or demand instead",
+        ),
+      );
+    if (randomFaults && maintained.has(name) && (cluster.maintenance?.mistake?.probability ?? 0) > 0)
+      refusals.push(
+        removal(
+          ["clusters", name, "maintenance", "mistake"],
+          'mistakes happen in rounds of maintenance, but not in "maintain" lines of a script; remove it, or these lines',
+        ),
+      );
+    return refusals;
+  });
+}
+
+/** Settings that only traded resolution for speed. The file runs at the engine's own resolution. */
+export function supersededIn({ demandStep = HOUR }: OldScenario): Finding[] {
+  const message = "demand now changes once an hour, so this longer step is not used; remove it";
+  return demandStep > HOUR ? [{ path: ["demandStep"], message, atKey: true }] : [];
+}

@@ -1,0 +1,61 @@
+/** Where the disks of a cluster of 0.1.0 are, in the current language. */
+import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
+import { PLATFORMS, storesOf } from "./defaults.ts";
+import { timeOf } from "./failures.ts";
+import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";
+import type { Places } from "./places.ts";
+
+/** A store had the defaults of the platform's storage product, whatever its name. */
+export function storeKindOf(
+  platform: string,
+  name: string,
+): { kind: string; hasWitnesses: boolean; copies?: unknown } {
+  const products = CURRENT.find((one) => one.name === platform)?.storage ?? {};
+  const kind = Object.hasOwn(products, name) ? name : Object.keys(products)[0];
+  return kind === undefined
+    ? { kind: "replicated", hasWitnesses: true }
+    : { kind, hasWitnesses: products[kind].witnesses !== undefined, copies: products[kind].copies.value };
+}
+
+export interface Disks {
+  /** The `storage` of the cluster, if it needs one. */
+  readonly ofCluster: unknown;
+  /** The `storage` of a group, if it differs from that of the cluster. */
+  readonly ofGroup: (group: Old) => unknown;
+}
+
+export function disksOf(cluster: Old, places: Places): Disks {
+  const platform = String(cluster.platform);
+  const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, Old>>);
+  const byDefault = PLATFORMS[platform].storage;
+  const storageOf = ({ storage = byDefault }: Old): unknown => {
+    const name = String(storage);
+    if (!Object.hasOwn(stores, name)) return name === "ephemeral" ? "empty" : name;
+    return stores[name].domain ?? replicatedOf(platform, name, stores[name], places);
+  };
+  const used = entriesOf(cluster.instances).map(([, group]) => storageOf(group));
+  // The default of Nutanix is now its own store.
+  const ofCluster =
+    used.find((storage) => typeof storage !== "string") ??
+    (used.length > 0 && platform === "nutanix" ? "shared" : undefined);
+  return {
+    ofCluster,
+    ofGroup: (group) => (isSame(storageOf(group), ofCluster ?? storageOf({})) ? undefined : storageOf(group)),
+  };
+}
+
+function replicatedOf(platform: string, name: string, store: Old, places: Places): Old {
+  const { kind, hasWitnesses, copies: byDefault } = storeKindOf(platform, name);
+  const { replicas: copies, witnesses, over, rebuildAfter: awaits, restore } = store;
+  const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);
+  return {
+    [kind]: compact({
+      // Only the default number of copies can now exceed the number of places.
+      copies: copies === byDefault ? undefined : copies,
+      witness: hasWitnesses ? witness : undefined,
+      apart: over === undefined ? undefined : places.called(over),
+      awaits,
+      rebuild: timeOf(restore),
+    }),
+  };
+}

@@ -1,0 +1,126 @@
+/** The CSV files that a scenario of 0.1.0 names: observed times, and traces. */
+import type { Finding } from "../../scenario/language/given.ts";
+import { mapValues, type Path } from "../../scenario/paths.ts";
+import { parseCsv, positionIn } from "../../text/csv.ts";
+import { parseIsoTime } from "../../text/iso-time.ts";
+import { parseUnit } from "../../text/units.ts";
+import type { OldTrace } from "./grammar/scenario.ts";
+import { isMap, type Old } from "./old.ts";
+
+/** The text of the file that is named at a path. */
+export type TextAt = (name: string, path: Path) => string;
+
+/** The outages of a trace in the order of their starts. Times are seconds from the beginning of the record. */
+export interface Recording {
+  readonly length: number;
+  readonly outages: readonly Outage[];
+}
+
+interface Outage {
+  readonly line: number;
+  readonly component: string;
+  readonly start: number;
+  readonly duration: number;
+}
+
+/** Adds the `values` of its column to every `empirical: {file, column, unit}`. */
+export function withObservations(old: Old, textAt: TextAt, errors: Finding[]): Old {
+  function visit(value: unknown, path: Path): unknown {
+    if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
+    if (!isMap(value)) return value;
+    const { file, column, unit } = value;
+    if (path.at(-1) !== "empirical" || typeof file !== "string" || value.values !== undefined)
+      return mapValues(value, (child, key) => visit(child, [...path, key]));
+    if (typeof column !== "string" || typeof unit !== "string") {
+      errors.push({ path: [...path, "file"], message: 'a file also needs "column" and "unit"' });
+      return value;
+    }
+    const rows = rowsOf(file, { column }, path, textAt, errors);
+    const wrong = rows.find(({ cells }) => !NUMBER.test(cells.column));
+    if (wrong !== undefined)
+      errors.push({ path: [...path, "file"], message: `${file}:${wrong.line}: the value is not a number` });
+    return { ...value, values: rows.map(({ cells }) => `${cells.column}${unit}`) };
+  }
+  return visit(old, []) as Old;
+}
+
+/** The result is meaningless if anything was added to `errors`. */
+export function readTrace(trace: OldTrace, path: Path, textAt: TextAt, errors: Finding[]): Recording {
+  const { file, component, start, end, duration, unit } = trace;
+  const before = errors.length;
+  const columns = { component, start, ...(end === undefined ? { duration: String(duration) } : { end }) };
+  const all = rowsOf(file, columns, path, textAt, errors).map(({ line, cells }): Outage => {
+    const began = momentOf(cells.start, unit);
+    const lasted = end === undefined ? durationOf(cells.duration, unit) : momentOf(cells.end, unit) - began;
+    return { line, component: cells.component, start: began, duration: lasted };
+  });
+  for (const outage of all) {
+    const problem = problemOf(outage);
+    if (problem !== undefined && errors.length < before + MOST_ERRORS)
+      errors.push({ path: [...path, "file"], message: `${file}:${outage.line}: ${problem}` });
+  }
+  const bound = (key: "from" | "until", byDefault: number): number => {
+    if (trace[key] === undefined) return byDefault;
+    const time = momentOf(String(trace[key]), unit);
+    if (Number.isNaN(time)) errors.push({ path: [...path, key], message: NO_TIME });
+    return time;
+  };
+  const from = bound(
+    "from",
+    all.reduce((first, outage) => Math.min(first, outage.start), Infinity),
+  );
+  const until = bound(
+    "until",
+    all.reduce((last, outage) => Math.max(last, outage.start + outage.duration), -Infinity),
+  );
+  const outages = all
+    .filter((outage) => outage.start >= from && outage.start < until)
+    .map((outage) => ({ ...outage, start: outage.start - from }))
+    .sort((a, b) => a.start - b.start || a.line - b.line);
+  if (outages.length === 0 && errors.length === before)
+    errors.push({ path: [...path, "file"], message: `${file} has no outage between "from" and "until"` });
+  return { length: until - from, outages };
+}
+
+const MOST_ERRORS = 10;
+const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
+const NO_TIME = 'write a time such as 2026-03-01T12:00:00Z, or a number and give "unit" beside the columns';
+
+function problemOf({ component, start, duration }: Outage): string | undefined {
+  if (component === "") return "the component is missing";
+  if (Number.isNaN(start + duration)) return `a time cannot be read; ${NO_TIME}`;
+  return duration < 0 ? "the outage ends before it starts" : undefined;
+}
+
+/** Seconds from a fixed moment, or NaN. Times without a zone are UTC. */
+function momentOf(text: string, unit = ""): number {
+  return NUMBER.test(text) ? durationOf(text, unit) : (parseIsoTime(text)?.seconds ?? Number.NaN);
+}
+
+function durationOf(text: string, unit = ""): number {
+  const parsed = parseUnit(NUMBER.test(text) ? `${text}${unit}` : text, "duration");
+  return "value" in parsed ? parsed.value : Number.NaN;
+}
+
+/** The cells of the columns that the keys of the map at `path` name, by these keys. */
+function rowsOf(
+  file: string,
+  columns: Readonly<Record<string, string>>,
+  path: Path,
+  textAt: TextAt,
+  errors: Finding[],
+): { line: number; cells: Record<string, string> }[] {
+  const text = textAt(file, [...path, "file"]);
+  const csv = parseCsv(text);
+  if ("message" in csv) {
+    const message = `${file}:${positionIn(text, csv.offset).line}: ${csv.message}`;
+    errors.push({ path: [...path, "file"], message });
+    return [];
+  }
+  const positions = mapValues(columns, (column) => csv.header.cells.indexOf(column));
+  const missing = Object.keys(columns).filter((key) => positions[key] < 0);
+  for (const key of missing)
+    errors.push({ path: [...path, key], message: `the header of ${file} has no column "${columns[key]}"` });
+  if (missing.length > 0) return [];
+  return csv.rows.map(({ line, cells }) => ({ line, cells: mapValues(positions, (at) => cells[at] ?? "") }));
+}

@@ -1,0 +1,45 @@
+/** Every key of 0.1.0 does what it did in the model of 0.1.0, or is refused by name; `convert` carries it over, or names it. */
+import { expect, test } from "vitest";
+import { CASES, labelOf } from "./cases.ts";
+import { expectCarriedOrNamed, expectedOf, isRefused, modelOf, recorded } from "./expected.ts";
+import { fieldsOf } from "./fields.ts";
+
+const LABELLED = CASES.map((one) => [labelOf(one), one] as const);
+
+test("the cases set every key of 0.1.0", () => {
+  const pathsIn = (value: unknown, at: string): string[] => {
+    if (Array.isArray(value)) return [at, ...value.flatMap((item) => pathsIn(item, at))];
+    const inner = typeof value === "object" && value !== null ? Object.entries(value) : [];
+    return [at, ...inner.flatMap(([key, child]) => pathsIn(child, `${at}.${key}`))];
+  };
+  const paths = CASES.flatMap(({ path, value }) => pathsIn(value, path));
+  const missing = recorded.keys.filter((key) => {
+    const pattern = new RegExp(`^${key.replaceAll(".", "\\.").replaceAll("*", "[^.]+")}(\\.|$)`);
+    return !paths.some((path) => pattern.test(path));
+  });
+  expect(recorded.keys.length).toBeGreaterThan(400);
+  // open.test.ts covers variants. Hosts cannot all join later, so `joins` is valid only in a group.
+  expect(missing).toEqual(["clusters.*.hosts.joins", "variants"]);
+  expect(Object.keys(recorded.cases)).toEqual(CASES.map(labelOf));
+});
+
+test.each(LABELLED.filter(([, one]) => !isRefused(one)))("%s is compiled as in 0.1.0", (_, one) => {
+  const expected = expectedOf(one);
+  expect(expected).not.toEqual({});
+  expect(fieldsOf(modelOf(one))).toMatchObject(expected);
+});
+
+test.each(LABELLED.filter(([, one]) => isRefused(one)))("%s is refused by name", (_, one) => {
+  const problem = {
+    path: expect.stringContaining(one.path.replace(/\.cpu$/, "")),
+    message: expect.stringMatching(/no longer simulated: .+; remove/),
+  };
+  expect(() => modelOf(one)).toThrow(
+    expect.objectContaining({ problems: [expect.objectContaining(problem)] }),
+  );
+});
+
+// test/prove/old-settings.test.ts converts all of them.
+test.each(LABELLED.filter((_, i) => i % 12 === 0))("%s is carried over by convert, or named", (_, one) => {
+  expectCarriedOrNamed(one);
+});
