@@ -30,7 +30,7 @@ export function modelOf(one: Case): Model {
 }
 
 /** The fields that the case changed in 0.1.0, except for those that are compiled differently now in either language. */
-export function expectedOf(one: Case): Fields {
+function expectedOf(one: Case): Fields {
   // Shared failures split the time that a member is down instead of its rate.
   const isShared = /beta|alpha|mgl/.test(labelOf(one));
   // Overcommitment is only in the reservations that follow from it.
@@ -39,6 +39,13 @@ export function expectedOf(one: Case): Fields {
   return Object.fromEntries(
     Object.entries(recorded.cases[labelOf(one)]).filter(([key]) => isComparable(key)),
   );
+}
+
+export function expectAsRecorded(one: Case, model: Model): void {
+  const expected = expectedOf(one);
+  const fields = fieldsOf(model);
+  expect(expected).not.toEqual({});
+  expect(Object.fromEntries(Object.keys(expected).map((key) => [key, fields[key]]))).toEqual(expected);
 }
 
 /** Either the head of the conversion names the setting, or the setting is in its model. */

@@ -22,7 +22,8 @@ export function fieldsOf(model: Any): Fields {
   const processes = (indices: Iterable<number>) =>
     Array.from(indices, (index) => model.processes[index].name);
   const parts = (all: Any[]) => all.map(({ kind, index }) => `${kind} ${named(kind, index)}`);
-  const needs = (all: Any[]) => all.map((one) => ({ ...one, domains: names("domain", one.domains) }));
+  const needs = (all: Any[]) =>
+    all.map(({ isIn, ...one }) => ({ ...one, domains: names("domain", one.domains) }));
 
   const { name, title, horizon, warmUp } = model;
   put("scenario", {

@@ -179,6 +179,11 @@ test("with recovery by an operator, an instance is down for as long as the opera
   expect(slow).toBeLessThan(5 * 3600 + minutes);
 });
 
+test("a host stands in its rack, and only needs its feeds", () => {
+  const { hosts } = compile(open());
+  expect(hosts[0].requirements.map(({ isIn }) => isIn)).toEqual([true, undefined]);
+});
+
 test("the listed values are those in force", () => {
   const { values } = open({
     "clusters.prod.recovery": { by: "operator", isolationResponse: "power-off" },

@@ -1,8 +1,7 @@
 /** Every key of 0.1.0 does what it did in the model of 0.1.0, or is refused by name; `convert` carries it over, or names it. */
 import { expect, test } from "vitest";
 import { CASES, labelOf } from "./cases.ts";
-import { expectCarriedOrNamed, expectedOf, isRefused, modelOf, recorded } from "./expected.ts";
-import { fieldsOf } from "./fields.ts";
+import { expectAsRecorded, expectCarriedOrNamed, isRefused, modelOf, recorded } from "./expected.ts";
 
 const LABELLED = CASES.map((one) => [labelOf(one), one] as const);
 
@@ -23,11 +22,13 @@ test("the cases set every key of 0.1.0", () => {
   expect(Object.keys(recorded.cases)).toEqual(CASES.map(labelOf));
 });
 
-test.each(LABELLED.filter(([, one]) => !isRefused(one)))("%s is compiled as in 0.1.0", (_, one) => {
-  const expected = expectedOf(one);
-  expect(expected).not.toEqual({});
-  expect(fieldsOf(modelOf(one))).toMatchObject(expected);
-});
+// Groups of hosts and hosted control planes repeat the keys of hosts and instances. test/prove/old-settings.test.ts has them too.
+const REPEATED = /\.groups\.right\.(?!joins|clock|in:)|tenant\.(etcd|api)\.(?!members|count)/;
+
+test.each(LABELLED.filter(([label, one]) => !isRefused(one) && !REPEATED.test(label)))(
+  "%s is compiled as in 0.1.0",
+  (_, one) => expectAsRecorded(one, modelOf(one)),
+);
 
 test.each(LABELLED.filter(([, one]) => isRefused(one)))("%s is refused by name", (_, one) => {
   const problem = {
@@ -40,6 +41,6 @@ test.each(LABELLED.filter(([, one]) => isRefused(one)))("%s is refused by name",
 });
 
 // test/prove/old-settings.test.ts converts all of them.
-test.each(LABELLED.filter((_, i) => i % 12 === 0))("%s is carried over by convert, or named", (_, one) => {
+test.each(LABELLED.filter((_, i) => i % 24 === 0))("%s is carried over by convert, or named", (_, one) => {
   expectCarriedOrNamed(one);
 });

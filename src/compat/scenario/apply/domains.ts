@@ -83,7 +83,9 @@ function requirementsOf(
       );
     // The first members are in the first domain, and so on.
     const domain = set[position === undefined ? 0 : Math.floor((position.index * set.length) / position.of)];
-    return domain === undefined ? [] : [{ ...losses[domain], need: 1, domains: [domain] }];
+    if (domain === undefined) return [];
+    const { isPlace } = context.compilation.domains[domain];
+    return [{ ...losses[domain], need: 1, domains: [domain], ...(isPlace && { isIn: true }) }];
   });
   for (const { domains } of requirements)
     context.compilation.limits.take("ties", domains.length, asOld(path));
