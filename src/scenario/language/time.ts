@@ -77,7 +77,7 @@ function parseTime(written: unknown): Distribution {
     throw noTime(written);
   }
   if (areShares(keys)) return mixture(sharesOf(keys), Object.values(written).map(parseTime));
-  if (QUANTILES.some((key) => Object.hasOwn(written, key))) return lognormalOf(written);
+  if (QUANTILES.some((key) => Object.hasOwn(written, key))) return lognormalOf(withoutRepetition(written));
   const [family] = keys;
   if (keys.length === 1 && Object.hasOwn(FAMILIES, family)) return FAMILIES[family](written[family]);
   throw noTime(written);
@@ -102,6 +102,12 @@ function rangeOf(from: string, to: string): Distribution {
   const most = parseQuantity(to, "duration");
   if (least > most) throw new Wrong(`${from} is more than ${to}; the shorter time comes first`);
   return uniform(least, most);
+}
+
+/** `fit --json` repeats the parameters under `lognormal` for scripts of 0.1.0. Its object is valid as it is printed. */
+function withoutRepetition(written: RawMap): RawMap {
+  const { lognormal, ...parameters } = written;
+  return JSON.stringify(lognormal) === JSON.stringify(parameters) ? parameters : written;
 }
 
 function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distribution {
