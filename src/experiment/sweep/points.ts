@@ -21,7 +21,9 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
       if (typeof parent !== "object" || parent === null)
         throw new UsageError(`--set ${text}: ${at} holds a value, so nothing is below it`);
       if (valueAt(parent, [path[depth - 1]]) !== undefined) continue;
-      const names = Object.keys(parent);
+      // `explain` lists a cluster's policies, but a scenario cannot set them.
+      const isCluster = path[0] === "clusters" && depth === 3;
+      const names = Object.keys(parent).filter((name) => !(isCluster && name === "policies"));
       throw new UsageError(
         `--set ${text}: ${at} has no ${JSON.stringify(path[depth - 1])}; ${suggestion(path[depth - 1], names)}`,
       );
