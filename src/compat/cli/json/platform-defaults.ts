@@ -1,4 +1,5 @@
 /** The defaults that a scenario file of 0.1.0 gets today, found by reading a small scenario of that language. */
+import { parse } from "yaml";
 import type { Platform } from "../../../platforms/index.ts";
 import { parseScenario, type Resolved } from "../../../scenario/index.ts";
 import { POLICY_SETTINGS } from "../../../scenario/language/policies.ts";
@@ -15,10 +16,13 @@ export interface LegacyDefault {
   readonly isAssumption: boolean;
 }
 
+/** The values in force, and the same as data in the current language. */
+type Probe = Pick<Resolved, "values" | "raw">;
+
 /** What a cluster may say that changes other defaults. */
 interface Case {
   readonly when?: string;
-  readonly resolved: Resolved;
+  readonly resolved: Probe;
 }
 
 const CLUSTER = "clusters.site";
@@ -53,7 +57,7 @@ export function defaultsOn(
     const [section, key, storeKey] = path.split(".");
     if (path === "recovery.method") return methodIn(base);
     if (section === "storage")
-      return replicated.flatMap((each) => defaultIn(each, `storage.policies.${storeKey}`));
+      return replicated.flatMap((each) => defaultIn(each, `storage.${store}.${storeKey}`));
     if (Object.hasOwn(RENAMED, path)) return defaultIn(base, RENAMED[path]);
     const usual = policyIn(base, section, key);
     const others = cases.flatMap((each) => policyIn(each, section, key));
@@ -69,7 +73,7 @@ const RENAMED: Readonly<Record<string, string>> = {
   "instances.*.start": "instances.vm.start",
 };
 
-function probe(platform: string, changes: Readonly<Record<string, unknown>>): Resolved {
+function probe(platform: string, changes: Readonly<Record<string, unknown>>): Probe {
   const hosts = { count: 4, cores: 16, memory: "64GB" };
   const instances = { vm: { count: 1, cpu: 1, memory: "1GB" } };
   const scenario = {
@@ -77,7 +81,8 @@ function probe(platform: string, changes: Readonly<Record<string, unknown>>): Re
     clusters: { site: { platform, hosts, instances } },
     services: { app: { requires: [{ instances: "vm", atLeast: 1 }] } },
   };
-  return parseScenario(JSON.stringify(scenario), "defaults.yaml", changes);
+  const { values, legacy } = parseScenario(JSON.stringify(scenario), "defaults.yaml", changes);
+  return { values, raw: parseScenario(JSON.stringify(legacy?.translation), "defaults.yaml").raw };
 }
 
 function methodIn(each: Case): LegacyDefault[] {
@@ -107,7 +112,8 @@ function defaultIn(each: Case, below: string, isList = false): LegacyDefault[] {
   if (rows.length === 0) return [];
   const sources = new Set(rows.map(({ source = UNCHANGED }) => source));
   const isAssumption = rows.some(({ origin }) => origin === "assumption");
-  const value = valueAt(raw, parsePath(path));
+  // The defaults of a store are not in the translation, so they are read from their text.
+  const value = valueAt(raw, parsePath(path)) ?? parse(rows[0].value);
   return [
     described(isList ? Object.values(value as object) : value, each, [...sources].join("; "), isAssumption),
   ];
