@@ -1,5 +1,5 @@
 /** Scenarios for programs: loaded, changed by path, and ready to run. */
-import { DEFAULT_REPLICATIONS, withSystemError } from "../compat/api/index.ts";
+import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import { type RunScenario, runScenario } from "../experiment/run/scenario.ts";
 import type { Model } from "../model/model.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
@@ -87,7 +87,7 @@ export class LoadedScenario {
  * everything that is wrong, or why the file cannot be read; in that case it also has the system's `code`, such as ENOENT.
  */
 export function loadScenario(path: string, changes: Changes = {}): LoadedScenario {
-  return new LoadedScenario(withSystemError(path, scenarioText), path, changes);
+  return new LoadedScenario(scenarioText(path), path, changes);
 }
 
 /** The same for a text; `fileName` is for messages, and files it names are looked for beside it. */
