@@ -1,7 +1,7 @@
 /** Failures and times of 0.1.0 in the words of the language. */
 import { FIELD_DATA } from "../../field-data/index.ts";
 import { exp, log1p } from "../../numerics/elementary.ts";
-import { amountOf, compact, isMap, mapOf, type Old, percent, rounded } from "./old.ts";
+import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } from "./old.ts";
 
 /** The 95th percentile of the standard normal distribution. */
 const Z_95 = 1.6448536269514722;
@@ -9,7 +9,7 @@ const Z_95 = 1.6448536269514722;
 /** `{uniform: {min: 1h, max: 6h}}` was what is `1h..6h`. */
 export function timeOf(value: unknown): unknown {
   if (!isMap(value)) return value;
-  const [[family, parameters]] = Object.entries(value);
+  const [[family, parameters]] = Object.entries(withoutRepetition(value));
   if (family === "fixed") return parameters;
   if (family === "uniform" && isMap(parameters)) return `${parameters.min}..${parameters.max}`;
   if (family === "lognormal") return lognormalOf(mapOf(parameters));
@@ -18,6 +18,12 @@ export function timeOf(value: unknown): unknown {
   if (family === "hazard" && isMap(parameters)) return hazardOf(parameters.steps);
   if (family === "mixture" && Array.isArray(parameters)) return mixtureOf(parameters.map(mapOf));
   return value;
+}
+
+/** `fit --json` prints a lognormal distribution in both languages at once. This keeps the half that 0.1.0 printed. */
+export function withoutRepetition(distribution: Old): Old {
+  const { lognormal, ...parameters } = distribution;
+  return isSame(lognormal, parameters) ? { lognormal } : distribution;
 }
 
 /** A mean with a coefficient of variation becomes the median and 95th percentile of the same distribution. */

@@ -4,8 +4,8 @@ import { Wrong } from "../../../scenario/language/given.ts";
 import { quantity } from "../../../scenario/language/quantities.ts";
 import { time } from "../../../scenario/language/time.ts";
 import * as current from "../../../scenario/language/type.ts";
-import { timeOf } from "../failures.ts";
-import { hertzOf, isMap } from "../old.ts";
+import { timeOf, withoutRepetition } from "../failures.ts";
+import { hertzOf, isMap, type Old } from "../old.ts";
 import { either, list, map, type Rule, refined, scalar } from "./rules.ts";
 
 export const text = scalar(current.text);
@@ -100,12 +100,15 @@ const mixture = list(
   ),
 );
 
+const family = refined(
+  map({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }),
+  (_, written, path, checked) => scalar(time)(timeOf(written), path, checked),
+);
+
 /** A distribution of times, s. */
 export const distribution: Rule<Distribution> = either(
   isMap,
-  refined(map({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }), (_, written, path, checked) =>
-    scalar(time)(timeOf(written), path, checked),
-  ),
+  (written, path, checked) => family(withoutRepetition(written as Old), path, checked),
   scalar(time),
 );
 
