@@ -39,6 +39,7 @@ export function warningsOn(resolved: Resolved, model: Model): readonly Problem[]
     ...twoReadings(resolved),
     ...copiesTogether(resolved, model),
     ...recordOnTop(resolved, model),
+    ...(resolved.legacy?.warnings ?? []),
     ...(resolved.record?.log.notes ?? []).map((message) => ({ path: ["script"], message })),
   ];
   return located(resolved.source, findings);

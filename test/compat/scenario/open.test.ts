@@ -7,7 +7,6 @@ import { quantityOf } from "../../../src/experiment/sweep/parameter.ts";
 import { checkPaths, valuesAsIs } from "../../../src/experiment/sweep/points.ts";
 import { loadScenario } from "../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../src/scenario/index.ts";
-import { located } from "../../../src/scenario/load/problems.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 import { simulate } from "../../simulate.ts";
 import { FILE, TEXT } from "./expected.ts";
@@ -147,8 +146,9 @@ test("mistakes are refused beside scripted maintenance, where they no longer hap
 
 test("a longer demand step runs with a warning at its line", () => {
   const text = `${TEXT}demandStep: 6h\n`;
-  const { source, legacy } = open({}, text);
-  expect(located(source, legacy?.warnings ?? [])).toMatchObject([
+  const resolved = open({}, text);
+  const warnings = warningsOn(resolved, compile(resolved));
+  expect(warnings.filter(({ path }) => path === "demandStep")).toMatchObject([
     { line: lineOf(text, "demandStep"), path: "demandStep" },
   ]);
 });
