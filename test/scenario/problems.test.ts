@@ -410,7 +410,7 @@ describe("the printed text", () => {
       expect.stringMatching(/^6 unknown key; write `people: {engineers: 3}`/),
       '14 unknown key; did you mean "cpu"?',
       '17 nothing is called "wires"',
-      '25 nothing is called "cpp"; did you mean "cp"?',
+      '25 nothing is called "cpp"',
     ]);
   });
 

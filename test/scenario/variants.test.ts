@@ -125,3 +125,15 @@ test("what only a variant makes wrong elsewhere names it", () => {
     /^base\.yaml:5:15 in the variant other: clusters\.site\.recovery: "ha" is not known here/,
   );
 });
+
+test("the advice for an empty section in a variant is accepted", () => {
+  const [{ message }] = problemsOf("variants: {other: {services: {}}}\n");
+  const [, advice] = /write (.*)$/.exec(message) ?? [];
+  expect(advice).toBe("services: null");
+  expect(parseVariants(`${BASE}variants: {other: {${advice}}}\n`, "base.yaml")).toHaveLength(2);
+});
+
+test("the advice for a cluster's key in a variant names its path, and does not repeat a value that may be invalid", () => {
+  const [{ message }] = problemsOf("variants: {other: {recovery: masakari}}\n");
+  expect(message).toBe("this key belongs to a cluster; its path is clusters.site.recovery");
+});

@@ -162,11 +162,6 @@ export function phraseOf(written: string): Phrase | undefined {
   return { amount: amount?.trim() ?? (rest.includes(" or ") ? "1" : undefined), names, duration };
 }
 
-/** What can be said of a phrase without knowing its key; the compiler suggests what is valid there. */
-export function remedyFor(written: string): string | undefined {
-  return phraseOf(written) && "these words are read as one name";
-}
-
 /** `esx03..esx09`: all names between; any other text is one name. Those of a scenario count towards its limit. */
 export function namesBetween(written: string, given?: Given): string[] {
   const [, stem, from, otherStem, to] =

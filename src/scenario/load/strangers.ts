@@ -5,7 +5,6 @@
 import { nearest } from "../../text/nearest.ts";
 import { type Finding, REMEDIES_MAX, type Reading } from "../language/given.ts";
 import { kindOfName } from "../language/kinds.ts";
-import { remedyFor } from "../language/reference.ts";
 import { isMap, type RawMap } from "../paths.ts";
 
 /** `written` may hold things at a wrong place: whoever means one of those is right, or will be. */
@@ -17,11 +16,9 @@ export function strangersIn({ names, raw }: Reading, written: RawMap): Finding[]
   const strangers = names.filter(({ name }) => !known.has(ownOf(name))).slice(0, REMEDIES_MAX);
   return strangers.flatMap(({ name, path }): Finding[] => {
     const own = ownOf(name);
-    const near = nearest(own, things);
-    if (near === undefined && nearest(own, anywhere) !== undefined) return [];
-    const meant = remedyFor(name) ?? (near && `did you mean ${JSON.stringify(near)}?`);
-    const message = `nothing is called ${JSON.stringify(name)}`;
-    return [{ path, message: meant === undefined ? message : `${message}; ${meant}` }];
+    if (nearest(own, things) === undefined && nearest(own, anywhere) !== undefined) return [];
+    // Which names are valid at this key is known only once the scenario compiles, so none is suggested here.
+    return [{ path, message: `nothing is called ${JSON.stringify(name)}` }];
   });
 }
 

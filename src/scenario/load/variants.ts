@@ -73,10 +73,11 @@ function wrongWith(key: string, value: unknown, base: RawMap, isOld: boolean): s
   const there = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});
   if (changed.length === 1 && cluster !== undefined && isOfClusters(key))
-    return byPath(["clusters", cluster, key]);
+    return `this key belongs to a cluster; its path is ${pathText(["clusters", cluster, key])}`;
   if (key === "clusters" && Object.values(value ?? {}).some((one) => valueAt(one, ["count"]) !== undefined))
     return "more or fewer clusters are another file: quorate compare big.yaml small.yaml";
   const isSection = changed.length === 1 && isMap(value) && isMap(there);
+  if (isSection && Object.keys(value).length === 0) return `to remove the whole section, write ${key}: null`;
   return isSection || isLess(value, there) ? byPath(changed) : undefined;
 }
 
