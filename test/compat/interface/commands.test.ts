@@ -1,6 +1,7 @@
 /** The commands, flags and JSON fields of both releases still exist, and those of 0.1.0 have the right values. */
-import { compile, parseScenario } from "../../../src/scenario/index.ts";
+
 import { describe, expect, it } from "vitest";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { fieldsOf } from "./fields.mjs";
 import { fixture, RELEASES, recordOf, useFixtures } from "./release.ts";
@@ -75,13 +76,17 @@ describe("the JSON fields of 0.1.0", () => {
     const failures = { crash: { mtbf: "1y", repair } };
     const repairIn = (scenario: object) =>
       compile(parseScenario(JSON.stringify(scenario), "site.yaml")).processes.at(-1)?.repair;
-    const today = (own: object) => ({ clusters: { site: { platform: "plain", hosts: { host: { count: 1, failures: own } } } } });
+    const today = (own: object) => ({
+      clusters: { site: { platform: "plain", hosts: { host: { count: 1, failures: own } } } },
+    });
     const expected = repairIn(today({ crash: { mtbf: "1y", repair: current } }));
     expect(expected).toBeDefined();
     expect(repairIn(today(failures))).toEqual(expected);
     const hosts = { count: 1, failures };
     const services = { app: { requires: [{ hosts: "site" }] } };
-    expect(repairIn({ name: "old", clusters: { site: { platform: "plain", hosts } }, services })).toEqual(expected);
+    expect(repairIn({ name: "old", clusters: { site: { platform: "plain", hosts } }, services })).toEqual(
+      expected,
+    );
   });
 
   it("give field data in the notation of 0.1.0", async () => {
