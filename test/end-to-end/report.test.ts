@@ -94,7 +94,7 @@ describe("quorate report", () => {
     [["report", "small.yaml"], "small.yaml is not a folder"],
     [["report", "empty"], "holds no run"],
     [["report", "broken"], "outages.arrow is damaged: "],
-    [["report", "newer"], "written by a newer quorate"],
+    [["report", "newer"], "install a newer version"],
     [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: there is no such folder"],
     [["report", "run", "--out", "."], "this is a folder"],
   ])("2 for %j, with one message: %s", async (args, message) => {

@@ -66,13 +66,17 @@ async function readBack(path: string, table: Table): Promise<Record<string, Cell
   );
 }
 
+/** A file repeats the column `part` under its deprecated name. */
+const asStored = (columns: Record<string, CellValue[]>) =>
+  "part" in columns ? { ...columns, component: columns.part } : columns;
+
 const ALL: readonly Table[] = [...TABLES, TIMELINE];
 
 describe.each(ALL)("$file", (table) => {
   test.runIf(hasPolars)("read by Polars is what was written, and what we read ourselves", async () => {
     const columns = randomColumns(table);
     const path = await write(table, columns);
-    expect(readWithPolars(path).values).toEqual(columns);
+    expect(readWithPolars(path).values).toEqual(asStored(columns));
     expect(await readBack(path, table)).toEqual(columns);
   });
 
@@ -82,7 +86,7 @@ describe.each(ALL)("$file", (table) => {
     const [{ path }] = await exportTables([source], { format: "parquet", folder: inFolder() });
     const rows = await queryWithDuckDb(`FROM ${quoted(path)}`);
     expect(rows).toEqual(
-      Array.from({ length: ROWS }, (_, row) => Object.values(columns).map((values) => values[row])),
+      Array.from({ length: ROWS }, (_, row) => Object.values(asStored(columns)).map((values) => values[row])),
     );
   });
 
@@ -93,7 +97,8 @@ describe.each(ALL)("$file", (table) => {
     expect(Object.fromEntries(schema.metadata)).toMatchObject({ table: name, description, ...METADATA });
     const units = table.columns.flatMap(({ name, unit }) => (unit ? [[name, unit]] : []));
     expect(JSON.parse(schema.metadata.get("units") ?? "")).toEqual(Object.fromEntries(units));
-    expect(schema.fields.map(({ metadata }) => Object.fromEntries(metadata))).toEqual(
+    const fields = schema.fields.filter((field) => field.name !== "component");
+    expect(fields.map(({ metadata }) => Object.fromEntries(metadata))).toEqual(
       table.columns.map(({ unit, description }) => (unit ? { description, unit } : { description })),
     );
   });

@@ -46,6 +46,7 @@ describe.each(TABLES)("table $name", (table) => {
     expect(writer.close()).toEqual({ rows: 0 });
     const read = readWithPolars(path);
     expect(read.rows).toBe(0);
-    expect(Object.keys(read.values)).toEqual(table.columns.map((column) => column.name));
+    const names = table.columns.map((column) => column.name);
+    expect(Object.keys(read.values)).toEqual([...names, ...(names.includes("part") ? ["component"] : [])]);
   });
 });

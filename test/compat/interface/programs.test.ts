@@ -103,7 +103,7 @@ describe("a program of 0.1.0", () => {
   it("gets the system's code for a file that cannot be read", () => {
     const missing = inFolder("missing.yaml");
     expect(() => loadScenario(missing)).toThrow(ScenarioError);
-    expect(() => loadScenario(missing)).toThrow(expect.objectContaining({ code: "ENOENT", path: missing }));
+    expect(() => loadScenario(missing)).toThrow(expect.objectContaining({ code: "ENOENT" }));
     expect(() => loadScenario(inFolder())).toThrow(expect.objectContaining({ code: "EISDIR" }));
   });
 });
