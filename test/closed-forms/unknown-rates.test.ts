@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { compare, parseScenario, type RunOptions, run } from "../../src/index.ts";
+import { provedTest } from "../cases.ts";
 
 const HOUR = 3600;
 /** The 2.5th and 97.5th percentile of the rate; the range is from the 5th and 95th, 0.17768 and 2.37193. */
@@ -51,14 +52,17 @@ describe.each<[RunOptions, number]>([
   });
 });
 
-test("a rate known to be 0.5 is better in 2/e of all worlds, and worth half a failure a year in 3/e^2", async () => {
-  const { differences } = await compare(parseScenario(SCENARIO), {
-    method: "plain",
-    replications: 20_000,
-    workers: 1,
-  });
-  const of = (metric: string) => differences.find((one) => one.metric === metric);
-  expectNear(of("downtime_per_year")?.chance_better, 2 / Math.E, 0.05);
-  expectNear(of("cost_in_all")?.chance_better, 3 / Math.E ** 2, 0.05);
-  expect(of("downtime_per_year")?.verdict).toBe("undecided");
-});
+provedTest(
+  "a rate known to be 0.5 is better in 2/e of all worlds, and worth half a failure a year in 3/e^2",
+  async () => {
+    const { differences } = await compare(parseScenario(SCENARIO), {
+      method: "plain",
+      replications: 20_000,
+      workers: 1,
+    });
+    const of = (metric: string) => differences.find((one) => one.metric === metric);
+    expectNear(of("downtime_per_year")?.chance_better, 2 / Math.E, 0.05);
+    expectNear(of("cost_in_all")?.chance_better, 3 / Math.E ** 2, 0.05);
+    expect(of("downtime_per_year")?.verdict).toBe("undecided");
+  },
+);

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/results/read-rows.ts";
 import { INPUTS, OUTAGES } from "../../src/results/tables.ts";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -47,28 +48,31 @@ test("run: one screen with the years, the risks by their cost, and what shares i
   for (const said of ["shop, books", "11 kEUR", "room-1 holds 2 of 2"]) expect(answer).toContain(said);
 });
 
-test("compare: what is saved, and the price up to which a design pays off", async () => {
+provedTest("compare: what is saved, and the price up to which a design pays off", async () => {
   const text = flowing(await printed("compare", SITE, "-n", "8", "--no-report"));
   expect(text).toMatch(/apart costs 4 kEUR more and pays off up to (9.9\d?|10) kEUR[^:]*: worth it/);
   expect(text).toMatch(/golden costs 40 kEUR more [^:]*: not worth it/);
   expect(text).toMatch(/golden 40 kEUR 45 kEUR[^−]*−30 kEUR/);
 });
 
-test("without a price of downtime: the price from which it would; --variant leaves the others out", async () => {
-  const text = flowing(
-    await printed(
-      "compare",
-      SITE.replace(/, downtime: [^}]*/g, ""),
-      "-n",
-      "30",
-      "--no-report",
-      "--variant",
-      "golden",
-    ),
-  );
-  expect(text).toMatch(/pays off if an hour without shop costs (39.\d|40(.\d)?) kEUR/);
-  expect(text).not.toContain("apart");
-});
+provedTest(
+  "without a price of downtime: the price from which it would; --variant leaves the others out",
+  async () => {
+    const text = flowing(
+      await printed(
+        "compare",
+        SITE.replace(/, downtime: [^}]*/g, ""),
+        "-n",
+        "30",
+        "--no-report",
+        "--variant",
+        "golden",
+      ),
+    );
+    expect(text).toMatch(/pays off if an hour without shop costs (39.\d|40(.\d)?) kEUR/);
+    expect(text).not.toContain("apart");
+  },
+);
 
 test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   "%s of a script alone tells no rate (%#)",
@@ -81,28 +85,31 @@ test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   },
 );
 
-test("ranges: what to measure; any number of threads plays the same worlds, and replay that of its replication", async () => {
-  const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
-  const options = ["-n", "16", "--no-report", "-o"];
-  expect(await printed("run", site, ...options, "one")).toContain(
-    "Measure room outage repair first: shop is down",
-  );
-  await printed("run", site, ...options, "two", "-w", "2");
-  expect(
-    readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
-  ).toBe(true);
-  const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES);
-  const [{ branch, duration_s }] = outages.filter(
-    ({ replication, service }) => replication === 7 && service === "shop",
-  );
-  const inputs = await readRows(inFolder("one/inputs.arrow"), INPUTS);
-  expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
-  const { stdout } = await quorate(
-    ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
-    inFolder(),
-  );
-  expect(stdout).toContain(String(duration_s));
-});
+provedTest(
+  "ranges: what to measure; any number of threads plays the same worlds, and replay that of its replication",
+  async () => {
+    const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
+    const options = ["-n", "16", "--no-report", "-o"];
+    expect(await printed("run", site, ...options, "one")).toContain(
+      "Measure room outage repair first: shop is down",
+    );
+    await printed("run", site, ...options, "two", "-w", "2");
+    expect(
+      readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
+    ).toBe(true);
+    const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES);
+    const [{ branch, duration_s }] = outages.filter(
+      ({ replication, service }) => replication === 7 && service === "shop",
+    );
+    const inputs = await readRows(inFolder("one/inputs.arrow"), INPUTS);
+    expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
+    const { stdout } = await quorate(
+      ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
+      inFolder(),
+    );
+    expect(stdout).toContain(String(duration_s));
+  },
+);
 
 test("names make no Markdown", async () => {
   const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");

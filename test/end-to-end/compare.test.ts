@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readTable } from "../../src/results/read-table.ts";
 import { DIFFERENCES, METRICS, REPLICATIONS } from "../../src/results/tables.ts";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -175,21 +176,24 @@ describe("quorate compare", () => {
     expect(stderr).toMatch(/small\.yaml:\d+:\d+ variants\.five\./);
   });
 
-  it("makes the same failures happen in all variants, so that what they share drops out", async () => {
-    const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
-    const { differences } = JSON.parse(stdout);
-    const of = (variant: string) =>
-      differences.find(
-        (row: Record<string, unknown>) =>
-          row.service === "two-of-three" &&
-          row.metric === "downtime_per_year" &&
-          row.variant === variant &&
-          row.than === "small",
-      );
-    expect(of("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
-    // Two of three hosts are down for 9 h 55 min a year, three of five for 26 min.
-    const { estimate, lower, upper } = of("five");
-    expect(Math.abs(estimate / 3600 + 9.48)).toBeLessThan((2 * (upper - lower)) / 3600);
-    expect((upper - lower) / 3600).toBeLessThan(1.5);
-  });
+  provedTest(
+    "makes the same failures happen in all variants, so that what they share drops out",
+    async () => {
+      const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
+      const { differences } = JSON.parse(stdout);
+      const of = (variant: string) =>
+        differences.find(
+          (row: Record<string, unknown>) =>
+            row.service === "two-of-three" &&
+            row.metric === "downtime_per_year" &&
+            row.variant === variant &&
+            row.than === "small",
+        );
+      expect(of("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
+      // Two of three hosts are down for 9 h 55 min a year, three of five for 26 min.
+      const { estimate, lower, upper } = of("five");
+      expect(Math.abs(estimate / 3600 + 9.48)).toBeLessThan((2 * (upper - lower)) / 3600);
+      expect((upper - lower) / 3600).toBeLessThan(1.5);
+    },
+  );
 });

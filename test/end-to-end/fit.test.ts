@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -144,7 +145,7 @@ describe("wrong input: exit code 2, and what is wrong where", () => {
   });
 });
 
-test("20,000 rows, a third of them cut off", async () => {
+provedTest("20,000 rows, a third of them cut off", async () => {
   const rows = Array.from(
     { length: 20_000 },
     (_, i) => `${(-Math.log((i + 0.5) / 20_000) * 100).toFixed(6)},${i % 3 === 0}`,

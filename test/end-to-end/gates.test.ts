@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -75,7 +76,7 @@ test.each([
   });
 });
 
-test("the jobs of docs/gates.md pass, and fail with a sentence when two voters share a rack", () => {
+provedTest("the jobs of docs/gates.md pass, and fail with a sentence when two voters share a rack", () => {
   const page = readFileSync(`${REPOSITORY}/docs/gates.md`, "utf8");
   const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
     parse(text),

@@ -5,6 +5,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { Contents } from "../../src/play/contents.ts";
 import { Simulator } from "../../src/play/simulator.ts";
 import { Story } from "../../src/report/account/story.ts";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -44,18 +45,21 @@ test("--at shows a moment", async () => {
   expect(document.querySelectorAll(".dark .host.down, .service.down")).toHaveLength(3);
 });
 
-test("a run opens just before the outage that replay tells of, although that was made to happen", async () => {
-  await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
-  const { written, history, at, why } = (await page("run")).opening;
-  expect(history.branch).toBeDefined();
-  const simulator = new Simulator(written);
-  simulator.begin(history);
-  const outage = new Story(simulator.record(0, Infinity).events).outages.find(({ from }) => from > at)!;
-  const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());
-  expect(outage.from).toBeCloseTo(at + 2, 6);
-  expect(stdout).toContain(String(outage.to - outage.from));
-  expect(why).toContain("most");
-});
+provedTest(
+  "a run opens just before the outage that replay tells of, although that was made to happen",
+  async () => {
+    await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
+    const { written, history, at, why } = (await page("run")).opening;
+    expect(history.branch).toBeDefined();
+    const simulator = new Simulator(written);
+    simulator.begin(history);
+    const outage = new Story(simulator.record(0, Infinity).events).outages.find(({ from }) => from > at)!;
+    const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());
+    expect(outage.from).toBeCloseTo(at + 2, 6);
+    expect(stdout).toContain(String(outage.to - outage.from));
+    expect(why).toContain("most");
+  },
+);
 
 test("without --out it is opened", async () => {
   writeFileSync(inFolder("browser"), `#!/bin/sh\necho "$1" > ${inFolder("opened")}`, { mode: 0o755 });

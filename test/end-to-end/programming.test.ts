@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import type { ServiceResult } from "../../src/index.ts";
+import { provedTest } from "../cases.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -54,7 +55,7 @@ export const none = result.services[0].metrics.downtime_per_month;
 });
 
 describe("run and compare", () => {
-  it("give what the commands give", async () => {
+  provedTest("give what the commands give", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const result = await run(loadScenario(file), { replications: 3, seed: "x", folder: inFolder("api") });
     const { stdout } = await quorate(["run", file, "-n", "3", "-s", "x", "--json", "-q"], inFolder());

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/results/read-table.ts";
 import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/results/tables.ts";
+import { provedTest } from "../cases.ts";
 import { hasPolars, readWithPolars } from "../results/polars.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
@@ -137,7 +138,7 @@ describe("--worst", () => {
 });
 
 describe("a run whose failures were forced", () => {
-  test("has the outages of its tables in its branches", async () => {
+  provedTest("has the outages of its tables in its branches", async () => {
     const folder = await run("--method", "forced");
     const worst = await asJson(folder, "--worst", "any");
     expect(worst.branch).toBeGreaterThanOrEqual(0);

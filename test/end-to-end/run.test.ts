@@ -4,6 +4,7 @@ import { runExperiment } from "../../src/experiment/run/run.ts";
 import { readTable } from "../../src/results/read-table.ts";
 import { REPLICATIONS } from "../../src/results/tables.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
+import { provedTest } from "../cases.ts";
 import { resultIn } from "../endurance/folders.ts";
 import { hasPolars, readWithPolars } from "../results/polars.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
@@ -19,7 +20,7 @@ const hashes = (folder: string) => {
 };
 
 describe("same input, same bytes", () => {
-  test("whatever the number of workers", async () => {
+  provedTest("whatever the number of workers", async () => {
     const file = `${REPOSITORY}/scenarios/vcenter-with-ha.yaml`;
     const runs = [1, 3].map((workers) => inFolder(`workers-${workers}`));
     for (const folder of runs) {
@@ -54,7 +55,7 @@ describe("same input, same bytes", () => {
     expect(two).toEqual(one);
   });
 
-  test("whatever the batch size", async () => {
+  provedTest("whatever the batch size", async () => {
     const text = twoOfThree();
     writeFileSync(inFolder("small.yaml"), text);
     const model = compile(parseScenario(text, "small.yaml"));
@@ -77,7 +78,7 @@ describe("same input, same bytes", () => {
     expect(hashes(folders[1])).toEqual(hashes(folders[0]));
   });
 
-  test("--precision gives what --replications with the same number gives", async () => {
+  provedTest("--precision gives what --replications with the same number gives", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const run = ["run", file, "--method", "plain", "--no-report"];
     await quorate([...run, "--precision", "40%", "-o", inFolder("precise")], inFolder());
@@ -352,7 +353,7 @@ describe("several scenarios", () => {
     expect(hashes(inFolder("out", "b"))).toEqual(hashes(inFolder("alone")));
   });
 
-  test("nine are readable in 80 columns, those without a service left out of its table", async () => {
+  provedTest("nine are readable in 80 columns, those without a service left out of its table", async () => {
     const files = Array.from({ length: 9 }, (_, i) =>
       write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
     );

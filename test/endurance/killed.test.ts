@@ -40,7 +40,7 @@ const shell = (line: string, args: string[]) =>
   });
 const runFile = () => JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
 
-test("kill -9 at moments chosen from a seed, also while it goes on", async () => {
+provedTest("kill -9 at moments chosen from a seed, also while it goes on", async () => {
   const began = performance.now();
   await finished(start(runOf(1500, "whole"), inFolder()));
   const takes = performance.now() - began;

@@ -92,7 +92,7 @@ test("of two failing things with one name the tables do not tell which it was, a
   expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
 });
 
-test("--precision ends where a new run does, and never with less than there is", async () => {
+provedTest("--precision ends where a new run does, and never with less than there is", async () => {
   await plain("run", "--precision", "60%", "-o", "whole");
   await plain("run", "-n", "20", "-o", "grown");
   await typed("resume", "grown", "--precision", "60%", "--no-report");
@@ -105,25 +105,28 @@ test("--precision ends where a new run does, and never with less than there is",
   expect(await replications("--precision", "90%")).toBe(more);
 });
 
-test("branches, ranges, a variant, another horizon and further tables go on as they were asked for", async () => {
-  writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
-  const asked = [
-    "run",
-    "site.yaml",
-    "--variant",
-    "five",
-    "--horizon",
-    "30d",
-    "--tables",
-    "migrations",
-    "--seed",
-    "7",
-  ];
-  await typed(...asked, "--confidence", "90%", "-n", "12", "-o", "whole");
-  await typed(...asked, "--confidence", "90%", "-n", "5", "-o", "grown");
-  await typed("resume", "grown", "-n", "12");
-  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-});
+provedTest(
+  "branches, ranges, a variant, another horizon and further tables go on as they were asked for",
+  async () => {
+    writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
+    const asked = [
+      "run",
+      "site.yaml",
+      "--variant",
+      "five",
+      "--horizon",
+      "30d",
+      "--tables",
+      "migrations",
+      "--seed",
+      "7",
+    ];
+    await typed(...asked, "--confidence", "90%", "-n", "12", "-o", "whole");
+    await typed(...asked, "--confidence", "90%", "-n", "5", "-o", "grown");
+    await typed("resume", "grown", "-n", "12");
+    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+  },
+);
 
 test("a page of one result is not put beside the next", async () => {
   await plain("run", "-n", "4", "-o", "out");

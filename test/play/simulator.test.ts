@@ -5,6 +5,7 @@ import type { Answer } from "../../src/experiment/live/sharpen.ts";
 import { loadScenario, run } from "../../src/index.ts";
 import { type Design, Simulator } from "../../src/play/simulator.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
+import { provedTest } from "../cases.ts";
 
 const HISTORY = { seed: "1", replication: 0 };
 
@@ -19,7 +20,7 @@ function design(name: string, more: Partial<Design> = {}): Design {
   };
 }
 
-test("the answer sharpens to that of a run, to the last bit", async () => {
+provedTest("the answer sharpens to that of a run, to the last bit", async () => {
   const simulator = new Simulator(design("textbook-two-of-three"));
   const answers: Answer[] = [];
   await simulator.sharpen(

@@ -72,7 +72,7 @@ function project(name: string, groupOrder: number, include: string[], exclude: s
 function projects() {
   if (sample === undefined) {
     return [
-      project("right", 1, filesIn(FOLDERS), [SPEED, FRAMES]),
+      project("right", 1, [...filesIn(FOLDERS), ...filesWithProvedTests()], [SPEED, FRAMES]),
       project("fast", 2, [SPEED], []),
       project("smooth", 3, [FRAMES], []),
     ];

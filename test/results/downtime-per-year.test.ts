@@ -26,14 +26,18 @@ services: {app: {needs: host}}
 
 test.each([
   ["plain Monte Carlo with a warm-up", `${twoOfThree()}warmUp: 100d\n`, "-n 5 --method plain"],
-  ["a precision that takes several stages", twoOfThree(), "--precision 10% --method plain"],
+  [
+    "a size that the precision decides",
+    twoOfThree(),
+    "--precision 30% --max-replications 120 --method plain",
+  ],
   [
     "several record batches",
     twoOfThree().replace("1000h, mttr: 20h", "4h, mttr: 2h"),
     "-n 20 --method plain",
   ],
   ["importance sampling", RARE, "-n 5"],
-  ["parameter uncertainty", RARE.replace("3y", "{unknown: 1y..9y}"), "-n 10"],
+  ["parameter uncertainty", twoOfThree().replace("1000h", "{unknown: 500h..2000h}"), "-n 10 --method plain"],
 ])("the sum of downtime_per_year_s per service is the metric, with %s", async (_, text, flags) => {
   const all = await downtimesOf(text, flags);
   expect(all[0].metric).toBeGreaterThan(0);

@@ -147,7 +147,7 @@ test("thousands of hosts can have a common cause", () => {
   expect(asOne?.weights.at(-1)).toBeCloseTo(0.1 / 3.6e6, 15);
 });
 
-test("a history with too many events is given up early, by the worker threads too", async () => {
+provedTest("a history with too many events is given up early, by the worker threads too", async () => {
   const top = `changes: {${many(20, (i) => `p${i}: {to: s, every: 40s, takes: 1s}`)}}`;
   writeFileSync(inFolder("s.yaml"), site({ top, services: "s: {count: 5, needs: 1 of h}" }));
   const { code, stderr } = await quorate(["run", "s.yaml", "-q", "-n", "2", "--method", "plain"], inFolder());

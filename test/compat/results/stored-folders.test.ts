@@ -228,7 +228,7 @@ describe("the tables that are written today", () => {
     "have the columns, types and metadata of $release for its scenario",
     async ({ release }) => {
       unpack(release, inFolder());
-      await command("run run/scenario.yaml -n 3 -o now -q --no-report");
+      await command("run run/scenario.yaml -n 3 --method plain -o now -q --no-report");
       for (const file of tablesIn("run")) {
         expect(columnsOf(inFolder("now", file)), file).toEqual(
           expect.arrayContaining(columnsOf(inFolder("run", file))),

@@ -16,7 +16,7 @@ import { overviewOf } from "../../../src/experiment/replay/replay.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { Story } from "../../../src/report/account/story.ts";
 import { compile, loadScenario, parseScenario } from "../../../src/scenario/index.ts";
-import { cases } from "../../cases.ts";
+import { cases, provedTest } from "../../cases.ts";
 import { found } from "../../found.ts";
 import { simulationOf, withAllCauses } from "../../properties/scenarios.ts";
 import { modelOf } from "../../timelines/story.ts";
@@ -102,21 +102,24 @@ function expectAsScripted(modelWith: (script: unknown[]) => Model, all: Wishes):
   return outages.length;
 }
 
-test("random sites have the outages of the script, to the last bit, and its state at every event", () => {
-  let outages = 0;
-  fc.assert(
-    fc.property(withAllCauses, wishes, (site, all) => {
-      fc.pre(simulationOf(site) !== undefined);
-      outages += expectAsScripted(
-        (script) => modelOf({ ...site, horizon: "10d", warmUp: "0s", script }),
-        all,
-      );
-    }),
-    { seed: 16, numRuns: cases(15), endOnFailure: true },
-  );
-  expect(outages).toBeGreaterThan(50);
-  found(`${outages} outages with parts broken by hand are those of the same script`);
-});
+provedTest(
+  "random sites have the outages of the script, to the last bit, and its state at every event",
+  () => {
+    let outages = 0;
+    fc.assert(
+      fc.property(withAllCauses, wishes, (site, all) => {
+        fc.pre(simulationOf(site) !== undefined);
+        outages += expectAsScripted(
+          (script) => modelOf({ ...site, horizon: "10d", warmUp: "0s", script }),
+          all,
+        );
+      }),
+      { seed: 16, numRuns: cases(15), endOnFailure: true },
+    );
+    expect(outages).toBeGreaterThan(50);
+    found(`${outages} outages with parts broken by hand are those of the same script`);
+  },
+);
 
 const SITES = [
   ["opencenter-vsphere", undefined],

@@ -1,8 +1,9 @@
 /** What a run says of infrastructure alone, of day and night, and of what its histories have not seen. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { ExperimentRecord, recordedModel } from "../../../src/experiment/record/record.ts";
 import { estimate } from "../../../src/experiment/result/estimate.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
+import { provedTest } from "../../cases.ts";
 import { learned } from "../../learned.ts";
 import { modelFor } from "../../simulate.ts";
 
@@ -33,7 +34,7 @@ changes: {release: {to: shop, every: 7d, first: 34h, failures: {bug: {chance: 2%
 services: {shop: {needs: host}, machine: {needs: host}}
 `;
 
-test("a crash a year at any hour, and 1.04 bad releases on Tuesdays", () => {
+provedTest("a crash a year at any hour, and 1.04 bad releases on Tuesdays", () => {
   const [all] = metricsOf(SITE);
   // On call in 118 h of the week; in the last four before each morning the others are there sooner.
   const wait = (118 * 4 - 5 * 8) / 118;
@@ -49,7 +50,7 @@ test("a crash a year at any hour, and 1.04 bad releases on Tuesdays", () => {
   expect(only.availability_infrastructure).toBeUndefined();
 });
 
-test("intervals allow for a hidden fault that no history had by itself", () => {
+provedTest("intervals allow for a hidden fault that no history had by itself", () => {
   const text = `
 clusters: {c: {platform: plain, hosts: {host: {failures: {dead: {mtbf: 100y, tested: 1y, repair: 0s}}}}}}
 services: {spare: {needs: host, standby: true}}`;
