@@ -94,6 +94,7 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   const notes = [
     ...told.notes,
     ...why,
+    ...(matches === false ? ["The outages that the run stored are in its outages.arrow."] : []),
     ...(options.arrow ? [`The whole timeline is in ${options.arrow}.`] : []),
   ];
   if (options.json) {
