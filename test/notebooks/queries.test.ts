@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rowsIn, unpack } from "../compat/results/released.ts";
-import { quorate, REPOSITORY, writeScenario } from "../end-to-end/quorate.ts";
+import { quorate, REPOSITORY, twoOfThree, writeScenario } from "../end-to-end/quorate.ts";
 import { queryWithDuckDb } from "../results/duckdb.ts";
 import { hasProgram, hasPython, PYTHON } from "../tools.ts";
 
@@ -87,11 +87,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function checkPython(code: string): Promise<void> {
   if (code.includes("timeline.arrow")) {
-    writeScenario(join(folder, "small.yaml"));
+    writeScenario(join(folder, "small.yaml"), twoOfThree().replace("1000h", "300h"));
     // One replication of one year has the downtime per year of a run of that replication alone.
-    await command(
-      "run small.yaml --horizon 1y -n 1 --method plain -o one -q --no-report",
-    );
+    await command("run small.yaml --horizon 1y -n 1 --method plain -o one -q --no-report");
     await command("replay one -k 0 --arrow timeline.arrow -q");
     const rows: { part: string; duration_s: number }[] = python(code);
     expectDowntime(

@@ -1,5 +1,5 @@
 /** Writing a default explicitly never changes a result. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -15,6 +15,7 @@ import {
 } from "../../src/scenario/index.ts";
 import { mapValues, pathText, type RawMap } from "../../src/scenario/paths.ts";
 import { cases, provedTest } from "../cases.ts";
+import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
 import { simulate } from "../simulate.ts";
 import { type Default, defaultsIn, withDefaults } from "./defaults.ts";
 import { withAllCauses } from "./scenarios.ts";
@@ -73,22 +74,20 @@ test.each(["harvester-three-nodes.yaml", "game-day-rack-loss.yaml", "standby-pow
   },
 );
 
-provedTest(
-  "every bundled scenario has the same tables with its defaults written out, together and singly",
-  () => {
-    const tried = new Set<string>();
-    const found = readdirSync("scenarios")
-      .filter((file) => file.endsWith(".yaml"))
-      .flatMap(bundled)
-      .flatMap((resolved) => {
-        const defaults = defaultsIn(resolved);
-        const untried = defaults.filter((entry) => !tried.has(JSON.stringify(entry)));
-        for (const entry of untried) tried.add(JSON.stringify(entry));
-        return offenders(resolved, [defaults, ...singly(untried)]);
-      });
-    expect(found).toEqual([]);
-  },
-);
+/** Defaults that an earlier scenario has tried singly. */
+const tried = new Set<string>();
+/** Trying each default singly takes minutes, so CI's sample only writes them out together. */
+const IS_THOROUGH = cases(1) > 1;
+
+provedTest.each(CURRENT_SCENARIOS)("%s has the same tables with its defaults written out", (file) => {
+  const found = bundled(file).flatMap((resolved) => {
+    const defaults = defaultsIn(resolved);
+    const untried = IS_THOROUGH ? defaults.filter((entry) => !tried.has(JSON.stringify(entry))) : [];
+    for (const entry of untried) tried.add(JSON.stringify(entry));
+    return offenders(resolved, [defaults, ...singly(untried)]);
+  });
+  expect(found).toEqual([]);
+});
 
 test("a site of two arrays has the same tables with each of its defaults written out", () => {
   const resolved = parseScenario(

@@ -2,7 +2,7 @@
  * The results of the scenarios are stored to the last bit with the engine version that made them. Other tests check that they
  * are right; this one fails when they change and ENGINE_VERSION does not, even with UPDATE_ANSWERS=1.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runExperiment } from "../../src/experiment/run/run.ts";
@@ -10,6 +10,7 @@ import { runScenario } from "../../src/experiment/run/scenario.ts";
 import { ENGINE_VERSION } from "../../src/results/provenance.ts";
 import { compile, parseScenario, parseVariants, type Resolved } from "../../src/scenario/index.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
 import { answersText, type Digest, hashOf, parseAnswers, problemWith } from "./answers.ts";
 import { digestOf, digestOfFolder, withFailures } from "./history-digest.ts";
 
@@ -28,17 +29,13 @@ function expectStored(name: string, { written, files }: Resolved, digest: Digest
 }
 
 /** Every scenario in the current language and every variant of one, called `scenario-variant`. */
-const scenarios = readdirSync("scenarios")
-  .filter((file) => file.endsWith(".yaml"))
-  .flatMap((file) => {
-    const path = `scenarios/${file}`;
-    const text = readFileSync(path, "utf8");
-    if (/^name:/m.test(text)) return [];
-    return parseVariants(text, path).map((resolved) => {
-      const { variant } = resolved;
-      return [`${file.replace(".yaml", "")}${variant === undefined ? "" : `-${variant}`}`, resolved] as const;
-    });
+const scenarios = CURRENT_SCENARIOS.flatMap((file) => {
+  const path = `scenarios/${file}`;
+  return parseVariants(readFileSync(path, "utf8"), path).map((resolved) => {
+    const { variant } = resolved;
+    return [`${file.replace(".yaml", "")}${variant === undefined ? "" : `-${variant}`}`, resolved] as const;
   });
+});
 
 describe("plain Monte Carlo gives the stored answers", () => {
   it.each(scenarios)("%s", (name, resolved) => {
