@@ -20,13 +20,14 @@ const TURNS = {
   "going-on": 1,
   importance: 1,
   importing: 1,
-  intervals: 1,
-  memory: 1,
   "package-long": 4,
   "plain-and-branches": 1,
   sweeping: 1,
   tutorial: 1,
 };
+
+/** No sample has these files, because one of their tests alone could take CI past 20 minutes. */
+export const TOO_LONG: readonly string[] = ["test/prove/intervals.test.ts", "test/prove/memory.test.ts"];
 
 /** The long file of each turn in a round. */
 export const LONG: readonly string[] = Object.entries(TURNS).flatMap(([name, turns]) =>

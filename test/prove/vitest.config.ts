@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import tests from "../../vitest.config.ts";
-import { LONG, longFileOf, sampleOf } from "./rotation.ts";
+import { LONG, longFileOf, sampleOf, TOO_LONG } from "./rotation.ts";
 
 const FOLDERS = [
   "prove",
@@ -82,7 +82,9 @@ function projects() {
     `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
   );
   const include = [...filesIn(["prove", "notebooks"]), ...filesWithProvedTests()];
-  return [project("sample", 1, include, [SPEED, FRAMES, ...LONG.filter((file) => file !== long)])];
+  return [
+    project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...LONG.filter((file) => file !== long)]),
+  ];
 }
 
 export default defineConfig({
