@@ -1,8 +1,8 @@
 /** Numbers as people read them: as many digits as their interval supports, with a unit. */
-import type { Interval } from "../statistics/interval.ts";
+import type { Estimate, Formatted } from "./estimate.ts";
+import { rough, roughly, TIME } from "./rough.ts";
 
-/** As much of an interval as is told of it; a bound or an estimate that does not exist is no finite number. */
-export type Estimate = Pick<Interval, "estimate" | "lower" | "upper">;
+export type { Estimate, Formatted };
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -48,12 +48,6 @@ function twoUnits(
   const rest = Math.round((rounded - whole * large) / small);
   const text = `${formatCount(whole)} ${largeName}`;
   return rest === 0 ? text : `${text} ${rest} ${smallName}`;
-}
-
-/** An estimate and its interval as text; `interval` is empty when there is none. */
-export interface Formatted {
-  readonly estimate: string;
-  readonly interval: string;
 }
 
 /** `99.987 %` and `99.985 … 99.989 %`. Nothing observed is a bound, `above 99.97 %`, and never 100 %. */
@@ -126,16 +120,19 @@ export function formatNines({ estimate, lower, upper }: Estimate): Formatted {
   return { estimate: text(estimate), interval: range(lower, upper, text) };
 }
 
-/** A duration, s, with its interval. */
-export function formatDurationInterval({ estimate, lower, upper }: Estimate): Formatted {
-  if (estimate === 0 && lower === 0) return noneSeen(upper, formatDuration);
-  const text = Number.isFinite(estimate) ? formatDuration(estimate) : "past horizon";
-  return { estimate: text, interval: range(lower, upper, formatDuration) };
+/** Formats a duration in seconds with its interval, in one unit and with the digits that the interval supports. */
+export function formatDurationInterval(duration: Estimate): Formatted {
+  const { estimate, lower, upper } = duration;
+  const time = (seconds: number): string => rough(seconds, TIME);
+  if (estimate === 0 && lower === 0) return noneSeen(upper, time);
+  if ([estimate, lower, upper].every(Number.isFinite)) return roughly(duration, TIME);
+  const text = Number.isFinite(estimate) ? time(estimate) : "beyond the horizon";
+  return { estimate: text, interval: range(lower, upper, time) };
 }
 
-/** A duration more or less, s, with its interval: `+12 min`, `−41 min`. */
+/** Formats a difference of durations in seconds, with signs: `−41 min` and `−70 … +12`. */
 export function formatDurationChange(change: Estimate): Formatted {
-  return formatChange(change, formatDuration);
+  return roughly(change, TIME, "+");
 }
 
 /** A number more or less with its interval. */

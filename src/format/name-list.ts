@@ -1,4 +1,4 @@
-/** Many names in few words: those that differ in their number only share the rest of it. */
+/** Lists many names briefly, with consecutively numbered names as ranges. */
 
 interface Numbered {
   readonly stem: string;
@@ -6,7 +6,7 @@ interface Numbered {
   readonly digits: string;
 }
 
-/** `prod/host-11 … -15, -18, vcenter-1 and 12 others`: at most `most` items, a range being one. */
+/** Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. A range counts as one of `most` items. */
 export function nameList(names: readonly string[], most: number): string {
   const stems = new Map<string, string[]>();
   for (const { stem, digits } of [...new Set(names)].map(split)) {
@@ -14,7 +14,7 @@ export function nameList(names: readonly string[], most: number): string {
   }
   let cluster: string | undefined;
   const items = [...stems].flatMap(([stem, numbers]) => {
-    // The cluster is said once for all that follow of it.
+    // Consecutive names of one cluster state it only once.
     const end = stem.indexOf("/") + 1;
     const isSaid = end > 0 && stem.slice(0, end) === cluster;
     cluster = stem.slice(0, end);
@@ -26,7 +26,7 @@ export function nameList(names: readonly string[], most: number): string {
   return others === 0 ? text : `${text} and ${others} others`;
 }
 
-/** Ranges of three or more, and single numbers; the first has the stem, the others what follows its last hyphen. */
+/** Returns ranges of three or more numbers, and single names. Only the first name keeps its cluster prefix. */
 function itemsOf(stem: string, digits: readonly string[]): { text: string; count: number }[] {
   const sorted = [...digits].sort((a, b) => Number(a) - Number(b) || a.length - b.length);
   const runs: string[][] = [];
@@ -36,12 +36,12 @@ function itemsOf(stem: string, digits: readonly string[]): { text: string; count
     if (isNext) run.push(number);
     else runs.push([number]);
   }
-  const hyphen = stem.endsWith("-") ? "-" : "";
+  const local = stem.slice(stem.indexOf("/") + 1);
   return runs
     .flatMap((run) => (run.length < 3 ? run.map((number) => [number]) : [run]))
     .map((run, i) => {
-      const first = `${i === 0 ? stem : hyphen}${run[0]}`;
-      return { text: run.length === 1 ? first : `${first} … ${hyphen}${run.at(-1)}`, count: run.length };
+      const first = `${i === 0 ? stem : local}${run[0]}`;
+      return { text: run.length === 1 ? first : `${first} to ${local}${run.at(-1)}`, count: run.length };
     });
 }
 

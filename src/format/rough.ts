@@ -1,6 +1,6 @@
-/** Numbers as they are quoted in a meeting: one unit, two digits; a third where an interval would else be none. */
+/** Formats quantities in a single unit, with no more digits than their interval supports. */
 import { DAY, HOUR } from "../text/units.ts";
-import type { Estimate, Formatted } from "./format.ts";
+import type { Estimate, Formatted } from "./estimate.ts";
 
 /** A number of at least 0 in its unit, with what is written after it. */
 export type Scale = (value: number) => readonly [number: number, unit: string];
@@ -30,15 +30,40 @@ export function rough(value: number, scale: Scale, digits = 2): string {
   return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
-/** `4.1 h` and `3.9 … 4.2`; ends in another unit have theirs. No interval unless it has both. */
-export function roughly({ estimate, lower, upper }: Estimate, scale: Scale): Formatted {
-  if (!Number.isFinite(upper - lower)) return { estimate: rough(estimate, scale), interval: "" };
-  const digits = rough(lower, scale) === rough(upper, scale) ? 3 : 2;
-  const [middle, low, high] = [estimate, lower, upper].map((value) => rough(value, scale, digits));
+/**
+ * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds carry units only if these differ
+ * from the estimate's. The interval is empty unless both bounds exist. `plus` precedes positive values.
+ */
+export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus = ""): Formatted {
+  const halfWidth = (upper - lower) / 2;
+  const sign = (value: number): string => (value > 0 ? plus : "");
+  if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
+    return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
+  const [middle, low, high] = [estimate, lower, upper].map(
+    (value) => sign(value) + supported(value, halfWidth, scale),
+  );
   const [, unit] = scale(Math.abs(estimate));
-  const isAlike = [lower, upper].every((end) => end === 0 || scale(Math.abs(end))[1] === unit);
-  const ends = isAlike ? [low, high].map((end) => end.split(" ")[0]) : [low, high];
+  const hasOneUnit = [lower, upper].every((end) => end === 0 || scale(Math.abs(end))[1] === unit);
+  const ends = hasOneUnit ? [low, high].map((end) => end.split(" ")[0]) : [low, high];
   return { estimate: middle, interval: low === high ? "" : ends.join(" … ") };
+}
+
+/**
+ * Rounds a value to the leading digit of the interval's half-width, to at most three significant digits. If
+ * that leaves a single digit, a second one is kept while the half-width is less than 3 units of the first.
+ */
+function supported(value: number, halfWidth: number, scale: Scale): string {
+  const [number, unit] = scale(Math.abs(value));
+  if (number === 0) return `0${unit}`;
+  const error = (halfWidth * number) / Math.abs(value);
+  const first = Math.floor(Math.log10(number));
+  const least = error < 3 * 10 ** first ? 2 : 1;
+  const digits = Math.min(3, Math.max(least, first - Math.floor(Math.log10(error)) + 1));
+  const text = number.toLocaleString("en-US", {
+    minimumSignificantDigits: digits,
+    maximumSignificantDigits: digits,
+  });
+  return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
 /** `3 to 40 min`, `50 s to 4 min` */
@@ -48,10 +73,12 @@ export function fromTo({ lower, upper }: Estimate, scale: Scale): string {
   return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? low.split(" ")[0] : low} to ${high}`;
 }
 
-/** `64 %`, `0.3 %`; never none or all. */
-export function roughChance(chance: number): string {
+/** Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. A wide interval of `width` leaves one digit. */
+export function roughChance(chance: number, width = 0): string {
   if (chance < 0.0001) return "< 0.01 %";
-  return chance > 0.99 ? "> 99 %" : `${rough(100 * chance, PLAIN, chance < 0.01 ? 1 : 2)} %`;
+  if (chance > 0.99) return "> 99 %";
+  const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
+  return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;
 }
 
 /** `4.1 h (3.9 … 4.2)` */

@@ -139,7 +139,7 @@ test("none seen is a bound", () => {
   expect(formatNumber(interval(0, 0, 0.0599))).toEqual({ estimate: "none seen", interval: "below 0.060" });
   expect(formatDurationInterval(interval(0, 0, HOUR))).toEqual({
     estimate: "none seen",
-    interval: "below 1 h",
+    interval: "below 60 min",
   });
   expect(formatNines(interval(Infinity, 1.24, Infinity))).toEqual({
     estimate: "no outage seen",
@@ -148,9 +148,9 @@ test("none seen is a bound", () => {
 });
 
 test("an open interval says which side is open", () => {
-  expect(formatDurationInterval(interval(HOUR, 60, Infinity)).interval).toBe("1 min or more");
+  expect(formatDurationInterval(interval(HOUR, 60, Infinity)).interval).toBe("60 s or more");
   expect(formatDurationInterval(interval(HOUR, 0, Infinity)).interval).toBe("");
-  expect(formatDurationInterval(interval(Infinity, HOUR, Infinity)).estimate).toBe("past horizon");
+  expect(formatDurationInterval(interval(Infinity, HOUR, Infinity)).estimate).toBe("beyond the horizon");
 });
 
 test.each([
@@ -187,8 +187,8 @@ test("money with an interval is in one unit, with the digits the interval suppor
 describe("a change", () => {
   test("has its sign, and the digits of its interval", () => {
     expect(formatDurationChange(interval(-41 * MINUTE, -70 * MINUTE, 12 * MINUTE))).toEqual({
-      estimate: "−41 min",
-      interval: "−1 h 10 min … +12 min",
+      estimate: "−40 min",
+      interval: "−70 … +10",
     });
     expect(formatNumberChange(interval(-0.873, -1.02, -0.78))).toEqual({
       estimate: "−0.9",

@@ -11,10 +11,14 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** Text for content and for attributes in quotes; line breaks become spaces, what XML cannot hold a replacement sign. */
+/** Replaces each character that XML cannot hold with the replacement character. */
+export function legal(text: string): string {
+  return text.replace(NOT_XML, "\uFFFD");
+}
+
+/** Escapes text for an element's content or a quoted attribute. Line breaks become spaces. */
 export function escaped(text: string): string {
-  return text
-    .replace(NOT_XML, "\uFFFD")
+  return legal(text)
     .replace(/[\t\n\r]+/g, " ")
     .replace(/[&<>"']/g, (character) => ENTITIES[character]);
 }

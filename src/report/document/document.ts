@@ -1,0 +1,206 @@
+/**
+ * The document model. A view describes its output as a `Document`, and one of three renderers prints it:
+ * terminal.ts, markdown.ts or html.tsx. Every string in a document is plain text, which the renderers escape.
+ */
+import type { Formatted } from "../../format/format.ts";
+
+export interface Document {
+  readonly title: string;
+  readonly blocks: Blocks;
+}
+
+/** Blocks in reading order. Lists may be nested, and `false` and `undefined` are skipped. */
+export type Blocks = Block | false | undefined | readonly Blocks[];
+
+export type Block = Section | Text | List | Table | Figure | Code;
+
+/** Whether a statement is good news, bad news, a warning or a secondary remark. */
+export type Tone = "good" | "bad" | "warn" | "quiet";
+
+export interface Section {
+  readonly kind: "section";
+  readonly title: string;
+  readonly blocks: Blocks;
+  /** The anchor of the section in HTML. Top-level sections with an id appear in the navigation. */
+  readonly id?: string;
+  /** A shorter title for the navigation. */
+  readonly label?: string;
+  /** One line after the title, which stays visible while the section is folded. */
+  readonly summary?: string;
+  /** In HTML, the section opens on demand. With `screen` it is always printed; with `always`, only when open. */
+  readonly fold?: "screen" | "always";
+}
+
+/** Statements that each start on a new line. Those with the tone `bad` or `warn` are marked as warnings. */
+export interface Text {
+  readonly kind: "text";
+  readonly lines: readonly Line[];
+}
+
+export interface Line {
+  readonly text: string;
+  readonly tone?: Tone;
+}
+
+export interface List {
+  readonly kind: "list";
+  readonly items: readonly string[];
+}
+
+export interface Table {
+  readonly kind: "table";
+  /** Screen readers always announce the caption. It is visible only with `hasTitle`. */
+  readonly caption: string;
+  readonly columns: readonly Column[];
+  /** The first cell of each row is its heading. */
+  readonly groups: readonly RowGroup[];
+  readonly hasTitle?: boolean;
+  /** On a narrow HTML page, each row becomes a card instead of scrolling sideways. */
+  readonly isStacked?: boolean;
+}
+
+export interface Column {
+  readonly title: string;
+  /** A heading above this column and its neighbours with the same `span`. */
+  readonly span?: string;
+  /** HTML aligns numeric columns to the right. */
+  readonly isNumeric?: boolean;
+  /** The terminal drops an optional column if the table would not fit otherwise. */
+  readonly isOptional?: boolean;
+}
+
+export interface RowGroup<Row = readonly Cell[]> {
+  /** A heading above the rows; empty for none. */
+  readonly title: string;
+  readonly rows: readonly Row[];
+}
+
+/** A value, and in `interval` its confidence interval or another short qualifier. */
+export interface Cell extends Formatted {
+  readonly tone?: Tone;
+  /** The length of a bar beside the value, from 0 to 1. */
+  readonly bar?: number;
+}
+
+/** A drawing. The terminal and Markdown show only its `data`; HTML folds the data below the drawing. */
+export interface Figure {
+  readonly kind: "figure";
+  readonly title: string;
+  /** Returns markup in which all text is already escaped, or undefined if there is nothing to draw. */
+  readonly draw: () => string | undefined;
+  readonly data?: Blocks;
+}
+
+/** Text whose spacing matters, such as a command or a YAML file. The terminal never wraps it. */
+export interface Code {
+  readonly kind: "code";
+  readonly text: string;
+}
+
+/** Flattens nested blocks and drops the absent ones. */
+export function flatten(blocks: Blocks): Block[] {
+  if (blocks === undefined || blocks === false) return [];
+  return "kind" in blocks ? [blocks] : blocks.flatMap(flatten);
+}
+
+/** Returns undefined if the section would be empty. */
+export function section(heading: Omit<Section, "kind" | "blocks">, ...blocks: Blocks[]): Section | undefined {
+  return flatten(blocks).length === 0 ? undefined : { kind: "section", ...heading, blocks };
+}
+
+/** Returns undefined if no line is given. */
+export function text(...lines: (Line | string | false | undefined)[]): Text | undefined {
+  const present = lines.flatMap((line) => (typeof line === "string" ? { text: line } : line || []));
+  return present.length === 0 ? undefined : { kind: "text", lines: present };
+}
+
+export function quiet(text: string): Line {
+  return { text, tone: "quiet" };
+}
+
+export function warn(text: string): Line {
+  return { text, tone: "warn" };
+}
+
+/** Returns undefined if there is no item. */
+export function list(items: readonly string[]): List | undefined {
+  return items.length === 0 ? undefined : { kind: "list", items };
+}
+
+export function code(text: string): Code {
+  return { kind: "code", text };
+}
+
+export function figure(title: string, draw: Figure["draw"], data?: Blocks): Figure {
+  return { kind: "figure", title, draw, data };
+}
+
+/** A column, given by its title alone or in full, and the function that returns its cell for an item. */
+export type ColumnOf<Item> = readonly [
+  column: Column | string,
+  cellOf: (item: Item) => Cell | string | false | undefined,
+];
+
+type TableOptions = Pick<Table, "hasTitle" | "isStacked">;
+
+/** A numeric column, optionally under a heading that it shares with its neighbours. */
+export function numeric(title: string, span?: string): Column {
+  return { title, span, isNumeric: true };
+}
+
+/** A table with one row per item. Empty columns are dropped; returns undefined if only the first is left. */
+export function table<Item>(
+  caption: string,
+  items: readonly Item[],
+  columns: readonly ColumnOf<Item>[],
+  options: TableOptions = {},
+): Table | undefined {
+  return groupedTable(caption, [{ title: "", rows: items }], columns, options);
+}
+
+/** Like `table`, with the rows under group headings. Empty groups are dropped. */
+export function groupedTable<Item>(
+  caption: string,
+  groups: readonly RowGroup<Item>[],
+  columns: readonly ColumnOf<Item>[],
+  options: TableOptions = {},
+): Table | undefined {
+  const filled = groups
+    .filter(({ rows }) => rows.length > 0)
+    .map(({ title, rows }) => ({
+      title,
+      rows: rows.map((item) => columns.map(([, cellOf]) => toCell(cellOf(item)))),
+    }));
+  const isUsed = (_: unknown, i: number): boolean =>
+    i === 0 || filled.some(({ rows }) => rows.some((row) => row[i].estimate !== ""));
+  const used = columns.map(([head]) => (typeof head === "string" ? { title: head } : head)).filter(isUsed);
+  if (used.length < 2) return undefined;
+  const kept = filled.map(({ title, rows }) => ({ title, rows: rows.map((row) => row.filter(isUsed)) }));
+  return { kind: "table", caption, columns: used, groups: kept, ...options };
+}
+
+function toCell(value: Cell | string | false | undefined): Cell {
+  return typeof value === "object" ? value : { estimate: value || "", interval: "" };
+}
+
+/** Runs of neighbouring columns with the same `span`, as column indexes. A column without one stands alone. */
+export function spansOf(columns: readonly Column[]): number[][] {
+  const spans: number[][] = [];
+  for (const [i, { span }] of columns.entries()) {
+    if (span !== undefined && span === columns[i - 1]?.span) spans[spans.length - 1].push(i);
+    else spans.push([i]);
+  }
+  return spans;
+}
+
+/** The title of a column for places that cannot show its span above it. */
+export function fullTitle({ title, span }: Column): string {
+  return span === undefined ? title : `${span}: ${title}`;
+}
+
+/** Joins numbers to their units, and the bounds of an interval to each other, with no-break spaces. */
+export function unbroken(text: string): string {
+  return text
+    .replace(/(\d) (?=(?:%|ms|s|min|h|d|y|[kM]?[A-Z]{3})(?![\w-]))/g, "$1\u00a0")
+    .replaceAll(" … ", "\u00a0…\u00a0");
+}

@@ -1,0 +1,90 @@
+/** Renders a table of the document model as HTML. The table scrolls sideways where it does not fit. */
+import type { VNode } from "preact";
+import { type Cell, type Column, fullTitle, spansOf, type Table, unbroken } from "./document.ts";
+
+export function TableView({ table }: { readonly table: Table }): VNode {
+  const { caption, columns, groups, hasTitle, isStacked } = table;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
+    <div class="scroll" role="group" aria-label={caption} tabindex={0}>
+      <table class={isStacked ? "stacked" : undefined}>
+        <caption class={hasTitle ? undefined : "unseen"}>{caption}</caption>
+        <Headings columns={columns} />
+        {groups.map(({ title, rows }) => (
+          <tbody key={title}>
+            {title !== "" && (
+              <tr class="group">
+                <th scope="rowgroup" colspan={columns.length}>
+                  {title}
+                </th>
+              </tr>
+            )}
+            {rows.map((row, i) => (
+              <tr key={i}>{row.map((cell, j) => cellView(cell, columns[j], j === 0, isStacked))}</tr>
+            ))}
+          </tbody>
+        ))}
+      </table>
+    </div>
+  );
+}
+
+function Headings({ columns }: { readonly columns: readonly Column[] }): VNode {
+  const heading = ({ title, isNumeric }: Column): VNode =>
+    title === "" ? (
+      <td />
+    ) : (
+      <th scope="col" class={isNumeric ? "n" : undefined}>
+        {unbroken(title)}
+      </th>
+    );
+  const spanHeading = (span: readonly number[]): VNode => {
+    const title = columns[span[0]].span;
+    return title === undefined ? (
+      <td />
+    ) : (
+      <th scope="col" colspan={span.length}>
+        {unbroken(title)}
+      </th>
+    );
+  };
+  return (
+    <thead>
+      {columns.some(({ span }) => span !== undefined) && (
+        <tr class="spans">{spansOf(columns).map(spanHeading)}</tr>
+      )}
+      <tr>{columns.map(heading)}</tr>
+    </thead>
+  );
+}
+
+/** A cell of a stacked table repeats its column's title, which screen readers already get from the table. */
+function cellView(cell: Cell, column: Column, isFirst: boolean, isStacked = false): VNode {
+  const { estimate, interval, tone, bar } = cell;
+  if (estimate === "") return <td />;
+  const content = (
+    <>
+      <span class={tone}>{unbroken(estimate)}</span>
+      {bar !== undefined && (
+        <span class={`meter ${tone ?? ""}`} style={`--fill:${Math.round(100 * Math.min(1, bar))}%`} />
+      )}
+      {interval !== "" && [
+        " ",
+        <span key="interval" class="interval">
+          {unbroken(interval)}
+        </span>,
+      ]}
+    </>
+  );
+  if (isFirst) return <th scope="row">{content}</th>;
+  return (
+    <td class={column.isNumeric ? "n" : undefined}>
+      {isStacked && (
+        <span class="head" aria-hidden="true">
+          {fullTitle(column)}
+        </span>
+      )}
+      {content}
+    </td>
+  );
+}

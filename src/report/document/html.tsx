@@ -1,0 +1,157 @@
+/** Renders a document as one HTML page that has no script and loads nothing. */
+import type { ComponentChildren, VNode } from "preact";
+import { renderToString } from "preact-render-to-string";
+import { version } from "../../version.ts";
+import { built } from "../built.ts";
+import { THEME } from "../charts/theme.ts";
+import { legal } from "../svg/xml.ts";
+import {
+  type Block,
+  type Blocks,
+  type Document,
+  type Figure,
+  flatten,
+  type Section,
+  unbroken,
+} from "./document.ts";
+import { TableView } from "./html-table.tsx";
+
+/** The policy blocks every script and every request, whatever a scenario's names contain. */
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+
+/** `kind` is the line above the title, which says what the page is. */
+export function renderHtml({ title, blocks }: Document, kind: string): string {
+  const body = (
+    <body>
+      <a class="skip" href="#main">
+        Skip to the results
+      </a>
+      <header>
+        <p class="kind">{kind}</p>
+        <h1>{title}</h1>
+      </header>
+      <Navigation blocks={blocks} />
+      <main id="main">
+        <BlockViews blocks={blocks} level={2} />
+      </main>
+    </body>
+  );
+  return legal(`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="quorate ${version()}">
+${renderToString(<title>{title}</title>)}
+<style>
+${THEME}
+${built("report.css")}
+</style>
+</head>
+${renderToString(body)}
+</html>
+`);
+}
+
+/** A link to a folded section points at its content, because browsers open a `details` element to show that. */
+function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
+  const sections = flatten(blocks).filter((block) => block.kind === "section");
+  const links = sections.flatMap(({ id, label, title, fold }) =>
+    id === undefined ? [] : { href: fold ? `#${id}-content` : `#${id}`, text: label ?? title },
+  );
+  return (
+    <nav aria-label="Contents">
+      <ul>
+        {links.map(({ href, text }) => (
+          <li key={href}>
+            <a href={href}>{text}</a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
+/** `level` is that of the next heading: 2 at the top of the page. */
+function BlockViews({ blocks, level }: { readonly blocks: Blocks; readonly level: number }): VNode {
+  return <>{flatten(blocks).map((block) => blockView(block, level))}</>;
+}
+
+function blockView(block: Block, level: number): ComponentChildren {
+  switch (block.kind) {
+    case "section":
+      return <SectionView section={block} level={level} />;
+    case "text":
+      return block.lines.map(({ text, tone }) => (
+        <p key={text} data-tone={tone}>
+          {unbroken(text)}
+        </p>
+      ));
+    case "list":
+      return (
+        <ul>
+          {block.items.map((item) => (
+            <li key={item}>{unbroken(item)}</li>
+          ))}
+        </ul>
+      );
+    case "table":
+      return <TableView table={block} />;
+    case "figure":
+      return <FigureView figure={block} level={level} />;
+    default:
+      return (
+        <pre>
+          <code>{block.text}</code>
+        </pre>
+      );
+  }
+}
+
+/** Only top-level sections are landmarks, since the variants of a comparison repeat the titles below that. */
+function SectionView({ section, level }: { readonly section: Section; readonly level: number }): VNode {
+  const { id, title, summary, fold, blocks } = section;
+  const Heading = `h${Math.min(level, 6)}` as "h2";
+  const heading = [
+    <Heading key="title" id={id}>
+      {unbroken(title)}
+    </Heading>,
+    summary !== undefined && (
+      <span key="summary" class="gist">
+        {unbroken(summary)}
+      </span>
+    ),
+  ];
+  const content = <BlockViews blocks={blocks} level={level + 1} />;
+  return (
+    <section aria-labelledby={level === 2 ? id : undefined}>
+      {fold === undefined ? (
+        [heading, content]
+      ) : (
+        <details class={fold === "screen" ? "printed" : undefined}>
+          <summary>{heading}</summary>
+          <div id={id && `${id}-content`}>{content}</div>
+        </details>
+      )}
+    </section>
+  );
+}
+
+function FigureView({ figure, level }: { readonly figure: Figure; readonly level: number }): VNode {
+  const markup = figure.draw();
+  const data = <BlockViews blocks={figure.data} level={level} />;
+  if (markup === undefined) return data;
+  return (
+    <figure>
+      <figcaption>{figure.title}</figcaption>
+      <div dangerouslySetInnerHTML={{ __html: markup }} />
+      {flatten(figure.data).length > 0 && (
+        <details>
+          <summary>Show as a table</summary>
+          {data}
+        </details>
+      )}
+    </figure>
+  );
+}

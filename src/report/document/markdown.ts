@@ -1,0 +1,66 @@
+/** Renders a document as the Markdown of GitHub and GitLab. */
+import { inBrackets } from "../../format/rough.ts";
+import { type Blocks, type Document, flatten, fullTitle, type Table, type Tone } from "./document.ts";
+
+const SIGNS: Readonly<Record<Tone, string>> = { good: "✅ ", bad: "❌ ", warn: "⚠️ ", quiet: "" };
+
+/** The title is a level-3 heading, because the document usually ends up in a pull request comment. */
+export function renderMarkdown({ title, blocks }: Document): string {
+  return `${[heading(title, 3), ...paragraphs(blocks, 4)].join("\n\n")}\n`;
+}
+
+function paragraphs(blocks: Blocks, level: number): string[] {
+  return flatten(blocks).flatMap((block): string | string[] => {
+    switch (block.kind) {
+      case "section":
+        return [
+          heading(block.title, level),
+          ...(block.summary === undefined ? [] : [escaped(block.summary)]),
+          ...paragraphs(block.blocks, level + 1),
+        ];
+      case "text":
+        return block.lines.map(({ text, tone }) => `- ${signed(text, tone)}`).join("\n");
+      case "list":
+        return block.items.map((item) => `- ${escaped(item)}`).join("\n");
+      case "table":
+        return [...(block.hasTitle ? [`**${escaped(block.caption)}**`] : []), tableText(block)];
+      case "figure":
+        return paragraphs(block.data, level);
+      default:
+        return fenced(block.text);
+    }
+  });
+}
+
+function heading(title: string, level: number): string {
+  return `${"#".repeat(Math.min(level, 6))} ${escaped(title)}`;
+}
+
+function tableText({ columns, groups }: Table): string {
+  const rows = groups.flatMap(({ title, rows }) => [
+    ...(title === "" ? [] : [columns.map((_, i) => (i === 0 ? `**${escaped(title)}**` : ""))]),
+    ...rows.map((row) => row.map((cell) => signed(inBrackets(cell), cell.tone))),
+  ]);
+  return [columns.map((column) => escaped(fullTitle(column))), columns.map(() => "---"), ...rows]
+    .map((row) => `| ${row.join(" | ")} |`)
+    .join("\n");
+}
+
+/** The fence is longer than any run of backticks in the text, so the text cannot close it. */
+function fenced(text: string): string {
+  const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
+  const fence = "`".repeat(longest + 1);
+  return `${fence}\n${text}\n${fence}`;
+}
+
+function signed(text: string, tone: Tone | undefined): string {
+  return `${tone === undefined ? "" : SIGNS[tone]}${escaped(text)}`;
+}
+
+/** Names come from the author of the pull request, so they must not create markup or mention anyone. */
+function escaped(text: string): string {
+  return text
+    .replace(/[\\`*_[\]<>|~&#$]/g, "\\$&")
+    .replaceAll("@", "@\u200b")
+    .replace(/[\r\n]+/g, " ");
+}

@@ -1,0 +1,191 @@
+/**
+ * Lays out a table for a terminal. If the table is too wide, these steps apply in order until it fits: wrap the
+ * headings, drop the bars and the optional columns, wrap the cells, continue the remaining columns in a second
+ * table, and break words. No digit is ever cut off.
+ */
+import { inBrackets } from "../../format/rough.ts";
+import type { Appearance, Colors } from "../terminal/appearance.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { type Cell, type Column, spansOf, type Table, type Tone, unbroken } from "./document.ts";
+
+/** Widths in characters: between columns, of a full bar, and the least to which prose is wrapped. */
+const GAP = 2;
+const BAR_WIDTH = 7;
+const PROSE_WIDTH_MIN = 16;
+
+/** A column with its cells, and the widths that it needs at each stage of narrowing. */
+interface Measured extends Column {
+  readonly cells: readonly Cell[];
+  readonly widths: Readonly<Record<Stage, number>>;
+}
+
+const STAGES = ["natural", "wrappedHeadings", "wrappedCells", "brokenWords"] as const;
+type Stage = (typeof STAGES)[number];
+
+export function painter(tone: Tone | undefined, colors: Colors): (text: string) => string {
+  const byTone = { good: colors.green, bad: colors.red, warn: colors.yellow, quiet: colors.dim };
+  return tone === undefined ? (text) => text : byTone[tone];
+}
+
+export function tableLines(table: Table, style: Appearance): string[] {
+  const all = measuredColumns(table);
+  const isFitting = total(all, "wrappedHeadings") <= style.width;
+  const columns = isFitting ? all : all.filter(({ isOptional }) => !isOptional);
+  return split(columns, style.width).flatMap((part, i) => [
+    ...(i === 0 ? [] : [""]),
+    ...partLines(part, table, style),
+  ]);
+}
+
+/** Bars become an optional column after their values. The rows of a titled group are indented. */
+function measuredColumns({ columns, groups }: Table): Measured[] {
+  const indent = groups.some(({ title }) => title !== "") ? GAP : 0;
+  return columns.flatMap((column, i) => {
+    const cells = groups.flatMap(({ rows }) => rows.map((row) => row[i]));
+    const opensSpan = column.span !== columns[i - 1]?.span;
+    const values = measured(column, cells, i === 0 ? indent : 0, opensSpan ? column.span : "");
+    if (cells.every(({ bar }) => bar === undefined)) return values;
+    const bars = cells.map(({ bar = 0 }) => ({
+      estimate: "█".repeat(Math.round(BAR_WIDTH * Math.max(0, Math.min(1, bar)))),
+      interval: "",
+    }));
+    return [values, measured({ title: "", span: column.span, isOptional: true }, bars, 0)];
+  });
+}
+
+/** The column is at least as wide as each word of `span`. */
+function measured(column: Column, cells: readonly Cell[], indent: number, span = ""): Measured {
+  const longest = (texts: readonly string[]): number =>
+    texts.reduce((most, { length }) => Math.max(most, length), 1);
+  const words = (text: string): string[] => unbroken(text).split(" ");
+  const heading = longest([...column.title.split(/(?<=\.)/).flatMap(words), ...words(span)]);
+  const whole = longest(cells.map(inBrackets));
+  const pieces = longest(cells.flatMap(cellParts).flatMap(words));
+  const values = longest(cells.map(({ estimate }) => estimate));
+  const widths = {
+    natural: Math.max(column.title.length, heading, indent + whole),
+    wrappedHeadings: Math.max(heading, indent + whole),
+    wrappedCells: Math.max(heading, indent + pieces, indent + Math.min(values, PROSE_WIDTH_MIN)),
+    brokenWords: indent + 1,
+  };
+  return { ...column, cells, widths };
+}
+
+function cellParts({ estimate, interval }: Cell): string[] {
+  return interval === "" ? [estimate] : [estimate, `(${interval})`];
+}
+
+function total(columns: readonly Measured[], stage: Stage): number {
+  return widthOfAll(columns.map(({ widths }) => widths[stage]));
+}
+
+function widthOfAll(widths: readonly number[]): number {
+  return widths.reduce((sum, width) => sum + width + GAP, -GAP);
+}
+
+/** Splits the columns into tables that fit, each of which repeats the first column. */
+function split([first, ...others]: readonly Measured[], width: number): Measured[][] {
+  const parts = [[first]];
+  for (const column of others) {
+    const last = parts[parts.length - 1];
+    if (last.length === 1 || total([...last, column], "wrappedCells") <= width) last.push(column);
+    else parts.push([first, column]);
+  }
+  return parts;
+}
+
+/** At each stage, the column with the most to spare gives up one character at a time. */
+function fittedWidths(columns: readonly Measured[], width: number): number[] {
+  const widths = columns.map((column) => Math.min(column.widths.natural, width));
+  for (const span of spansOf(columns)) {
+    const missing = (columns[span[0]].span?.length ?? 0) - widthOfAll(span.map((i) => widths[i]));
+    widths[span[span.length - 1]] += Math.max(0, missing);
+  }
+  for (const stage of STAGES) {
+    while (widthOfAll(widths) > width) {
+      const spare = widths.map((current, i) => current - columns[i].widths[stage]);
+      if (Math.max(...spare) <= 0) break;
+      widths[spare.indexOf(Math.max(...spare))]--;
+    }
+  }
+  return widths;
+}
+
+function partLines(columns: readonly Measured[], { groups }: Table, { colors, width }: Appearance): string[] {
+  const widths = fittedWidths(columns, width);
+  let next = 0;
+  const body = groups.flatMap(({ title, rows }) => {
+    const indent = " ".repeat(title === "" ? 0 : GAP);
+    const rowWidths = widths.with(0, widths[0] - indent.length);
+    const lines = rows.flatMap(() => {
+      const cells = columns.map((column) => column.cells[next]);
+      next++;
+      const stacks = cells.map((cell, i) => cellLines(cell, rowWidths[i]));
+      return sideBySide(stacks, rowWidths, (text, i) => painter(cells[i].tone, colors)(text));
+    });
+    return [
+      ...(title === "" ? [] : wrap(title, width).map(colors.bold)),
+      ...lines.map((line) => indent + line),
+    ];
+  });
+  return [...headingLines(columns, widths).map(colors.dim), ...body];
+}
+
+/** An interval that does not fit beside its estimate goes below it. */
+function cellLines(cell: Cell, width: number): string[] {
+  const whole = inBrackets(cell);
+  if (whole.length <= width) return [whole];
+  return cellParts(cell).flatMap((part) => {
+    const isUnbreakable = unbroken(part)
+      .split(" ")
+      .every(({ length }) => length <= width);
+    return wrap(isUnbreakable ? unbroken(part) : part, width);
+  });
+}
+
+/** All headings end on the same line, and a span stands above the headings of its columns. */
+function headingLines(columns: readonly Measured[], widths: readonly number[]): string[] {
+  const fromBottom = (stacks: readonly string[][], stackWidths: readonly number[]): string[] =>
+    sideBySide(
+      stacks.map((lines) => lines.toReversed()),
+      stackWidths,
+    ).reverse();
+  const spans = spansOf(columns).map((span) => {
+    const inner = span.map((i) => widths[i]);
+    const title = columns[span[0]].span;
+    const titles = fromBottom(
+      span.map((i) => titleLines(columns[i].title, widths[i])),
+      inner,
+    );
+    const width = widthOfAll(inner);
+    return { width, lines: [...(title === undefined ? [] : titleLines(title, width)), ...titles] };
+  });
+  return fromBottom(
+    spans.map(({ lines }) => lines),
+    spans.map(({ width }) => width),
+  ).filter((line) => line !== "");
+}
+
+/** A heading may be a scenario path, which can be broken after its dots. */
+function titleLines(title: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const piece of unbroken(title).split(/(?<=\.)(?=\D)|(?= )/)) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + piece.length <= width) lines[lines.length - 1] += piece;
+    else lines.push(...wrap(piece.trim(), width));
+  }
+  return lines;
+}
+
+function sideBySide(
+  stacks: readonly (readonly string[])[],
+  widths: readonly number[],
+  paint: (text: string, column: number) => string = (text) => text,
+): string[] {
+  return Array.from({ length: Math.max(...stacks.map(({ length }) => length)) }, (_, line) =>
+    stacks
+      .map(({ [line]: text = "" }, i) => (text && paint(text, i)) + " ".repeat(widths[i] + GAP - text.length))
+      .join("")
+      .trimEnd(),
+  );
+}

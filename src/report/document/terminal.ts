@@ -1,0 +1,72 @@
+/** Renders a document as text that fits the width of a terminal. */
+import type { Appearance } from "../terminal/appearance.ts";
+import { wrap } from "../terminal/wrap.ts";
+import { type Block, type Blocks, type Document, flatten, type Line, unbroken } from "./document.ts";
+import { painter, tableLines } from "./terminal-table.ts";
+
+/** The indentation of a section's content and of a line's continuation. */
+const INDENT = "  ";
+
+export function renderTerminal({ title, blocks }: Document, style: Appearance): string {
+  return finished([...titleLines(title, style), ...blockLines(blocks, style)]);
+}
+
+/** Renders blocks without a title. Returns an empty string if there are none. */
+export function renderBlocks(blocks: Blocks, style: Appearance): string {
+  return finished(blockLines(blocks, style));
+}
+
+function finished(lines: readonly string[]): string {
+  return lines.map((line) => `${line.replaceAll("\u00a0", " ")}\n`).join("");
+}
+
+/** An empty line separates the blocks. */
+function blockLines(blocks: Blocks, style: Appearance): string[] {
+  return flatten(blocks)
+    .map((block) => linesOf(block, style))
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
+}
+
+function linesOf(block: Block, style: Appearance): string[] {
+  switch (block.kind) {
+    case "section": {
+      const content = blockLines(block.blocks, { ...style, width: style.width - INDENT.length });
+      const summary = block.summary === undefined ? [] : statementLines({ text: block.summary }, style);
+      return content.length === 0
+        ? []
+        : [...titleLines(block.title, style), ...summary, ...indented(content)];
+    }
+    case "text":
+      return block.lines.flatMap((line) => statementLines(line, style));
+    case "list":
+      return block.items.flatMap((item) => marked("-", item, style));
+    case "table":
+      return [...(block.hasTitle ? wrap(block.caption, style.width) : []), ...tableLines(block, style)];
+    case "figure":
+      return blockLines(block.data, style);
+    default:
+      return indented(block.text.split("\n"));
+  }
+}
+
+function titleLines(title: string, { colors, width }: Appearance): string[] {
+  return wrap(unbroken(title), width).map(colors.bold);
+}
+
+function statementLines({ text, tone }: Line, style: Appearance): string[] {
+  const paint = painter(tone, style.colors);
+  if (tone === "bad" || tone === "warn") return marked(paint("!"), text, style);
+  if (text.length <= style.width) return [paint(text)];
+  const [first, ...rest] = wrap(unbroken(text), style.width - INDENT.length).map(paint);
+  return [first, ...indented(rest)];
+}
+
+function marked(mark: string, text: string, { width }: Appearance): string[] {
+  const [first, ...rest] = wrap(unbroken(text), width - INDENT.length);
+  return [`${mark} ${first}`, ...indented(rest)];
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => (line === "" ? "" : `${INDENT}${line}`));
+}
