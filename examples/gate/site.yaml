@@ -1,4 +1,4 @@
-# The site of docs/gates.md: a voter in each rack, on the disks of its server.
+# The site of docs/guides/ci.md: a voter in each rack, on the disks of its server.
 title: The Kubernetes API of our site
 domains:
   rack: {count: 3, needs: switch}

@@ -57,7 +57,7 @@ export function register(program: Command): void {
 
 const HELP = `
 The exit code is 99 if the model does not explain the log; of a model that is
-right that is said for at most one log in twenty. More: docs/backtesting.md.`;
+right that is said for at most one log in twenty. More: docs/guides/calibrate.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
   const { backtest } = await import("../backtest/backtest.ts");

@@ -36,7 +36,7 @@ export function register(program: Command): void {
 const HELP = `
 Files of the same name are replaced. A new run into the folder removes what
 was exported from the old one. What readers make of the files, and how to open
-the Arrow tables themselves: docs/exporting.md.`;
+the Arrow tables themselves: docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
   const { tablesOfRun } = await import("../results/export/tables-of-run.ts");

@@ -56,8 +56,8 @@ export function register(program: Command): void {
 }
 
 const HELP = `
-Columns that are not named are found by usual names. What is read: docs/logs.md.
-What is computed: docs/fitting.md.`;
+Columns that are not named are found by usual names. What is read: docs/guides/calibrate.md.
+What is computed: docs/guides/calibrate.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
   const { analyse } = await import("../fit/analysis.ts");

@@ -31,7 +31,7 @@ Without --out the page goes to results/NAME.html and is opened, with $BROWSER
 if that is set. It holds the text of the scenario. The histories are those of
 quorate run and quorate replay. Unless told it opens with the worst history of
 a run; of a file with the first that has an outage, or with --at with the first.
-What can be done on it: docs/playing.md.`;
+What can be done on it: docs/guides/investigate.md.`;
 
 const FOLDER = "results";
 

@@ -20,7 +20,7 @@ export function register(program: Command): void {
 
 const HELP = `
 quorate run and quorate compare write the page themselves; this writes it anew.
-What is on it and how to read it: docs/report.md.`;
+What is on it and how to read it: docs/guides/report.md.`;
 
 async function report(folder: string, { out }: ReportArguments): Promise<void> {
   if (out !== undefined) checkOut(out);

@@ -32,7 +32,7 @@ const HELP = `
 What is finished is not simulated again, and the result is that of one run on
 one machine, byte for byte. A run of a different engine version is recomputed in
 full, and its results are replaced. The folder has the scenario as it was; no
-other file is read. Exit codes are those of run. On a cluster: docs/batch.md.`;
+other file is read. Exit codes are those of run. On a cluster: docs/guides/batch.md.`;
 
 async function resume(folder: string, given: AnswerArguments): Promise<void> {
   checkRunOptions(given);

@@ -59,7 +59,7 @@ export interface Analysis {
 
 /**
  * Failures from which families are compared. With 10 the test finds the exponential wrong for Weibull lifetimes of shape 0.7
- * in a third of all samples, and a Weibull for lognormal repairs in a tenth (docs/fitting.md); with fewer it is mostly chance.
+ * in a third of all samples, and a Weibull for lognormal repairs in a tenth (docs/guides/calibrate.md); with fewer it is mostly chance.
  */
 export const FAILURES_TO_TELL = 10;
 

@@ -76,24 +76,27 @@ test.each([
   });
 });
 
-provedTest("the jobs of docs/gates.md pass, and fail with a sentence when two voters share a rack", () => {
-  const page = readFileSync(`${REPOSITORY}/docs/gates.md`, "utf8");
-  const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
-    parse(text),
-  );
-  const site = readFileSync(`${REPOSITORY}/examples/gate/site.yaml`, "utf8");
-  const job = (text: string, command: string) => {
-    writeFileSync(inFolder("site.yaml"), text);
-    const script = command.replace("npx quorate run", `node "${PROGRAM}" run -w 1 -n 20 --no-report`);
-    const env = { ...process.env, GITHUB_STEP_SUMMARY: "summary.md" };
-    return spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd: inFolder(), env }).status;
-  };
-  expect(job(site, gitlab.availability.script.at(-1))).toBe(0);
-  expect(
-    job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
-  ).toBe(99);
-  const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
-  expect(said).toContain("- ⚠️ rack-1 holds 2 of 3 voters of etcd.");
-  for (const line of said)
-    expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
-});
+provedTest(
+  "the jobs of docs/guides/ci.md pass, and fail with a sentence when two voters share a rack",
+  () => {
+    const page = readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8");
+    const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
+      parse(text),
+    );
+    const site = readFileSync(`${REPOSITORY}/examples/gate/site.yaml`, "utf8");
+    const job = (text: string, command: string) => {
+      writeFileSync(inFolder("site.yaml"), text);
+      const script = command.replace("npx quorate run", `node "${PROGRAM}" run -w 1 -n 20 --no-report`);
+      const env = { ...process.env, GITHUB_STEP_SUMMARY: "summary.md" };
+      return spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd: inFolder(), env }).status;
+    };
+    expect(job(site, gitlab.availability.script.at(-1))).toBe(0);
+    expect(
+      job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
+    ).toBe(99);
+    const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
+    expect(said).toContain("- ⚠️ rack-1 holds 2 of 3 voters of etcd.");
+    for (const line of said)
+      expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
+  },
+);

@@ -297,8 +297,8 @@ describe("timeline.arrow", () => {
   });
 });
 
-test("docs/replaying.md shows what is printed", async () => {
-  const path = `${REPOSITORY}/docs/replaying.md`;
+test("docs/guides/investigate.md shows what is printed", async () => {
+  const path = `${REPOSITORY}/docs/guides/investigate.md`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];
   const { stdout } = await quorate(command.split(" "), REPOSITORY);

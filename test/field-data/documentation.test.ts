@@ -1,11 +1,11 @@
-/** docs/field-data.md has a section per data set with every value; UPDATE_DOCS=1 writes them anew. */
+/** docs/reference/field-data.md has a section per data set with every value; UPDATE_DOCS=1 writes them anew. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type Facts, isFact } from "../../src/field-data/fact.ts";
 import { FIELD_DATA, type FieldData } from "../../src/field-data/index.ts";
 import { shortText } from "../../src/scenario/language/type.ts";
 
-const FILE = "docs/field-data.md";
+const FILE = "docs/reference/field-data.md";
 const BEGIN = "<!-- The sections below are written by test/field-data/documentation.test.ts. -->\n";
 
 /** Rows of a table: the path of each fact, its value and where it is from. */

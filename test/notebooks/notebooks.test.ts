@@ -74,7 +74,7 @@ describe("the TypeScript notebook", () => {
     else expect(all, UPDATE).toEqual(shownIn(readNotebook(pathOf(IN_TYPESCRIPT))));
   });
 
-  it.each(FIGURES)("shows %s as docs/notebooks.md does", (cell) => {
+  it.each(FIGURES)("shows %s as docs/guides/analyze.md does", (cell) => {
     const [figure, ...others] = figuresOf(shown.get(cell) ?? []);
     const image = join(REPOSITORY, "docs", "images", `voters-${cell}.svg`);
     expect(others).toEqual([]);

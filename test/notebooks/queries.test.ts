@@ -97,7 +97,7 @@ async function checkPython(code: string): Promise<void> {
       "one",
     );
   } else if (code.includes("sweep.arrow")) {
-    const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(documentText("docs/sweeping.md")) ?? [];
+    const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(documentText("docs/guides/sweep.md")) ?? [];
     writeFileSync(join(folder, "edge-site.yaml"), scenario);
     const [, count] = /server: *\{?\s*count: (\d+)/.exec(scenario) ?? [];
     const size = "-n 60 --method plain -q";

@@ -1,6 +1,6 @@
 /**
  * vSphere, story by story, with the platform's own clocks; second by second, and for every priority and limit, in
- * test/timelines. Sources (see docs/platforms.md):
+ * test/timelines. Sources (see docs/reference/platforms.md):
  * - HA deep dive, restarting_virtual_machines.md: a secondary is dead at T18 with heartbeat datastores and at T15 without
  *   (vSAN), restarts of a lost primary begin at T35, an isolated host responds at T60;
  * - yellow-bricks.com/category/bcdr: 10 to 15 s of preparation;

@@ -61,7 +61,7 @@ function filledIn(raw: RawMap, above: Path): Default[] {
   });
 }
 
-/** Optional keys have no value in `raw`. Their defaults are those of docs/scenario.md and docs/model.md. */
+/** Optional keys have no value in `raw`. Their defaults are those of docs/reference/scenario.md and docs/methods/model.md. */
 function ofOptionalKeys({ raw, scenario }: Resolved): Default[] {
   const at = (path: Path, values: RawMap): Default[] =>
     Object.entries(values).map(([key, value]) => ({ path: [...path, key], value }));

@@ -6,8 +6,8 @@ import { A_YEAR, alarms, modelOf, plainSite } from "../backtest/logs.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { found } from "../found.ts";
 
-test("docs/backtesting.md shows what is printed", async () => {
-  const page = readFileSync(`${REPOSITORY}/docs/backtesting.md`, "utf8");
+test("docs/guides/calibrate.md shows what is printed", async () => {
+  const page = readFileSync(`${REPOSITORY}/docs/guides/calibrate.md`, "utf8");
   const [, command, shown] = /```\n\$ quorate (.*)\n([\s\S]*?)```/.exec(page) ?? [];
   expect((await quorate([...command.split(" "), "-q"], REPOSITORY)).stdout).toBe(shown);
 });

@@ -1,4 +1,4 @@
-/** What docs/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
+/** What docs/guides/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ import { hasProgram } from "../tools.ts";
 
 const inFolder = useTemporaryFolder();
 const REPLICATIONS = "240";
-const DOCUMENT = readFileSync(`${REPOSITORY}/docs/batch.md`, "utf8");
+const DOCUMENT = readFileSync(`${REPOSITORY}/docs/guides/batch.md`, "utf8");
 const blockOf = (language: string) =>
   DOCUMENT.split(`\`\`\`${language}\n`)[1].split("```")[0].replace("4000", REPLICATIONS);
 const PATH = `${process.env.PATH}:/usr/sbin`;

@@ -9,7 +9,7 @@ import { csv, workbook } from "../import/workbook.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
-const PAGE = `${REPOSITORY}/docs/importing.md`;
+const PAGE = `${REPOSITORY}/docs/guides/import.md`;
 const EXAMPLES = `${REPOSITORY}/examples/importing`;
 const BLOCK = /```(?:yaml\n([\s\S]*?)|console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
@@ -38,7 +38,7 @@ test.each([
   expect(megabytes).toBeLessThan(1000);
 });
 
-test("docs/importing.md shows what is printed and written", async () => {
+test("docs/guides/import.md shows what is printed and written", async () => {
   const isUpdated = process.env.UPDATE_ANSWERS !== undefined;
   if (isUpdated) writeExamples();
   cpSync(EXAMPLES, inFolder(), { recursive: true });

@@ -1,5 +1,5 @@
 /**
- * The commands of docs/sweeping.md print what it shows, but for the last lines, which tell how long it took. Where a block
+ * The commands of docs/guides/sweep.md print what it shows, but for the last lines, which tell how long it took. Where a block
  * begins with "...", it shows which parameters matter. UPDATE_ANSWERS=1 writes the blocks anew, also that of the Sobol
  * indices, which takes too long (25 s of CPU) to be run each time.
  */
@@ -9,7 +9,7 @@ import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
-const PATH = `${REPOSITORY}/docs/sweeping.md`;
+const PATH = `${REPOSITORY}/docs/guides/sweep.md`;
 const BLOCK = /```console\n\$ quorate ((?:.*\\\n)*.*)\n([\s\S]*?)```\n/g;
 const isUpdate = process.env.UPDATE_ANSWERS !== undefined;
 
@@ -19,7 +19,7 @@ function wordsOf(command: string): string[] {
   return [...words].map(([, quoted, plain]) => quoted ?? plain);
 }
 
-test("docs/sweeping.md shows what is printed", async () => {
+test("docs/guides/sweep.md shows what is printed", async () => {
   const text = readFileSync(PATH, "utf8");
   writeFileSync(inFolder("edge-site.yaml"), /```yaml\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
   const blocks = [...text.matchAll(BLOCK)].filter(([, command]) => isUpdate || !command.includes("--sobol"));

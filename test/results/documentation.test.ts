@@ -1,5 +1,5 @@
 /**
- * docs/results.md has a table of all files, below the heading of each file its columns, as the schemas have them, and all
+ * docs/reference/results.md has a table of all files, below the heading of each file its columns, as the schemas have them, and all
  * metrics, as their definitions have them. UPDATE_DOCS=1 writes them anew and leaves the text around them alone.
  */
 import { readFileSync, writeFileSync } from "node:fs";
@@ -16,7 +16,7 @@ import type { Column, Table } from "../../src/results/table.ts";
 import { DOWNTIME_PER_YEAR } from "../../src/results/tables/outages.ts";
 import { OUTAGES, TABLES, TIMELINE } from "../../src/results/tables.ts";
 
-const FILE = "docs/results.md";
+const FILE = "docs/reference/results.md";
 const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
 
 /** By the heading it is under. */

@@ -1,6 +1,6 @@
 /**
  * Hosts that run on out of reach, because their switch or their agent is gone, and come back. What becomes of their guests differs
- * by platform (docs/platforms.md); the sums are of the clocks written there.
+ * by platform (docs/reference/platforms.md); the sums are of the clocks written there.
  */
 import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../simulate.ts";

@@ -1,5 +1,5 @@
 /**
- * Power is away for hours and returns. Who then starts what is off differs by platform (docs/platforms.md, "After a long outage");
+ * Power is away for hours and returns. Who then starts what is off differs by platform (docs/reference/platforms.md, "After a long outage");
  * nobody waits for anything that has been there for long, people included.
  */
 import { describe, expect, it } from "vitest";

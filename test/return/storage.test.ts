@@ -1,5 +1,5 @@
 /**
- * The array is away and comes back. What a guest bears differs by platform and storage (docs/platforms.md, "Storage is away"); past
+ * The array is away and comes back. What a guest bears differs by platform and storage (docs/reference/platforms.md, "Storage is away"); past
  * that it needs a reset, by people unless its platform watches it.
  */
 import { describe, expect, it } from "vitest";

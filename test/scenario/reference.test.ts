@@ -1,4 +1,4 @@
-/** docs/scenario.md has every key of the language, and examples that are right; UPDATE_DOCS=1 writes its tables anew. */
+/** docs/reference/scenario.md has every key of the language, and examples that are right; UPDATE_DOCS=1 writes its tables anew. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
@@ -10,7 +10,7 @@ import { line } from "../../src/scenario/language/script.ts";
 import { type Settings, shortText, type Type } from "../../src/scenario/language/type.ts";
 import { isMap, type RawMap } from "../../src/scenario/paths.ts";
 
-const FILE = "docs/scenario.md";
+const FILE = "docs/reference/scenario.md";
 const written = readFileSync(FILE, "utf8");
 
 /** Keys of the things of a path: `clusters.hosts` are those of each group of hosts of each cluster. */

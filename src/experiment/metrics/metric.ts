@@ -1,6 +1,6 @@
 /**
  * What a metric is. One definition says all there is to say of it: its rows in metrics.arrow, how it is estimated, what people
- * read and where, and its line in docs/results.md follow from that.
+ * read and where, and its line in docs/reference/results.md follow from that.
  */
 import type { Formatted } from "../../format/format.ts";
 import type { Interval } from "../../statistics/interval.ts";

@@ -76,7 +76,7 @@ describe("under the null", () => {
     },
   );
 
-  // With much censoring p is somewhat too near the middle: of 1,500 data sets 3.3 to 3.7 % had p <= 5 % (docs/fitting.md).
+  // With much censoring p is somewhat too near the middle: of 1,500 data sets 3.3 to 3.7 % had p <= 5 % (docs/guides/calibrate.md).
   test.each<[FamilyName, Distribution, Distribution]>([
     ["lognormal", lognormal(10, 1), exponential(15)],
     ["gamma", gamma(2, 5), exponential(12)],
