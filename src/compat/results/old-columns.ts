@@ -6,7 +6,7 @@ import { CUT_SETS, REPLICATIONS } from "../../results/tables.ts";
 export const COMPONENT = {
   ...PART,
   name: "component",
-  description: "Deprecated: the same as part, under its name in 0.1.0.",
+  description: "Deprecated copy of `part`, under the name that it had in 0.1.0.",
 } as const satisfies Column;
 
 /** The columns that are appended to the file of a table as copies of others: `component` wherever there is a `part`. */

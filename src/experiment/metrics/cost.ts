@@ -26,8 +26,7 @@ export const COST_ITEMS = {
   cost_period: {
     unit: CURRENCY,
     each: "ITEM",
-    description:
-      "What one item comes to: amount x count x (period / time it is for), or amount x count if paid once; exact.",
+    description: "Cost of one item: amount × count, scaled to the period if it recurs. Exact.",
     estimate: ({ items }) => items.map(({ name, total }) => ({ of: name, value: paid(total) })),
   },
 } satisfies Readonly<Record<string, Family<Pick<Cost, "items">>>>;
@@ -35,15 +34,15 @@ export const COST_ITEMS = {
 export const PAID = {
   cost_period: {
     unit: CURRENCY,
-    label: "to be paid",
-    description: "Sum of the items that are not optional; exact.",
+    label: "cost excluding downtime",
+    description: "Total of the items that are not optional. Exact.",
     tell: formatPaid,
     estimate: (cost) => paid(costTotals(cost).least),
   },
   cost_period_with_optional: {
     unit: CURRENCY,
-    label: "with all that is optional",
-    description: "Sum of all items; exact.",
+    label: "cost with optional items",
+    description: "Total of all items. Exact.",
     tell: formatPaid,
     estimate: (cost) => paid(costTotals(cost).most),
   },
@@ -60,9 +59,8 @@ interface DowntimeSource extends Sureness {
 export const DOWNTIME_COST = {
   cost_downtime_period: {
     unit: CURRENCY,
-    label: "cost of downtime",
-    description:
-      "Unavailability x what downtime costs x period. The interval of the sum over services is that of the sum in each replication, as services fail together.",
+    label: "expected downtime cost",
+    description: "Expected downtime cost: unavailability × price of downtime × period.",
     tell: formatMoneyInterval,
     estimate: downtimeCost,
   },

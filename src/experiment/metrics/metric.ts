@@ -9,9 +9,12 @@ export interface Metric<Source> {
   readonly unit: string;
   /** What it is, in a sentence for the data dictionary. */
   readonly description: string;
-  /** What people call it; without a label it is in the tables only. */
+  /**
+   * The row label or column heading, which must make sense alone. A metric without one appears only in the
+   * tables. Every service metric with a label and no `detail` is also a column of sweep.arrow.
+   */
   readonly label?: string;
-  /** What it is called where it is told of one service, if that says more. */
+  /** Replaces `label` if the meaning of the metric depends on the length of a replication. */
   readonly labelOf?: (service: Labelled) => string;
   /** Told only where one thing is told of alone, or only on the page, which has room for all; else everywhere. */
   readonly detail?: "alone" | "page";
@@ -25,7 +28,6 @@ export interface Metric<Source> {
 export interface Labelled {
   /** Observed time of a replication, s. */
   readonly observed: number;
-  readonly metrics: Readonly<Record<string, Interval | undefined>>;
 }
 
 /** Metrics by the names that they have in metrics.arrow, in the order in which they are told. */

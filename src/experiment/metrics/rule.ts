@@ -13,8 +13,8 @@ interface RuleSource extends Sureness {
 export const RULE_METRICS = {
   rule_violated_share: {
     unit: "1",
-    label: "broken, share of the time",
-    description: "Share of the observed time in which the rule was broken.",
+    label: "share of time in violation",
+    description: "Share of the observed time in which the rule is violated.",
     tell: formatShare,
     estimate: ({ record, observed, ...sure }) => {
       const shares = record.violated.values().map((seconds) => Math.min(1, seconds / observed));
@@ -24,15 +24,15 @@ export const RULE_METRICS = {
   },
   rule_violations_per_year: {
     unit: "1/year",
-    label: "times a year",
-    description: "How often that began, or was so from the beginning.",
+    label: "violations per year",
+    description: "Violations per year, including one caused by the initial placement.",
     tell: formatNumber,
     estimate: ({ record, observed, ...sure }) => timesAYear(record.violations.values(), observed, sure),
   },
   rule_violation_mean: {
     unit: "s",
-    label: "each time, mean",
-    description: "How long it was broken each time, on average; only if it ever was.",
+    label: "mean violation duration",
+    description: "Mean duration of a violation. Absent if there was none.",
     tell: formatDurationInterval,
     estimate: ({ record, ...sure }) => {
       if (!isBroken(record)) return undefined;

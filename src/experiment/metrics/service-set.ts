@@ -17,21 +17,21 @@ export const SET_METRICS = {
   mean_availability: {
     unit: "1",
     label: "mean availability",
-    description: "Mean of the availabilities of the services.",
+    description: "Availability, averaged over the services.",
     tell: formatAvailability,
     estimate: (source) => complementInterval(unavailability(source)),
   },
   mean_downtime_per_year: {
     unit: "s/year",
-    label: "downtime per year",
-    description: "Mean of their downtimes a year.",
+    label: "mean downtime per year",
+    description: "Expected downtime per year, averaged over the services.",
     tell: formatDurationInterval,
     estimate: (source) => scaleInterval(unavailability(source), YEAR),
   },
   mean_outages_per_year: {
     unit: "1/year",
-    label: "outages per year",
-    description: "Mean of how often in a year each goes down.",
+    label: "mean outages per year",
+    description: "Expected outages per year, averaged over the services.",
     tell: formatNumber,
     estimate: ({ records, ...sure }) => {
       const counts = sumsOf(records.map(({ outageCounts }) => outageCounts));

@@ -5,35 +5,34 @@ export const VARIANT = {
   name: "variant",
   type: "name",
   dictionary: "variants",
-  description: "Variant of the scenario.",
+  description: "Name of the scenario or variant.",
 } as const satisfies Column;
 
 export const REPLICATION = {
   name: "replication",
   type: "uint32",
-  description: "Number of the replication within its variant, from 0.",
+  description: "Replication number, from 0.",
 } as const satisfies Column;
 
 export const BRANCH = {
   name: "branch",
   type: "int32",
   nullable: true,
-  description:
-    "Number of the branch, within its replication, in which a failure was made to happen; null in the ordinary history.",
+  description: "Number of the importance-sampling branch within the replication; null on the nominal path.",
 } as const satisfies Column;
 
 export const WEIGHT = {
   name: "weight",
   type: "float64",
   description:
-    "How often something like it happens in a replication, by expectation: 1 in the ordinary history, less in a branch, 0 for what branches stand for.",
+    "Expected occurrences per replication: 1 on the nominal path, less in a branch, 0 if branches account for the event instead.",
 } as const satisfies Column;
 
 export const SERVICE = {
   name: "service",
   type: "name",
   dictionary: "services",
-  description: "Service whose availability is reported.",
+  description: "Service name.",
 } as const satisfies Column;
 
 export const CAUSE = {
@@ -41,7 +40,7 @@ export const CAUSE = {
   type: "name",
   dictionary: "causes",
   nullable: true,
-  description: "Kind of initiating event (root cause), null if none is known.",
+  description: "Root cause (kind of initiating event); null if unknown.",
 } as const satisfies Column;
 
 export const PART = {
@@ -49,13 +48,33 @@ export const PART = {
   type: "name",
   dictionary: "parts",
   nullable: true,
-  description: "Part whose failure or maintenance was the initiating event, null if none is known.",
+  description: "Component whose failure or maintenance began the incident; null if unknown.",
 } as const satisfies Column;
 
 export const OUTAGE = {
   name: "outage",
   type: "uint32",
-  description: "Number of the outage within its replication, from 0.",
+  description: "Outage number within the replication, from 0.",
+} as const satisfies Column;
+
+export const INCIDENT = {
+  name: "incident",
+  type: "int32",
+  description: "Incident number within the replication, from 0.",
+} as const satisfies Column;
+
+export const UNIT = {
+  name: "unit",
+  type: "name",
+  dictionary: "units",
+  description: "Unit of the estimate and its bounds.",
+} as const satisfies Column;
+
+export const METHOD = {
+  name: "method",
+  type: "name",
+  dictionary: "methods",
+  description: "Statistical method of the estimate and its interval.",
 } as const satisfies Column;
 
 const BOUND = { type: "float64", nullable: true } as const;
@@ -67,13 +86,13 @@ export function boundColumns<const Of extends string>(of: Of, description: strin
       ...BOUND,
       name: `${of}lower`,
       missing: Number.NEGATIVE_INFINITY,
-      description: `Lower end of ${description}, null if it has none.`,
+      description: `Lower bound of ${description}; null if there is none.`,
     },
     {
       ...BOUND,
       name: `${of}upper`,
       missing: Number.POSITIVE_INFINITY,
-      description: `Upper end of ${description}, null if it has none.`,
+      description: `Upper bound of ${description}; null if there is none.`,
     },
   ] as const;
 }

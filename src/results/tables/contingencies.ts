@@ -6,28 +6,29 @@ export const CONTINGENCIES = defineTable({
   name: "contingencies",
   file: "contingencies.arrow",
   description:
-    "A set of parts that fail in an otherwise healthy site, and what that does to a service; sets that do nothing to it have no row.",
+    "The effect on one service of a set of components that fail in an otherwise healthy system. Sets without an effect have no row.",
   columns: [
     VARIANT,
-    { name: "size", type: "uint32", description: "Number of parts that fail." },
+    { name: "size", type: "uint32", description: "Number of failed components." },
     {
       name: "parts",
       type: "name",
       dictionary: "sets",
-      description: "Hosts, domains and instances that fail, in their order if one after the other.",
+      description: "Failed hosts, domains and instances, in order if they fail sequentially.",
     },
     SERVICE,
     {
       name: "effect",
       type: "name",
       dictionary: "effects",
-      description: "Lost: down at the end of the time looked at; interrupted: back by itself before.",
+      description:
+        "State at the end of the analysis window: `lost` (still down) or `interrupted` (recovered automatically).",
     },
     {
       name: "down_s",
       type: "float64",
       unit: "s",
-      description: "Time the service was down from the first failure to the end of the time looked at.",
+      description: "Downtime from the first failure to the end of the analysis window.",
     },
   ],
 });

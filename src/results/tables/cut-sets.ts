@@ -5,40 +5,40 @@ import { SERVICE, VARIANT } from "./columns.ts";
 export const CUT_SETS = defineTable({
   name: "cut_sets",
   file: "cut_sets.arrow",
-  description: "A set of failures that together took a service down, when no smaller part of it was seen to.",
+  description:
+    "One minimal cut set: failures that together caused an outage, while no subset was observed to cause one.",
   columns: [
     VARIANT,
     SERVICE,
-    { name: "rank", type: "uint32", description: "Place among the sets of the service by downtime, from 1." },
-    { name: "size", type: "uint32", description: "Failures in the set." },
+    { name: "rank", type: "uint32", description: "Rank by downtime within the service, from 1." },
+    { name: "size", type: "uint32", description: "Number of failures in the set." },
     {
       name: "failures",
       type: "name",
       dictionary: "failures",
-      description: "The failures, each a part with its cause, joined by plus signs.",
+      description: "Each failure as component and cause, joined by plus signs.",
     },
     {
       name: "kinds",
       type: "name",
       dictionary: "kinds",
-      description: "Their causes alone, joined by plus signs: sets of alike parts have the same.",
+      description: "Only the causes, joined by plus signs, for grouping equivalent sets.",
     },
     {
       name: "outages",
       type: "float64",
-      description:
-        "Outages it brought about in all replications, those of larger sets that hold it included; by expectation where there are branches.",
+      description: "Weighted number of outages in all replications, including those of supersets.",
     },
     {
       name: "downtime_s",
       type: "float64",
       unit: "s",
-      description: "Downtime of these outages in all replications.",
+      description: "Weighted downtime of these outages.",
     },
     {
       name: "downtime_share",
       type: "float64",
-      description: "Their part in all downtime of the service.",
+      description: "Share of the service's downtime.",
     },
   ],
 });

@@ -1,12 +1,12 @@
 /** One row per service, metric and pair of variants. */
 import { defineTable } from "../table.ts";
-import { boundColumns, SERVICE, VARIANT } from "./columns.ts";
+import { boundColumns, METHOD, SERVICE, UNIT, VARIANT } from "./columns.ts";
 
 export const DIFFERENCES = defineTable({
   name: "differences",
   file: "differences.arrow",
   description:
-    "How much more of something a service has in one variant than in another, with both on the same histories.",
+    "The paired difference in one metric of one service between two variants, simulated with common random numbers.",
   columns: [
     SERVICE,
     {
@@ -15,31 +15,31 @@ export const DIFFERENCES = defineTable({
       dictionary: "metrics",
       values: ["downtime_per_year", "outages_per_year", "cost_in_all"],
       description:
-        'Quantity that is compared; cost_in_all is what is paid and what downtime costs over the period, of "all services".',
+        'Compared metric. `cost_in_all` is the total cost over the period, including downtime; its service is "all services".',
     },
-    { name: "unit", type: "name", dictionary: "units", description: "Unit of estimate, lower and upper." },
+    UNIT,
     VARIANT,
     {
       name: "than",
       type: "name",
       dictionary: "variants",
-      description: "Variant it is compared with.",
+      description: "Reference variant.",
     },
     {
       name: "estimate",
       type: "float64",
-      description: "Value of variant less that of than: below 0, variant has less of it.",
+      description: "Value for `variant` minus value for `than`. Negative is better.",
     },
     ...boundColumns("", "the confidence interval"),
     {
       name: "confidence",
       type: "float64",
-      description: "Confidence with which all intervals of the service and metric hold at the same time.",
+      description: "Simultaneous confidence level of all intervals for the service and metric.",
     },
     {
       name: "comparisons",
       type: "uint32",
-      description: "Number of intervals that hold at the same time.",
+      description: "Number of simultaneous intervals.",
     },
     {
       name: "verdict",
@@ -47,41 +47,35 @@ export const DIFFERENCES = defineTable({
       dictionary: "verdicts",
       values: ["better", "worse", "undecided", "alike"],
       description:
-        "Whether variant is better or worse than the other beyond doubt, undecided, or alike in every replication.",
+        "Result for `variant`: `better`, `worse`, `undecided` (no significant difference) or `alike` (identical in every replication).",
     },
     {
       name: "chance_better",
       type: "float64",
       nullable: true,
       description:
-        "Share of all that may be true of the inputs in which variant has less of it, null if no input is a range.",
+        "Probability that `variant` is better, given the parameter uncertainty; null without uncertain parameters.",
     },
     {
       name: "correlation",
       type: "float64",
       nullable: true,
-      description: "Correlation of the two over the replications, null if one of them does not vary.",
+      description: "Correlation of the paired replications; null if either variant is constant.",
     },
     {
       name: "variance_saved",
       type: "float64",
       nullable: true,
       description:
-        "Part of the variance of the difference that is saved by comparing the same histories, null if nothing varies.",
+        "Share of the variance of the difference that pairing removes; null if both variants are constant.",
     },
-    { name: "replications", type: "uint32", description: "Pairs of replications behind the estimate." },
+    { name: "replications", type: "uint32", description: "Number of paired replications." },
     {
       name: "replications_needed",
       type: "int32",
       nullable: true,
-      description:
-        "Replications that would probably decide it, null if it is decided or if there is nothing to go by.",
+      description: "Approximate replications needed for a verdict; null if decided or not estimable.",
     },
-    {
-      name: "method",
-      type: "name",
-      dictionary: "methods",
-      description: "Statistical method behind estimate and interval.",
-    },
+    METHOD,
   ],
 });

@@ -6,29 +6,28 @@ import { boundColumns, PART, SERVICE, VARIANT } from "./columns.ts";
 function estimateColumns<const Name extends string>(name: Name, description: string) {
   return [
     { name, type: "float64", nullable: true, description },
-    ...boundColumns(`${name}_`, `the interval of ${name}`),
+    ...boundColumns(`${name}_`, `the confidence interval of ${name}`),
   ] as const;
 }
 
 export const IMPORTANCE = defineTable({
   name: "importance",
   file: "importance.arrow",
-  description:
-    "How much one part matters to one service: what its failures do, and what their absence would save.",
+  description: "The importance of one component for the availability of one service.",
   columns: [
     VARIANT,
     SERVICE,
-    { ...PART, description: "The part." },
+    { ...PART, description: "Component name." },
     {
       name: "failed_share",
       type: "float64",
-      description: "Share of the observed time in which the part was itself failed.",
+      description: "Share of the observed time in which the component itself is failed.",
     },
     {
       name: "saved_s_per_year",
       type: "float64",
       unit: "s/year",
-      description: "Downtime of the service there would not be if the part never failed.",
+      description: "Downtime that would be avoided if the component never failed.",
     },
     {
       name: "saved_lower_s_per_year",
@@ -36,7 +35,7 @@ export const IMPORTANCE = defineTable({
       unit: "s/year",
       nullable: true,
       missing: Number.NEGATIVE_INFINITY,
-      description: "Lower end of its interval, null if it has none.",
+      description: "Lower bound of the confidence interval of saved_s_per_year; null if there is none.",
     },
     {
       name: "saved_upper_s_per_year",
@@ -44,29 +43,29 @@ export const IMPORTANCE = defineTable({
       unit: "s/year",
       nullable: true,
       missing: Number.POSITIVE_INFINITY,
-      description: "Upper end of its interval, null if it has none.",
+      description: "Upper bound of the confidence interval of saved_s_per_year; null if there is none.",
     },
     ...estimateColumns(
       "birnbaum",
-      "Birnbaum importance: chance that the service is down with the part failed less that with it perfect; null if it never failed itself.",
+      "Birnbaum importance: probability that the service is down because of the component while it is failed; null if it never failed.",
     ),
     ...estimateColumns(
       "fussell_vesely",
-      "Fussell-Vesely importance: share of the downtime in which the part's failure contributes.",
+      "Fussell-Vesely importance: share of the downtime to which the component's failures contribute.",
     ),
     ...estimateColumns(
       "risk_achievement_worth",
-      "Unavailability with the part failed all the time, over the unavailability as it is; null if it never failed itself.",
+      "Factor by which unavailability would rise if the component were always failed; null if it never failed.",
     ),
     ...estimateColumns(
       "risk_reduction_worth",
-      "Unavailability as it is over that with the part perfect, null if nothing would be left.",
+      "Factor by which unavailability would fall if the component never failed; null if it would fall to zero.",
     ),
     {
       name: "confidence",
       type: "float64",
-      description: "Confidence level of the intervals between 0 and 1.",
+      description: "Confidence level of the intervals, from 0 to 1.",
     },
-    { name: "replications", type: "uint32", description: "Number of replications behind the estimates." },
+    { name: "replications", type: "uint32", description: "Number of replications." },
   ],
 });

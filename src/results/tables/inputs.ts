@@ -5,17 +5,27 @@ import { VARIANT } from "./columns.ts";
 export const INPUTS = defineTable({
   name: "inputs",
   file: "inputs.arrow",
-  description: "The value that an input has in one world; only where a scenario has ranges.",
+  description:
+    "The value of one uncertain parameter in one parameter sample. Written only if the scenario has uncertain parameters.",
   columns: [
     VARIANT,
-    { name: "world", type: "uint32", description: "Replication r is played in world (r // 2) % 100." },
-    { name: "input", type: "name", dictionary: "inputs", description: "Path of the range in the scenario." },
-    { name: "value", type: "float64", description: "Its value in this world." },
+    {
+      name: "world",
+      type: "uint32",
+      description: "Number of the parameter sample. Replication r uses sample (r // 2) % 100.",
+    },
+    {
+      name: "input",
+      type: "name",
+      dictionary: "inputs",
+      description: "Path of the uncertain parameter in the scenario.",
+    },
+    { name: "value", type: "float64", description: "Sampled value." },
     {
       name: "unit",
       type: "name",
       dictionary: "units",
-      description: "Unit of the value, as the scenario writes it.",
+      description: "Unit of the value, as written in the scenario.",
     },
   ],
 });

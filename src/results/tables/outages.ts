@@ -2,20 +2,20 @@
 import { type Column, defineTable } from "../table.ts";
 import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
 
-/** What an outage was waiting for, phase by phase; see src/observers/phases.ts. */
+/** What a service waits for in each recovery phase; see src/engine/observers/phases.ts. */
 const PHASE_MEANINGS = {
-  election: "a leader, a majority being there",
-  migration: "the end of a pause for live migration",
+  election: "a leader election",
+  migration: "a live migration's switchover",
   boot: "hosts or instances to boot",
-  restart: "instances to have their turn and be handled, after their loss was noticed",
-  capacity: "a host with room",
-  operator: "a person",
-  detection: "a loss to be noticed and decided upon",
-  management: "the management plane, without which nothing is restarted",
+  restart: "queued restarts after detection",
+  capacity: "free capacity",
+  operator: "a responder",
+  detection: "failure detection",
+  management: "the management plane",
   storage: "volumes",
-  maintenance: "the end of planned work",
-  restore: "a member's disk to be replaced, or data to be restored from backup",
-  repair: "the repair of a part",
+  maintenance: "maintenance to end",
+  restore: "a quorum member's disk replacement or a restore from backup",
+  repair: "a repair",
 } as const;
 
 function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Phase) {
@@ -23,7 +23,7 @@ function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Pha
     name: `${phase}_s`,
     type: "float64",
     unit: "s",
-    description: `Part of the outage in which the service was waiting for ${PHASE_MEANINGS[phase]}.`,
+    description: `Time spent waiting for ${PHASE_MEANINGS[phase]}.`,
   } as const satisfies Column;
 }
 
@@ -33,13 +33,13 @@ export const DOWNTIME_PER_YEAR = {
   type: "float64",
   unit: "s/year",
   description:
-    "This outage's contribution to the expected downtime per year: weight times duration_s, divided by all observed years. Its sum per service is the metric downtime_per_year.",
+    "Contribution to the expected downtime per year: `weight` × `duration_s` / observed years of the run. Its sum per service is the metric `downtime_per_year`.",
 } as const satisfies Column;
 
 export const OUTAGES = defineTable({
   name: "outages",
   file: "outages.arrow",
-  description: "One interval in which a service was unavailable, with the incident that caused it.",
+  description: "One outage of a service, with the incident that caused it.",
   columns: [
     VARIANT,
     REPLICATION,
@@ -51,31 +51,31 @@ export const OUTAGES = defineTable({
       name: "start_s",
       type: "float64",
       unit: "s",
-      description: "Simulated time at which the service became unavailable.",
+      description: "Start time.",
     },
     {
       name: "duration_s",
       type: "float64",
       unit: "s",
-      description: "How long the outage lasted, up to the horizon if it was cut off there.",
+      description: "Duration, up to the horizon if censored.",
     },
     {
       name: "incident",
       type: "int32",
       nullable: true,
-      description: "Number of the incident in this replication that caused the outage, null if none did.",
+      description: "Incident that caused the outage; null if none did.",
     },
     CAUSE,
     PART,
     {
       name: "censored",
       type: "bool",
-      description: "True if the horizon cut the outage off, so that it would have lasted longer.",
+      description: "True if the outage was still ongoing at the horizon.",
     },
     {
       name: "contributing",
       type: "uint32",
-      description: "Incidents whose effects took the service down together, the one that caused it included.",
+      description: "Number of incidents that jointly caused the outage.",
     },
     phaseColumn("election"),
     phaseColumn("migration"),

@@ -5,42 +5,42 @@ import { PART, REPLICATION, VARIANT } from "./columns.ts";
 export const PARTS = defineTable({
   name: "parts",
   file: "parts.arrow",
-  description:
-    "One part that failed in a replication: for how long, and how long services were down with and because of it.",
+  description: "One component that failed in a replication, and the downtime attributed to it.",
   columns: [
     VARIANT,
     REPLICATION,
-    { ...PART, description: "The part." },
+    { ...PART, description: "Component name." },
     {
       name: "service",
       type: "name",
       dictionary: "services",
       nullable: true,
-      description: "Service the last three columns are about, null in the row that is about the part alone.",
+      description: "Service that the downtime columns refer to; null in the row for the component alone.",
     },
     {
       name: "failed_s",
       type: "float64",
       unit: "s",
-      description: "Time in which the part was itself failed, until it was repaired.",
+      description: "Time for which the component itself was failed.",
     },
     {
       name: "contributing_s",
       type: "float64",
       unit: "s",
-      description: "Downtime of the service in which the part's failure was among what kept it down.",
+      description: "Downtime to which the component's failures contributed.",
     },
     {
       name: "critical_s",
       type: "float64",
       unit: "s",
-      description: "Downtime of the service that there would not have been without the part's failures.",
+      description: "Downtime that would not have occurred without the component's failures.",
     },
     {
       name: "direct_s",
       type: "float64",
       unit: "s",
-      description: "That of critical_s in which the part was itself failed; the rest is what came after.",
+      description:
+        "Portion of `critical_s` during which the component itself was failed. The rest followed its repair.",
     },
   ],
 });

@@ -5,7 +5,7 @@ import { REPLICATION, SERVICE, VARIANT } from "./columns.ts";
 export const REPLICATIONS = defineTable({
   name: "replications",
   file: "replications.arrow",
-  description: "One service in one replication: how long it was watched and how long it was down.",
+  description: "The downtime of one service in one replication.",
   columns: [
     VARIANT,
     REPLICATION,
@@ -14,25 +14,24 @@ export const REPLICATIONS = defineTable({
       name: "observed_s",
       type: "float64",
       unit: "s",
-      description: "Simulated time from the end of the warm-up to the horizon.",
+      description: "Observed time, from the end of the warm-up to the horizon.",
     },
     {
       name: "downtime_s",
       type: "float64",
       unit: "s",
-      description: "Part of the observed time in which the service was unavailable.",
+      description: "Weighted downtime within the observed time.",
     },
     {
       name: "outages",
       type: "float64",
-      description:
-        "Number of intervals of unavailability in the observed time, by expectation where there are branches.",
+      description: "Weighted number of outages within the observed time.",
     },
     {
       name: "longest_outage_s",
       type: "float64",
       unit: "s",
-      description: "Length of the longest outage inside the observed time, 0 if there was none.",
+      description: "Longest outage, including those in branches; 0 if there was none.",
     },
   ],
 });

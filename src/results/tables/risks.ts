@@ -5,38 +5,43 @@ import { boundColumns, SERVICE, VARIANT } from "./columns.ts";
 export const RISKS = defineTable({
   name: "risks",
   file: "risks.arrow",
-  description:
-    "What one root cause does to the services; the dearest comes first, then that with most downtime.",
+  description: "The impact of one root cause. Rows are sorted by cost, then by downtime, highest first.",
   columns: [
     VARIANT,
-    { name: "cause", type: "name", dictionary: "causes", description: "What sets the outages off." },
+    { name: "cause", type: "name", dictionary: "causes", description: "Root cause." },
     {
       ...SERVICE,
-      description: "Service that suffers most by it; frequency, duration and downtime are its own.",
+      description:
+        "Most affected service, by cost and then by downtime. Frequency, duration and downtime refer to it.",
     },
     {
       name: "services",
       type: "name",
       dictionary: "lists",
       description:
-        "It and all that are down by this cause a tenth as long or longer, joined by vertical bars.",
+        "Services with at least a tenth of that service's downtime from this cause, joined by vertical bars.",
     },
     {
       name: "per_year",
       type: "float64",
       description:
-        "Outages in a year; without those of less than a minute, unless they are most of the downtime.",
+        "Outages per year. Outages under a minute are excluded unless they cause most of the downtime.",
     },
-    ...boundColumns("per_year_", "its interval"),
+    ...boundColumns("per_year_", "the confidence interval of per_year"),
     { name: "duration_s", type: "float64", unit: "s", description: "Mean duration of these outages." },
-    { name: "downtime_s_per_year", type: "float64", unit: "s/year", description: "Downtime by this cause." },
-    ...boundColumns("downtime_", "its interval"),
+    {
+      name: "downtime_s_per_year",
+      type: "float64",
+      unit: "s/year",
+      description: "Expected downtime from this cause.",
+    },
+    ...boundColumns("downtime_", "the confidence interval of downtime_s_per_year"),
     {
       name: "cost_per_year",
       type: "float64",
       nullable: true,
-      description: "What the downtime of all services by this cause costs, null if no downtime has a price.",
+      description: "Expected downtime cost of all services from this cause; null if downtime has no price.",
     },
-    ...boundColumns("cost_", "its interval"),
+    ...boundColumns("cost_", "the confidence interval of cost_per_year"),
   ],
 });

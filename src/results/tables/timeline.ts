@@ -5,39 +5,38 @@ import { CAUSE, REPLICATION, VARIANT } from "./columns.ts";
 export const TIMELINE = defineTable({
   name: "timeline",
   file: "timeline.arrow",
-  description: "One thing that happened in a replication; written by `quorate replay --arrow`.",
+  description: "One event of a replication. Written by `quorate replay --arrow`.",
   columns: [
     VARIANT,
     REPLICATION,
-    { name: "time_s", type: "float64", unit: "s", description: "Simulated time at which it happened." },
+    { name: "time_s", type: "float64", unit: "s", description: "Time of the event." },
     {
       name: "incident",
       type: "int32",
       nullable: true,
-      description:
-        "Number of the incident it belongs to, for an end that of its beginning; null if it belongs to none.",
+      description: "Incident of the event, or of the state that the event ends; null if there is none.",
     },
     CAUSE,
-    { name: "event", type: "name", dictionary: "events", description: "What happened." },
+    { name: "event", type: "name", dictionary: "events", description: "Event type." },
     {
       name: "part",
       type: "name",
       dictionary: "parts",
-      description: "Part it happened to: domain, host, instance, quorum group, service, store, cluster.",
+      description: "Affected domain, host, instance, quorum group, service, datastore or cluster.",
     },
     {
       name: "at",
       type: "name",
       dictionary: "parts",
       nullable: true,
-      description: "Host an instance is, was or starts on, or member of a quorum group; null for others.",
+      description: "Host of the instance, or member of the quorum group; otherwise null.",
     },
     {
       name: "target",
       type: "name",
       dictionary: "hosts",
       nullable: true,
-      description: "Host a live migration goes to, null for all other events.",
+      description: "Target host of a live migration; otherwise null.",
     },
     {
       name: "detail",
@@ -45,14 +44,15 @@ export const TIMELINE = defineTable({
       dictionary: "details",
       nullable: true,
       description:
-        "Cause of a failure, effect of a domain, reason of a loss or unavailability, reason or outcome of a migration; else null.",
+        "Cause of a failure, effect of a domain, reason for a loss or unavailability, or reason or outcome of a migration; otherwise null.",
     },
     {
       name: "duration_s",
       type: "float64",
       unit: "s",
       nullable: true,
-      description: "For an end, the time since its beginning (down, lost, under way); null for other events.",
+      description:
+        "Duration of the state that the event ends, such as an outage or migration; otherwise null.",
     },
   ],
 });

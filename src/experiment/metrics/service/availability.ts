@@ -15,28 +15,28 @@ export const AVAILABILITY = {
   availability: {
     unit: "1",
     label: "availability",
-    description: "Share of the observed time in which the service was available.",
+    description: "Share of the observed time in which the service is available.",
     tell: formatAvailability,
     estimate: ({ unavailability }) => complementInterval(unavailability),
   },
   nines: {
     unit: "1",
-    label: "nines",
-    description: "The same as a number of nines: 3 for 99.9 %.",
+    label: "nines of availability",
+    description: "Availability as a number of nines: 3 for 99.9 %.",
     tell: formatNines,
     estimate: ({ unavailability }) => ninesInterval(unavailability),
   },
   downtime_per_year: {
     unit: "s/year",
-    label: "downtime per year",
-    description: "Time in a year in which the service is down.",
+    label: "expected downtime per year",
+    description: "Expected downtime per year.",
     tell: formatDurationInterval,
     estimate: ({ unavailability }) => scaleInterval(unavailability, YEAR),
   },
   outages_per_year: {
     unit: "1/year",
     label: "outages per year",
-    description: "How often in a year the service goes down.",
+    description: "Expected number of outages per year.",
     tell: formatNumber,
     estimate: ({ record, ...sure }) => timesAYear(record.outageCounts.values(), record.observed, sure),
   },
@@ -45,10 +45,10 @@ export const AVAILABILITY = {
 export const BY_INFRASTRUCTURE = {
   availability_infrastructure: {
     unit: "1",
-    label: "  infrastructure alone",
+    label: "infrastructure-only availability",
     detail: "alone",
     description:
-      "The same without the outages that software, changes or mistakes set off; only where the scenario has such causes.",
+      "Availability without outages caused by software, changes or operator errors. Present if the scenario has such causes.",
     tell: formatAvailability,
     estimate: ({ byInfrastructure }) => byInfrastructure && complementInterval(byInfrastructure),
   },

@@ -7,9 +7,9 @@ import type { ServiceMetrics, ServiceSource } from "./source.ts";
 export const DAY_AND_NIGHT = {
   outages_in_hours_share: {
     unit: "1",
-    label: "outages begun in working hours",
+    label: "share of outages in business hours",
     detail: "page",
-    description: "Share of the outages that begin within the `hours` of the first people.",
+    description: "Share of outages that start in business hours: the `hours` of the first team in `people`.",
     tell: formatPart,
     estimate: (source) => {
       const [day, night] = [begun(source, true).outages, begun(source, false).outages];
@@ -19,17 +19,17 @@ export const DAY_AND_NIGHT = {
   },
   outage_duration_in_hours: {
     unit: "s",
-    label: "  their duration, mean",
+    label: "mean outage duration, business hours",
     detail: "page",
-    description: "Mean duration of these.",
+    description: "Mean duration of outages that start in business hours.",
     tell: formatDurationInterval,
     estimate: (source) => meanDuration(source, true),
   },
   outage_duration_out_of_hours: {
     unit: "s",
-    label: "  that of the others",
+    label: "mean outage duration, out of hours",
     detail: "page",
-    description: "Mean duration of those that begin at other times; they may have other causes, too.",
+    description: "Mean duration of outages that start out of hours. Their causes may also differ.",
     tell: formatDurationInterval,
     estimate: (source) => meanDuration(source, false),
   },

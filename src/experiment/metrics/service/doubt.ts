@@ -9,10 +9,10 @@ import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts
 export const LUCK = {
   downtime_per_year_luck: {
     unit: "s/year",
-    label: "  by luck alone",
+    label: "downtime per year, sampling error only",
     detail: "alone",
     description:
-      "Only where inputs are ranges: the same with the interval that is due to luck alone, which `--precision` speaks of.",
+      "Expected downtime per year, with an interval for sampling error only, which `--precision` targets. Present if parameters are uncertain.",
     tell: formatDurationInterval,
     estimate: (source) => (source.doubt.isNone ? undefined : source.doubt.luck(...pooled(source))),
   },
@@ -23,7 +23,7 @@ export const BY_INPUT = {
     unit: "1",
     each: "INPUT",
     description:
-      "Share of the doubt about its downtime that is due to one range alone; the largest first. No interval.",
+      "Share of the parameter uncertainty (variance) in the downtime that one uncertain parameter explains alone. No interval.",
     estimate: (source) =>
       worth(source).map(({ input, share }) => ({
         of: input,
@@ -34,7 +34,7 @@ export const BY_INPUT = {
     unit: "s/year",
     each: "INPUT",
     description:
-      "Its downtime if that input were known to have its middle value, with what the others leave open.",
+      "Expected downtime per year with one uncertain parameter fixed at its median. The interval covers the others.",
     estimate: (source) => worth(source).map(({ input, given }) => ({ of: input, value: given })),
   },
 } satisfies ServiceFamilies;

@@ -20,10 +20,9 @@ const AS_LONG = "; one as long comes ";
 export const DURATIONS = {
   outage_duration_mean: {
     unit: "s",
-    label: "outage duration, mean",
+    label: "mean outage duration",
     detail: "page",
-    description:
-      "Downtime over number of outages; those that the horizon cut off count as far as they were seen.",
+    description: "Downtime divided by the number of outages. Censored outages count up to the horizon.",
     tell: formatDurationInterval,
     estimate: ({ record, ...sure }) => {
       if (record.outages.length === 0) return undefined;
@@ -34,25 +33,25 @@ export const DURATIONS = {
   },
   outage_duration_median: {
     unit: "s",
-    label: "outage duration, median",
-    description: "Half of the outages last longer.",
+    label: "median outage duration",
+    description: "Median outage duration.",
     tell: formatDurationInterval,
     estimate: (source) => quantile(source, 0.5),
   },
   outage_duration_p95: {
     unit: "s",
-    label: "outage duration, p95",
+    label: "p95 outage duration",
     detail: "alone",
-    description: "One outage in twenty lasts longer.",
+    description: "95th percentile of outage duration.",
     tell: formatDurationInterval,
     estimate: (source) => quantile(source, 0.95),
   },
   outage_duration_longest: {
     unit: "s",
-    label: "longest outage seen",
+    label: "longest simulated outage",
     detail: "alone",
     description:
-      "The longest of all; `method` says if the horizon cut it off and, where branches were followed, about how often one as long comes. No interval.",
+      "Longest simulated outage. No interval. `method` states whether it is censored and, with importance sampling, its return period.",
     tell: ({ estimate, method }) => ({
       estimate: `${method.startsWith(LONGEST_CUT_OFF) ? "> " : ""}${formatDuration(estimate)}`,
       interval: method.split(AS_LONG)[1] ?? "",

@@ -44,7 +44,7 @@ export function verdictOf(availability: Interval, objective: number): Verdict {
   return availability.upper < objective ? "missed" : "undecided";
 }
 
-const YEARS_THAT_MEET = "years that meet it";
+const YEARS_THAT_MEET = "share of years meeting the SLO";
 
 /** Nothing is said without an objective. */
 export const OBJECTIVE = {
@@ -52,9 +52,11 @@ export const OBJECTIVE = {
     unit: "1",
     label: YEARS_THAT_MEET,
     labelOf: ({ observed }) =>
-      wholeYears(observed) > 0 ? YEARS_THAT_MEET : `histories of ${formatSpan(observed)} that meet it`,
+      wholeYears(observed) > 0
+        ? YEARS_THAT_MEET
+        : `share of periods (${formatSpan(observed)}) meeting the SLO`,
     description:
-      "Share of years whose own availability, and longest outage, meet all objectives; of whole histories when these are shorter than a year, which `method` says.",
+      "Share of years that meet all SLOs of the service. Share of replications if those are shorter than a year, as `method` states.",
     tell: formatShare,
     estimate: (source) => {
       const { record, years, objective, yearly = [], confidence, doubt } = source;
@@ -74,9 +76,9 @@ export const OBJECTIVE = {
   },
   error_budget: {
     unit: "s/year",
-    label: "error budget a year",
+    label: "error budget per year",
     detail: "page",
-    description: "Downtime that the objective allows a year; exact.",
+    description: "Downtime per year that the SLO allows. Exact.",
     tell: ({ estimate }) => ({ estimate: formatDuration(estimate), interval: "" }),
     estimate: ({ record, objective }) =>
       Number.isNaN(objective)
@@ -85,28 +87,27 @@ export const OBJECTIVE = {
   },
   error_budget_left: {
     unit: "s/year",
-    label: "error budget left a year",
-    description: "What the mean downtime leaves of that; below zero when it is more.",
+    label: "error budget remaining per year",
+    description: "Error budget minus expected downtime. Negative if the budget is exceeded.",
     tell: formatDurationInterval,
     estimate: (source) =>
       Number.isNaN(source.objective) ? undefined : scaleInterval(budgetLeft(source), YEAR),
   },
   error_budget_left_share: {
     unit: "1",
-    label: "share of the error budget left",
-    labelOf: ({ metrics }) => `  of ${formatDuration(metrics.error_budget?.estimate ?? Number.NaN)}`,
+    label: "share of error budget remaining",
     detail: "alone",
-    description: "The same over error_budget; not for 100 %.",
+    description: "Remaining share of the error budget. Absent for an SLO of 100 %.",
     tell: formatShareLeft,
     estimate: (source) =>
       source.objective < 1 ? scaleInterval(budgetLeft(source), 1 / (1 - source.objective)) : undefined,
   },
   replications_to_decide: {
     unit: "1",
-    label: "replications to decide it",
+    label: "replications needed for a verdict",
     detail: "alone",
     description:
-      "Only while undecided, and all inputs are known: about how many replications in all would decide it with 80 % chance; null when no number would, or one replication tells nothing.",
+      "Approximate total replications for an 80 % chance of a verdict; null if it cannot be estimated. Present if the verdict is undecided and no parameter is uncertain.",
     tell: (replications) => ({ estimate: formatReplicationsToDecide(replications), interval: "" }),
     estimate: ({ record, objective, unavailability, confidence, doubt }) => {
       if (

@@ -17,20 +17,20 @@ export const DOWNTIME_SHARES = {
   downtime_share: {
     unit: "1",
     each: "CAUSE",
-    description: "Share of the downtime by root cause: the incident that set each outage off.",
+    description: "Share of the downtime by root cause.",
     estimate: (source) => shares(source, source.booked.byCause, source.names.causes),
   },
   downtime_share_level: {
     unit: "1",
     each: "LEVEL",
     description:
-      "The same by the level of the part the incident began with: host, rack, feed, common cause, cluster.",
+      "Share of the downtime by the level at which the incident began, such as host, rack or common cause.",
     estimate: (source) => shares(source, source.booked.byLevel, source.names.levels.names),
   },
   downtime_share_phase: {
     unit: "1",
     each: "PHASE",
-    description: "By what the service was waiting for: detection, capacity, boot, repair, ...",
+    description: "Share of the downtime by recovery phase, as in the phase columns of outages.arrow.",
     estimate: (source) => shares(source, source.booked.byPhase, PHASES),
   },
 } satisfies Readonly<Record<string, Family<SharesSource>>>;

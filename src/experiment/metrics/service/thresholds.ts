@@ -21,7 +21,7 @@ export const BY_OBJECTIVE = {
   years_keeping: {
     unit: "1",
     each: "OBJECTIVE",
-    description: "Share of years that keep to what an objective with `years` asks of them.",
+    description: "Share of years that meet one SLO that has the key `years`.",
     estimate: (source) =>
       (source.yearly ?? []).flatMap((objective) => {
         const value = yearsKeeping(source, objective);
