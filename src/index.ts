@@ -1,4 +1,4 @@
-/** The programming interface: `import { loadScenario, run, compare } from "quorate"`. */
+/** The public API: `import { loadScenario, run, compare } from "quorate"`. */
 export { type Comparison, compare, type RunOptions, run } from "./api/run.ts";
 export {
   type Changes,

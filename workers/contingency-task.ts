@@ -107,7 +107,7 @@ export class ContingencySimulator {
   #look(effects: Uint8Array, seconds: Float64Array, first: number): void {
     this.#simulation.end(0);
     const outages = this.#simulation.take().find(({ table }) => table === OUTAGES.name);
-    if (outages === undefined) throw new Error("the simulation gave no outages");
+    if (outages === undefined) throw new Error("the simulation returned no outage table");
     const [service, duration, censored] = OUTAGE_COLUMNS.map((column) => outages.columns[column]);
     for (let row = 0; row < outages.rows; row++) {
       const at = first + service[row];

@@ -17,7 +17,8 @@ export function simulatorsOf(
   const simulatorFor = ({ model, plan, isLearning }: ModelTask) => {
     // Where to look is learned with the middle values.
     if (models[model].unknowns !== undefined && !isLearning) {
-      if (Worlds === undefined) throw new Error("a model with ranges needs its worlds");
+      if (Worlds === undefined)
+        throw new Error("the parameter sampler was not loaded for a model with uncertain parameters");
       if (worlds?.model !== model) worlds = { model, simulator: new Worlds(models[model], { migrations }) };
       return worlds.simulator;
     }

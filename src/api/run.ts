@@ -1,4 +1,4 @@
-/** Runs and comparisons for programs. */
+/** The `run` and `compare` functions of the public API. */
 import { availableParallelism } from "node:os";
 import {
   compatibleComparison,
@@ -18,39 +18,52 @@ import { type Conclusion, conclusionsOfRuns } from "../report/conclusion.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
 
+/** The options of `run` and `compare`. */
 export interface RunOptions {
-  /** Whether what is rare is made to fail, as it is unless told ("forced"), or left as it comes ("plain"). */
+  /** "forced" (the default) uses importance sampling of rare failures; "plain" uses plain Monte Carlo. */
   readonly method?: Method;
-  /** Histories to simulate; as many as it takes to know all services well unless told. */
+  /**
+   * The number of replications. By default, the run continues until the downtime of each service is within
+   * ±5 % or a work limit is reached; with `method: "plain"`, the default is 200.
+   */
   readonly replications?: number;
-  /** Instead: as many as it takes to know downtime to ± this share of it (0.1 for 10 %), at most `maximum`. */
+  /**
+   * Runs until the sampling error of each service's downtime is within ± `precision` (0.1 for 10 %), or until
+   * `maximum` replications (20,000 by default) are complete. Cannot be combined with `replications`.
+   */
   readonly precision?: { readonly precision: number; readonly maximum?: number };
-  /** Any text; "1" unless told. The same seed gives the same histories. */
+  /** The random seed, "1" by default. The same seed reproduces the same results. */
   readonly seed?: string;
-  /** Two-sided confidence of the intervals, 0..1; 0.95 unless told. */
+  /** The two-sided confidence level of the intervals, between 0 and 1. The default is 0.95. */
   readonly confidence?: number;
-  /** Threads; one per core unless told. Results do not depend on it. */
+  /** The number of worker threads, one per core by default. It does not affect the results. */
   readonly workers?: number;
-  /** Where tables go: a new or empty folder, or one with an earlier run. Without one nothing is written. */
+  /**
+   * The results folder. It must be new or empty, or contain an earlier run, which is replaced. By default,
+   * nothing is written.
+   */
   readonly folder?: string;
-  /** Stops it; what is finished is returned. */
+  /** Stops the run when aborted. The result then covers the completed replications. */
   readonly signal?: AbortSignal;
+  /** Called after each batch of replications. */
   readonly onProgress?: (progress: Progress) => void;
 }
 
+/** The result of `compare`. */
 export interface Comparison {
-  /** By variant, in the order given; fewer when it was interrupted. */
+  /** One result per variant, in the order given. An interrupted comparison may have fewer. */
   readonly runs: readonly Result[];
-  /** Of every two variants, for every service both have. */
+  /** The paired differences between every two variants, for the services that they have in common. */
   readonly differences: readonly Difference[];
-  /** What they say, service by service. */
+  /** For each service, which variant has significantly less downtime, if any. */
   readonly conclusions: readonly Conclusion[];
+  /** True if `signal` stopped the comparison early. */
   readonly interrupted: boolean;
 }
 
 /**
- * Simulates a scenario many times. Rejects with a ResultsError when the folder cannot be used, and with a RangeError for
- * an option that cannot be.
+ * Estimates the availability of a scenario's services by Monte Carlo simulation. Rejects with a RangeError if
+ * an option is invalid, and with a ResultsError if `options.folder` cannot be used.
  */
 export async function run(scenario: LoadedScenario, options: RunOptions = {}): Promise<Result> {
   checkScenario(scenario);
@@ -60,8 +73,9 @@ export async function run(scenario: LoadedScenario, options: RunOptions = {}): P
 }
 
 /**
- * Compares scenarios, or one with its variants, on the same histories; the first is what others are measured by. They
- * need names of their own. In a folder each has one of its own. Rejects as `run` does.
+ * Compares several scenarios, or one scenario with its variants, using common random numbers. The first
+ * scenario is the baseline, and all names must be unique. Each variant is written to a subfolder of
+ * `options.folder`, if that is set. Rejects with the same errors as `run`.
  */
 export async function compare(
   scenarios: LoadedScenario | readonly LoadedScenario[],
@@ -90,14 +104,16 @@ function checkVariants(variants: readonly LoadedScenario[]): void {
   variants.forEach(checkScenario);
   const names = variants.map(({ name }) => name);
   if (names.length < 2)
-    throw new RangeError(`a comparison needs two scenarios at least, got ${names.length}`);
+    throw new RangeError(`a comparison requires at least two scenarios, got ${names.length}`);
   const twice = names.find((name, i) => names.indexOf(name) < i);
   if (twice !== undefined) {
-    throw new RangeError(`two scenarios are named ${JSON.stringify(twice)}; give them names of their own`);
+    throw new RangeError(
+      `two scenarios are named ${JSON.stringify(twice)}; give each a unique name, for example with scenario.with({ name })`,
+    );
   }
 }
 
-/** The options with everything that was not told; RangeError for what cannot be. */
+/** Validates the options and fills in their defaults. Throws a RangeError for an invalid option. */
 function experimentOptions(options: RunOptions, models: readonly Model[]): ExperimentOptions {
   checkNames(options);
   const { precision, confidence = 0.95, workers = availableParallelism(), seed = "1" } = options;
@@ -112,10 +128,12 @@ function experimentOptions(options: RunOptions, models: readonly Model[]): Exper
   if (replications !== undefined) checkWhole("replications", replications);
   checkWhole("workers", workers);
   if (!(confidence > 0 && confidence < 1)) {
-    throw new RangeError(`confidence must lie between 0 and 1, got ${confidence}`);
+    throw new RangeError(`confidence must be between 0 and 1, got ${confidence}`);
   }
   if (precision !== undefined && !(precision.precision > 0)) {
-    throw new RangeError("precision must be {precision: a share above 0, maximum?: replications}");
+    throw new RangeError(
+      "precision must be an object such as {precision: 0.1, maximum: 20000}, with a precision greater than 0",
+    );
   }
   return {
     method,
@@ -143,31 +161,31 @@ const OPTIONS = [
   "onProgress",
 ] as const satisfies (keyof RunOptions)[];
 
-/** For programs without types. */
+/** Catches the mistakes that the type checker would catch, for callers in plain JavaScript. */
 function checkNames(options: RunOptions): void {
   const unknown = Object.keys(options).find((name) => !OPTIONS.some((known) => known === name));
   if (unknown !== undefined) {
-    throw new RangeError(`there is no option ${JSON.stringify(unknown)}; known: ${OPTIONS.join(", ")}`);
+    throw new RangeError(`unknown option ${JSON.stringify(unknown)}; valid options: ${OPTIONS.join(", ")}`);
   }
   if (options.replications !== undefined && options.precision !== undefined) {
-    throw new RangeError("replications and precision exclude each other");
+    throw new RangeError("replications and precision are mutually exclusive; specify only one of them");
   }
   if (options.method !== undefined && !["forced", "plain"].includes(options.method)) {
     throw new RangeError(`method must be "forced" or "plain", got ${JSON.stringify(options.method)}`);
   }
   if (options.seed !== undefined && typeof options.seed !== "string") {
-    throw new RangeError(`seed must be a text, got ${options.seed}`);
+    throw new RangeError(`seed must be a string, got ${options.seed}`);
   }
 }
 
 function checkScenario(scenario: unknown): void {
   if (!(scenario instanceof LoadedScenario)) {
-    throw new TypeError("a scenario from loadScenario or parseScenario is needed");
+    throw new TypeError("expected a scenario returned by loadScenario or parseScenario");
   }
 }
 
 function checkWhole(name: string, value: number): void {
   if (!Number.isInteger(value) || value < 1) {
-    throw new RangeError(`${name} must be a whole number from 1, got ${JSON.stringify(value)}`);
+    throw new RangeError(`${name} must be a positive integer, got ${JSON.stringify(value)}`);
   }
 }

@@ -1,11 +1,11 @@
-/** Scenarios for programs: loaded, changed by path, and ready to run. */
+/** The functions of the public API that load and modify scenarios. */
 import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import { type RunScenario, runScenario } from "../experiment/run/scenario.ts";
 import type { Model } from "../model/model.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
 import { scenarioText } from "../scenario/readable.ts";
 
-/** A value to set in a scenario, as in YAML: `16`, `"4h"`, `{mtbf: "1y", mttr: "4h"}`; null takes a key away. */
+/** A scenario value as in YAML, such as `16`, `"4h"` or `{mtbf: "1y", mttr: "4h"}`. Null removes a key. */
 export type ScenarioValue =
   | string
   | number
@@ -14,10 +14,10 @@ export type ScenarioValue =
   | readonly ScenarioValue[]
   | { readonly [key: string]: ScenarioValue };
 
-/** Values by path: `{"clusters.prod.hosts.esx.count": 16}`. */
+/** Scenario values to override, keyed by path: `{"clusters.prod.hosts.esx.count": 16}`. */
 export type Changes = Readonly<Record<string, ScenarioValue>>;
 
-/** A scenario that is right. Immutable: what changes it returns another one. */
+/** A validated, immutable scenario. `with` and `variant` return a new scenario. */
 export class LoadedScenario {
   readonly #fileName: string;
   readonly #changes: Changes;
@@ -32,11 +32,12 @@ export class LoadedScenario {
     this.#model = compile(this.#resolved);
   }
 
-  /** Its name, or that of the variant it is. */
+  /** The name of the scenario, or of the selected variant. */
   get name(): string {
     return this.#model.name;
   }
 
+  /** The title of the scenario, as shown in reports. */
   get title(): string {
     return this.#model.title;
   }
@@ -46,17 +47,17 @@ export class LoadedScenario {
     return this.#model.legacy?.replications ?? DEFAULT_REPLICATIONS;
   }
 
-  /** Names of its services, in their order. */
+  /** The names of the services, in the order of the scenario. */
   get services(): readonly string[] {
     return this.#model.services.map(({ name }) => name);
   }
 
-  /** Names of the variants written in it. */
+  /** The names of the variants that the scenario defines. */
   get variants(): readonly string[] {
     return this.#resolved.variants;
   }
 
-  /** One of its variants, with the same changes on top. RangeError if it has none of that name. */
+  /** Returns a variant, with this scenario's changes applied to it. Throws a RangeError for an unknown name. */
   variant(name: string): LoadedScenario {
     if (!this.variants.includes(name))
       throw new RangeError(`${this.#fileName} has no variant ${JSON.stringify(name)}`);
@@ -64,8 +65,8 @@ export class LoadedScenario {
   }
 
   /**
-   * The scenario with other values at some paths; give it another `name` to compare it with this one. ScenarioError if
-   * that makes it wrong.
+   * Returns a copy with the given values overridden. To compare the copy with this scenario, also change its
+   * `name`. Throws a ScenarioError if the result is invalid.
    */
   with(changes: Changes): LoadedScenario {
     const all = { ...this.#changes, ...changes };
@@ -76,21 +77,24 @@ export class LoadedScenario {
     return this.#resolved.source.text;
   }
 
-  /** What the experiments take. */
+  /** Returns the compiled model. For use by `run` and `compare` only. */
   compiled(): { readonly scenario: RunScenario; readonly model: Model } {
     return { scenario: runScenario(this.#resolved, this.#model), model: this.#model };
   }
 }
 
 /**
- * Reads a scenario file and checks all of it. Throws a ScenarioError, whose message names file, line and column of
- * everything that is wrong, or why the file cannot be read; in that case it also has the system's `code`, such as ENOENT.
+ * Reads and validates a scenario file. Throws a ScenarioError with the file, line and column of each problem.
+ * If the file cannot be read, the ScenarioError also has the system error `code`, such as ENOENT.
  */
 export function loadScenario(path: string, changes: Changes = {}): LoadedScenario {
   return new LoadedScenario(scenarioText(path), path, changes);
 }
 
-/** The same for a text; `fileName` is for messages, and files it names are looked for beside it. */
+/**
+ * Validates a scenario given as YAML text, and throws like `loadScenario`. `fileName` appears in error
+ * messages, and paths in the scenario are resolved relative to its folder.
+ */
 export function parseScenario(
   text: string,
   fileName = "scenario.yaml",

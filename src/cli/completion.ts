@@ -5,26 +5,27 @@ import { SCRIPTS } from "./completion/scripts.ts";
 export function register(program: Command): void {
   program
     .command("completion")
-    .description("print a script with which your shell completes commands, options and names")
-    .addArgument(new Argument("<shell>", "your shell").choices(Object.keys(SCRIPTS)))
+    .description("print a tab-completion script for bash, zsh or fish")
+    .addArgument(new Argument("<shell>", "shell to print the script for").choices(Object.keys(SCRIPTS)))
     .addHelpText("after", HELP)
     .action((shell: keyof typeof SCRIPTS) => {
       process.stdout.write(SCRIPTS[shell]);
     });
   program
     .command("complete", { hidden: true })
-    .description("print what can stand at the end of a command line; the scripts call it")
-    .argument("[words...]", "the words after quorate")
+    .description("print the completions for a command line (used by the completion scripts)")
+    .argument("[words...]", "the command line after the program name")
     .action((words: string[]) => complete(program, words));
 }
 
 const HELP = `
-In one shell only:
+To enable completion in the current shell:
   source <(quorate completion bash)
   source <(quorate completion zsh)
   quorate completion fish | source
 
-In all to come (zsh: $fpath holds the folder, and .zshrc calls compinit):
+To enable it permanently (for zsh, also add the folder to $fpath and call
+compinit in .zshrc):
   dir=~/.local/share/bash-completion/completions
   mkdir -p $dir && quorate completion bash > $dir/quorate
   mkdir -p ~/.zsh/completions ~/.config/fish/completions

@@ -12,7 +12,7 @@ process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
 });
 process.on("exit", () => {
   if (lost === undefined) return;
-  process.stderr.write(`quorate: the output cannot be written (${lost})\n`);
+  process.stderr.write(`quorate: cannot write to standard output (${lost})\n`);
   process.exitCode ||= WRONG_INPUT;
 });
 

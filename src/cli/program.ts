@@ -37,17 +37,18 @@ export const WRONG_INPUT = 2;
 const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError", "Runaway"];
 
 const HELP = `
-A year is 8,760 h. Exit codes: 0 done, 2 wrong input, 99 an objective is not
-met, 130 interrupted, 1 a defect of ours.`;
+Exit codes: 0 success, 1 internal error, 2 invalid input or unwritable output,
+99 SLO not met or check failed, 130 interrupted. See docs/reference/cli.md.
+In all input and output, a year is 8,760 h.`;
 
 async function createProgram(): Promise<Command> {
   const program = new Command("quorate")
     .description(
-      "How often a virtualized Kubernetes platform will go down, for how long, and because of what.",
+      "Estimate how often, for how long and why services on virtualized Kubernetes go down, by Monte Carlo simulation of failures and recovery.",
     )
     .version(version(), "-V, --version", "print the version")
     .helpOption("-h, --help", "print help")
-    .helpCommand("help [command]", "print the help of a command")
+    .helpCommand("help [command]", "print help for a command")
     .addHelpText("after", HELP)
     .showSuggestionAfterError()
     // Set before the commands are added, as they inherit it.
@@ -69,7 +70,7 @@ function failure(error: unknown): number {
   const isFromSystem = error instanceof Error && "syscall" in error;
   if (process.env.QUORATE_DEBUG && error instanceof Error) process.stderr.write(`${error.stack}\n`);
   else if (!isFromSystem)
-    process.stderr.write("This should not happen. QUORATE_DEBUG=1 shows where it did.\n");
+    process.stderr.write("This is an internal error. Set QUORATE_DEBUG=1 to print the stack trace.\n");
   return DEFECT;
 }
 

@@ -21,18 +21,23 @@ import { answerSweep } from "./sweep.ts";
 export function register(program: Command): void {
   const command = program
     .command("resume")
-    .description("go on with a run that was stopped, join one from its parts, or make a finished one larger")
-    .argument("<run>", "folder of a run, a comparison or a sweep");
-  withWorkOptions(withAnswerOptions(command, "in all (default: as was asked)"))
+    .description("resume an interrupted run, merge its shards, or add replications")
+    .argument("<run>", "results folder of a run, comparison or sweep");
+  withWorkOptions(
+    withAnswerOptions(command, "total number of replications (default: as originally requested)"),
+  )
     .addHelpText("after", HELP)
     .action(resume);
 }
 
 const HELP = `
-What is finished is not simulated again, and the result is that of one run on
-one machine, byte for byte. A run of a different engine version is recomputed in
-full, and its results are replaced. The folder has the scenario as it was; no
-other file is read. Exit codes are those of run. On a cluster: docs/guides/batch.md.`;
+Completed replications are reused, and the tables are byte-identical to those of
+an uninterrupted run on one machine. A run made by a different engine version is
+recomputed in full, and its results are replaced. The scenario is read from the
+results folder, so later edits to the original file have no effect.
+
+The exit codes are those of the command that is resumed.
+For Slurm and Kubernetes examples, see docs/guides/batch.md.`;
 
 async function resume(folder: string, given: AnswerArguments): Promise<void> {
   checkRunOptions(given);
@@ -41,7 +46,7 @@ async function resume(folder: string, given: AnswerArguments): Promise<void> {
   const request = requestIn(folder);
   const reason = whyNotReusable(request);
   if (reason !== undefined)
-    printError({ message: `${reason} All its replications are recomputed, so that none are mixed.` });
+    printError({ message: `${reason} All replications are recomputed, to avoid mixing versions.` });
   const options = argumentsOf(request, given);
   const file = join(folder, SCENARIO_FILE);
   const all = request.scenarios.map(({ text, changes, name, files, variant }) =>
@@ -49,11 +54,13 @@ async function resume(folder: string, given: AnswerArguments): Promise<void> {
   );
   if (request.sweep !== undefined) {
     if (given.precision !== undefined || given.markdown)
-      throw new UsageError(`${folder} is a sweep, which has no --precision or --markdown`);
+      throw new UsageError(
+        `${folder} contains a sweep, which supports neither --precision nor --markdown; omit the option`,
+      );
     return answerSweep(all[0], request.sweep, () => folder, options);
   }
   if (request.command !== (all.length === 1 ? "run" : "compare"))
-    throw damaged(join(folder, REQUEST_FILE), "its scenarios do not fit its command");
+    throw damaged(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");
   const scenarios = await Promise.all(all.map((resolved) => compiled(file, resolved)));
   checkNames(scenarios);
   return request.command === "run"

@@ -194,7 +194,7 @@ export class Simulation {
 
   /** What happened since the last call, also in the middle of a replication; needs the option `timeline`. */
   takeTimeline(): ColumnBatch {
-    if (this.timeline === undefined) throw new Error("the simulation records no timeline");
+    if (this.timeline === undefined) throw new Error("timeline recording is not enabled for this simulation");
     return this.timeline.take();
   }
 
@@ -229,7 +229,8 @@ export class Simulation {
   }
 
   private followed(): Conditions {
-    if (this.conditions === undefined) throw new Error("the simulation follows no conditions");
+    if (this.conditions === undefined)
+      throw new Error("condition tracking is not enabled for this simulation");
     return this.conditions;
   }
 

@@ -91,6 +91,6 @@ function logSurvival(d: Distribution, age: number): number {
     case PIECEWISE_HAZARD:
       return -cumulativeHazard(d, 0, age);
     default:
-      throw new Error("a mixture in a mixture");
+      throw new Error("nested mixture distributions are not supported");
   }
 }

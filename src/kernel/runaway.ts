@@ -34,7 +34,7 @@ export function checkPace({ events, looks, lately, passed, length }: Pace): void
   const count = `${Math.floor(events / 1e6)} million events`;
   throw new Runaway(
     lately < LEAST_TIME
-      ? `a history stands still after ${count}: something happens again and again in no time; is a duration 0s, or its unit wrong?`
-      : `a history has ${count} in ${Number(((100 * passed) / length).toPrecision(2))} % of its time, which is too many; is the unit of a duration wrong? If not, shorten the horizon`,
+      ? `simulated time stopped advancing after ${count} in one replication; check the scenario for a duration that is 0s or has the wrong unit`
+      : `a replication has too many events: ${count} in the first ${Number(((100 * passed) / length).toPrecision(2))} % of its simulated time; check the units of the durations in the scenario, or shorten the horizon`,
   );
 }

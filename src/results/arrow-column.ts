@@ -19,7 +19,7 @@ export function arrowColumn(
 
   const nullCount = countNulls(column, values);
   if (nullCount > 0 && !column.nullable)
-    throw new RangeError("a value is missing and the column has no nulls");
+    throw new RangeError("a value is missing in a column that is not nullable");
   if (nullCount === 0) return new Data(type, 0, length, 0, [undefined, values], [], names?.vector);
 
   const nullBitmap = new Uint8Array(bitmapBytes(length));
@@ -56,7 +56,8 @@ function placesOf(codes: ColumnArray, { vector, places }: Names): ColumnArray {
 function checkCodes(codes: ColumnArray, names: number): void {
   for (let row = 0; row < codes.length; row++) {
     const code = codes[row];
-    if (code < -1 || code >= names) throw new RangeError(`code ${code} with ${names} names`);
+    if (code < -1 || code >= names)
+      throw new RangeError(`dictionary index ${code} is out of range for ${names} names`);
   }
 }
 

@@ -43,7 +43,7 @@ export class ArrowFileWriter {
     // On a different schema apache-arrow would close the file and drop this batch and all that follow.
     if (!sameFields(batch.schema, this.#schema)) {
       this.abort();
-      throw new Error(`${this.path}: a record batch has another schema than its file`);
+      throw new Error(`${this.path}: the schema of a record batch differs from that of the file`);
     }
     this.#orAbort(() => this.#writer.write(batch));
   }

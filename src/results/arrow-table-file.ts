@@ -12,7 +12,7 @@ import { damaged, ResultsError, reasonOf } from "./results-error.ts";
 import type { ColumnType } from "./table.ts";
 import type { FileColumn, TableSource } from "./table-source.ts";
 
-const NO_ARROW = "it is cut off, or not what Arrow files hold";
+const NO_ARROW = "it is truncated or contains invalid Arrow data";
 
 /** An Arrow file that is read one record batch at a time, in memory bounded by one of them and the names. */
 export class ArrowTableFile implements TableSource {
@@ -90,7 +90,7 @@ async function orDamaged<T>(path: string, step: () => Promise<T>): Promise<T> {
 function columnOf({ name, type, nullable, metadata }: Field, path: string): FileColumn {
   const known = columnType(type);
   if (known === undefined) {
-    throw new ResultsError(`${path}: column "${name}" is ${type}, a type that quorate never writes`);
+    throw new ResultsError(`${path}: column "${name}" has the unsupported type ${type}`);
   }
   return {
     name,

@@ -1,24 +1,26 @@
-/** Something about an output folder or a result file that the person at the terminal can put right. */
+/** A results folder or file cannot be read or written. The message gives the path and the reason. */
 export class ResultsError extends Error {
   override readonly name = "ResultsError";
 }
 
 /** What to say of a file that is not as it was written. */
 export function damaged(path: string, why: string, cause?: unknown): ResultsError {
-  return new ResultsError(`${path} is damaged: ${why}`, { cause });
+  return new ResultsError(`${path} is damaged: ${why}; restore it, or repeat the run in a new folder`, {
+    cause,
+  });
 }
 
 const WHY: Readonly<Record<string, string>> = {
-  EACCES: "that is not allowed",
-  EPERM: "that is not allowed",
-  EROFS: "it is on a disk that may only be read",
-  ENOENT: "there is no such file or folder",
+  EACCES: "permission denied",
+  EPERM: "the operation is not permitted",
+  EROFS: "the file system is read-only",
+  ENOENT: "no such file or folder",
   ENOSPC: "the disk is full",
-  EDQUOT: "the quota is used up",
-  EIO: "the disk reports an error",
-  EISDIR: "there is a folder of that name",
+  EDQUOT: "the disk quota is exceeded",
+  EIO: "the disk reported an I/O error",
+  EISDIR: "it is a folder",
   ENAMETOOLONG: "the name is too long",
-  ELOOP: "it is a link that leads back to itself",
+  ELOOP: "too many levels of symbolic links",
 };
 
 /** What the file system says, for a person. */

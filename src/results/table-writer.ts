@@ -107,7 +107,7 @@ export class TableWriter {
   }
 
   #checkOpen(): void {
-    if (!this.#file.isOpen) throw new Error(`${this.#file.path}: the table was already closed or given up`);
+    if (!this.#file.isOpen) throw new Error(`${this.#file.path}: the table was already closed or aborted`);
   }
 
   #orAbort(step: () => void): void {
@@ -136,7 +136,7 @@ function checkShape(table: Table, batch: ColumnBatch): void {
       );
     }
     if (array.length !== batch.rows) {
-      throw new Error(`${table.name}.${column.name} has ${array.length} parts for ${batch.rows} rows`);
+      throw new Error(`${table.name}.${column.name} has ${array.length} values for ${batch.rows} rows`);
     }
   });
 }

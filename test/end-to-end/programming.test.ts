@@ -118,9 +118,9 @@ describe("run and compare", () => {
     await expect(compare([scenario])).rejects.toThrow(/two scenarios/);
     await expect(compare(scenario, { confidence: 95 })).rejects.toThrow(RangeError);
     const untyped = run as (...given: unknown[]) => Promise<unknown>;
-    await expect(untyped(scenario, { replication: 10 })).rejects.toThrow('no option "replication"');
+    await expect(untyped(scenario, { replication: 10 })).rejects.toThrow('unknown option "replication"');
     await expect(untyped(scenario, { replications: "10" })).rejects.toThrow('got "10"');
-    await expect(untyped(scenario, { seed: 1 })).rejects.toThrow("must be a text");
+    await expect(untyped(scenario, { seed: 1 })).rejects.toThrow("must be a string");
     await expect(untyped("small.yaml")).rejects.toThrow("loadScenario");
   });
 });

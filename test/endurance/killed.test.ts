@@ -134,6 +134,6 @@ const hasFullDevice = hasTool("/dev/full", existsSync("/dev/full"), "Linux has t
 
 test.runIf(hasFullDevice)("an answer that cannot be written is no success", async () => {
   const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));
-  expect([code, stderr]).toEqual([2, "quorate: the output cannot be written (ENOSPC)\n"]);
+  expect([code, stderr]).toEqual([2, "quorate: cannot write to standard output (ENOSPC)\n"]);
   expect(runFile().replications.finished).toBe(200);
 });

@@ -42,16 +42,16 @@ async function expectPartsToBeTheWhole([command, ...options]: string[], method: 
     const { code, stdout } = await run("-n", "7", "-o", "joined", "--part", part);
     expect([code, stdout]).toEqual([
       0,
-      `Part ${part[0]} of 3 is done. When all are: quorate resume joined\n`,
+      `Shard ${part[0]} of 3 is complete. After the last shard, run: quorate resume joined\n`,
     ]);
   }
-  expect((await typed("report", "joined")).stderr).toContain("joined holds a run that is not finished");
+  expect((await typed("report", "joined")).stderr).toContain("joined contains an unfinished run");
   rmSync(inFolder("site.yaml"));
   expect((await resume()).code).toBe(0);
   expect(existsSync(inFolder("joined", "unfinished"))).toBe(false);
   await resume("-n", "11");
   expect(resultIn(inFolder("joined"))).toEqual(resultIn(inFolder("whole")));
-  expect((await resume("-n", "10")).stderr).toContain("has 11 replications; ask for as many or more");
+  expect((await resume("-n", "10")).stderr).toContain("has 11 replications; request at least that many");
 }
 
 describe.each(Object.entries(COMMANDS))(
@@ -136,7 +136,7 @@ test("a page of one result is not put beside the next", async () => {
     ...JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8")),
     seed: "2",
   });
-  await expect(page).rejects.toThrow(/has got another result meanwhile/);
+  await expect(page).rejects.toThrow(/were replaced while they were being read/);
   expect(existsSync(inFolder("out", "report.html"))).toBe(false);
 });
 
@@ -146,17 +146,17 @@ test("parts of one run are never joined to another, nor dropped for it", async (
     const { code, stderr } = await plain(...other, "-n", "4", "-o", "out");
     expect([code, stderr]).toEqual([
       2,
-      expect.stringContaining("holds an unfinished run of another scenario"),
+      expect.stringContaining("contains an unfinished run with a different scenario"),
     ]);
   }
   expect(partsIn("out")).not.toEqual([]);
 });
 
 test.each([
-  [["run", "--part", "1/2", "-n", "4"], "--part needs --out"],
-  [["run", "--part", "1/2", "-o", "out"], "--part needs --replications"],
-  [["run", "--part", "0/2"], "from 1/16 to 16/16"],
-  [["run", "--part", "3/2"], "from 1/16 to 16/16"],
+  [["run", "--part", "1/2", "-n", "4"], "--part requires --out"],
+  [["run", "--part", "1/2", "-o", "out"], "--part requires --replications"],
+  [["run", "--part", "0/2"], "K/N with K from 1 to N"],
+  [["run", "--part", "3/2"], "K/N with K from 1 to N"],
   [["compare", "--part", "1/2", "--precision", "5%"], "cannot be used with"],
 ])("%j: %s", async (args, message) => {
   expect(await plain(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
@@ -227,7 +227,9 @@ describe("what is damaged is named, and not believed", () => {
     expect((await typed("report", "out")).code).toBe(0);
     expect(readFileSync(inFolder("secret"), "utf8")).toBe("secret");
     symlinkSync(inFolder(), inFolder("out", "csv"));
-    expect((await typed("export", "out", "-f", "csv")).stderr).toContain("csv is a link");
+    expect((await typed("export", "out", "-f", "csv")).stderr).toContain(
+      "csv must be a folder, but is a symbolic link",
+    );
     rmSync(inFolder("out", "outages.arrow"));
     symlinkSync("/dev/zero", inFolder("out", "outages.arrow"));
     await expectDamaged(["report", "out"], "outages.arrow");

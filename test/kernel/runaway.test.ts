@@ -23,11 +23,13 @@ test("a bad day at the beginning of a long history is borne", () => {
 });
 
 test("a pace that would come to billions is given up after two million", () => {
-  expect(() => eventsUntil(1e9, () => 1)).toThrow("2 million events in 0.2 % of its time");
+  expect(() => eventsUntil(1e9, () => 1)).toThrow(
+    "2 million events in the first 0.2 % of its simulated time",
+  );
 });
 
 test("time that stands still is noticed, also at the very end", () => {
   expect(() => eventsUntil(1000, (now) => (now < 999 ? 1 : 0))).toThrow(
-    "stands still after 2 million events",
+    "stopped advancing after 2 million events",
   );
 });

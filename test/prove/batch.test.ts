@@ -86,7 +86,7 @@ test.runIf(hasSlurm)(
     });
     await until(async () => (await shell("squeue -h")) === "");
     expect(await shell(`scontrol show job ${task}`)).toMatch(/JobState=COMPLETED.*Restarts=1/s);
-    expect((await shell("cat slurm-*_*.out")).match(/Part \d of 8 is done/g)).toHaveLength(8);
+    expect((await shell("cat slurm-*_*.out")).match(/Shard \d of 8 is complete/g)).toHaveLength(8);
     expect(readFileSync(inFolder("answer.txt"), "utf8")).toContain("99 %: met");
     await expectOneRun();
   },
@@ -110,7 +110,7 @@ test("Kubernetes: the Job is one by the published API, and its pods make the par
       cwd: inFolder(),
       env,
     });
-    expect(stdout).toContain(`Part ${index + 1} of ${job.spec.completions} is done`);
+    expect(stdout).toContain(`Shard ${index + 1} of ${job.spec.completions} is complete`);
   }
   await shell("quorate resume run");
   await expectOneRun();

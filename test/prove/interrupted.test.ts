@@ -31,7 +31,7 @@ test.each([["run"], ["compare"], ["sweep", "--set", "clusters.prod.hosts.host.co
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const child = start([command, file, "-o", "out", "--workers", "1", ...options], inFolder());
     const end = finished(child);
-    await told(child, /to learn where to look/);
+    await told(child, /to tune importance sampling/);
     child.kill("SIGINT");
     const { code, stdout } = await end;
     expect(code).toBe(130);
@@ -119,7 +119,7 @@ test("a sweep keeps what is finished", async () => {
   child.kill("SIGINT");
   const { code, stdout, stderr } = await end;
   expect(code).toBe(130);
-  expect(stderr).toContain("what is finished is kept");
+  expect(stderr).toContain("Completed work is kept");
   expect(stdout).toMatch(
     /Interrupted: \d of 3 designs are complete, \d in part\.\s+Of the designs simulated so far \d meets? every/,
   );

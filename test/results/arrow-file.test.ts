@@ -51,7 +51,7 @@ describe("ArrowFileWriter", () => {
 
   test("throws at another schema, where the library would drop the rows in silence", () => {
     const writer = new ArrowFileWriter(inFolder("a.arrow"), batchOf("a", []).schema);
-    expect(() => writer.write(batchOf("b", [1]))).toThrow(/another schema/);
+    expect(() => writer.write(batchOf("b", [1]))).toThrow(/schema of a record batch differs/);
     expect(readdirSync(inFolder())).toEqual([]);
   });
 

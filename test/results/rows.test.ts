@@ -68,5 +68,5 @@ test("but not where there has to be one", async () => {
   };
   const path = inFolder("differences.arrow");
   await writeRows(path, lax, [{ ...KNOWN, method: null }], {});
-  await expect(readRows(path, DIFFERENCES)).rejects.toThrow('is damaged: its column "method"');
+  await expect(readRows(path, DIFFERENCES)).rejects.toThrow('is damaged: column "method"');
 });

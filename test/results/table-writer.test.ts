@@ -186,8 +186,8 @@ describe("a file that is not completed", () => {
     writer.abort();
     writer.abort();
     expect(readdirSync(inFolder())).toEqual([]);
-    expect(() => writer.append(sampleBatch(sampleRows(1)))).toThrow(/already closed or given up/);
-    expect(() => writer.close()).toThrow(/already closed or given up/);
+    expect(() => writer.append(sampleBatch(sampleRows(1)))).toThrow(/already closed or aborted/);
+    expect(() => writer.close()).toThrow(/already closed or aborted/);
   });
 
   test("leaves the file of an earlier run as it was", () => {
@@ -218,9 +218,13 @@ describe("rows that do not fit are refused and the file is given up", () => {
       replaced(4, Int32Array.of(1, 2, 3)),
       /sample\.count is uint32, the rows hold Int32Array/,
     ],
-    ["too few parts", replaced(0, Float64Array.of(1)), /sample\.size_s has 1 parts for 3 rows/],
-    ["a code without a name", replaced(6, Int32Array.of(0, 1, 4)), /sample\.host.*code 4 with 4 names/],
-    ["a negative code", replaced(7, Int32Array.of(0, -2, 1)), /sample\.spare.*code -2/],
+    ["too few parts", replaced(0, Float64Array.of(1)), /sample\.size_s has 1 values for 3 rows/],
+    [
+      "a code without a name",
+      replaced(6, Int32Array.of(0, 1, 4)),
+      /sample\.host.*index 4 is out of range for 4 names/,
+    ],
+    ["a negative code", replaced(7, Int32Array.of(0, -2, 1)), /sample\.spare.*index -2/],
     ["a missing name", replaced(6, Int32Array.of(0, -1, 1)), /sample\.host.*missing/],
     ["a missing number", replaced(0, Float64Array.of(0, Number.NaN, 1)), /sample\.size_s.*missing/],
   ])("%s", (_, batch, message) => {

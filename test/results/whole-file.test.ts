@@ -43,7 +43,7 @@ test("abort leaves what had the name, and may come at any time", () => {
 
 test("says which file cannot be written, and why", () => {
   expect(() => new WholeFile(inFolder("none", "a.csv"))).toThrow(
-    /none.a\.csv cannot be written: there is no such file/,
+    /none.a\.csv cannot be written: no such file/,
   );
   mkdirSync(inFolder("folder.csv"));
   const file = new WholeFile(inFolder("folder.csv"));

@@ -11,7 +11,7 @@ export function checkSameCosts(
   for (const { label, cost } of others) {
     if (cost.currency !== first.cost.currency) {
       throw new UsageError(
-        `${first.label} has costs in ${first.cost.currency}, ${label} in ${cost.currency}; costs beside each other need one currency`,
+        `${first.label} has costs in ${first.cost.currency}, but ${label} has costs in ${cost.currency}; use the same currency in both`,
       );
     }
     if (cost.period !== first.cost.period) {
@@ -19,7 +19,7 @@ export function checkSameCosts(
         Number((period / 86_400).toPrecision(6)),
       );
       throw new UsageError(
-        `${first.label} sums up costs over ${days} days, ${label} over ${otherDays}; costs beside each other need one period`,
+        `${first.label} has a cost period of ${days} days, but ${label} has one of ${otherDays} days; use the same period in both`,
       );
     }
   }

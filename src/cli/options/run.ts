@@ -2,6 +2,7 @@
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import { withLegacyDefaults } from "../../compat/cli/index.ts";
+import { HISTORIES } from "../../experiment/histories.ts";
 import type { Share } from "../../experiment/parts/job.ts";
 import type { Result } from "../../experiment/result/result.ts";
 import type { Method } from "../../experiment/run/method.ts";
@@ -31,7 +32,7 @@ export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, 
 function methodOption(note = ""): Option {
   return new Option(
     "--method <name>",
-    `forced${note}: make what is rare fail, and count it as seldom as it comes; plain: wait for it`,
+    `sampling method: forced${note} is importance sampling of rare failures; plain is plain Monte Carlo`,
   ).choices(["forced", "plain"]);
 }
 
@@ -66,36 +67,48 @@ export interface RunArguments extends AnswerArguments {
 
 /** Adds the options to a command; `out` says where its results go. */
 export function withRunOptions(command: Command, out: string): Command {
-  withAnswerOptions(command, "(default: until all services are known well)").option(
+  const replicationsHelp =
+    `number of replications, each one simulation of the horizon (default: until each service's downtime is within ` +
+    `±${100 * KNOWN_WELL.precision}% or a work limit is reached; ${HISTORIES} with --method plain)`;
+  withAnswerOptions(command, replicationsHelp).option(
     "--tables <names>",
-    "further tables to write: migrations (with all incidents of routine work)",
+    "write optional tables: migrations (also keeps routine incidents that had no impact)",
     parseTables,
   );
   return withHistoryOptions(command, out);
 }
 
-/** `histories` ends what is said of their number. */
-export function withAnswerOptions(command: Command, histories: string): Command {
+/** Adds the options for the size and the output of a run. `replicationsHelp` describes `--replications`. */
+export function withAnswerOptions(command: Command, replicationsHelp: string): Command {
   return command
-    .addOption(new Option("--full", "print all figures, not one screen").conflicts(["json", "markdown"]))
-    .addOption(new Option("--markdown", "print the answer as pull requests show it").conflicts("json"))
     .addOption(
-      new Option("--fail-on <verdict>", "exit with 99 from this verdict on an objective on")
+      new Option("--full", "print all metrics instead of the summary").conflicts(["json", "markdown"]),
+    )
+    .addOption(
+      new Option("--markdown", "print the summary as Markdown, for example for a pull request").conflicts(
+        "json",
+      ),
+    )
+    .addOption(
+      new Option(
+        "--fail-on <verdict>",
+        "when to exit with code 99: missed, if an SLO is not met; undecided, unless every SLO is met",
+      )
         .choices(["missed", "undecided"])
         .default("missed"),
     )
-    .option("-n, --replications <number>", `simulated histories ${histories}`, parseReplications)
+    .option("-n, --replications <number>", replicationsHelp, parseReplications)
     .option(
       "-p, --precision <percentage>",
-      "run as many as it takes until luck leaves ± this of the downtime open",
+      "run until the sampling error of each service's downtime is within ± this percentage",
       parsePercentage,
     )
     .option(
       "--max-replications <number>",
-      `most that a precision may run (default: ${KNOWN_WELL.maximum})`,
+      `maximum number of replications with --precision (default: ${KNOWN_WELL.maximum})`,
       parseReplications,
     )
-    .option("--no-report", "leave out report.html, the page to look at");
+    .option("--no-report", "do not write the HTML report (report.html)");
 }
 
 /** Adds the options of everything that simulates histories; `out` says where its results go. */
@@ -104,19 +117,22 @@ export function withHistoryOptions(command: Command, out: string): Command {
     // The default depends on the scenario, so the option has none.
     .addOption(methodOption(" (default)"))
     .addOption(
-      new Option("--confidence <percentage>", "confidence of the intervals")
+      new Option("--confidence <percentage>", "confidence level of the intervals")
         .argParser(parsePercentage)
         .default(0.95, "95%"),
     )
     .option(
       "--horizon <duration>",
-      "length of a history instead of the scenario's: 90d, 1y (8,760 h)",
+      "simulated time per replication, such as 90d or 1y (default: the scenario's horizon)",
       parseDurationText,
     )
-    .option("-s, --seed <text>", "another seed gives other histories", parseSeed, "1")
+    .option("-s, --seed <text>", "random seed; the same seed reproduces the same results", parseSeed, "1")
     .option("-o, --out <folder>", out)
     .addOption(
-      new Option("--part <3/16>", "simulate only this share, on any machine; quorate resume joins them")
+      new Option(
+        "--part <3/16>",
+        "simulate one shard, here the 3rd of 16; merge the shards with quorate resume",
+      )
         .argParser(parsePart)
         .conflicts(["precision", "select", "json", "markdown", "full"]),
     );
@@ -125,23 +141,21 @@ export function withHistoryOptions(command: Command, out: string): Command {
 
 export function withWorkOptions(command: Command): Command {
   return command
-    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
+    .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
     .option("--json", "print the result as one JSON object")
-    .option("-q, --quiet", "no progress");
+    .option("-q, --quiet", "do not print progress");
 }
 
 /** UsageError for options that exclude each other, or miss one that they go with. Each group is of models that run together. */
 export function checkRunOptions(options: AnswerArguments, groups: readonly (readonly Model[])[] = []): void {
   const { replications, precision, maxReplications } = options;
   if (replications !== undefined && precision !== undefined) {
-    throw new UsageError(
-      "--replications and --precision exclude each other: give the number, or what decides it",
-    );
+    throw new UsageError("--replications and --precision are mutually exclusive; specify only one of them");
   }
   const all = [options, ...groups.map((models) => withLegacyDefaults(options, models))];
   if (maxReplications !== undefined && all.every((each) => each.precision === undefined)) {
     throw new UsageError(
-      "--max-replications goes with --precision; alone, --replications is the number to run",
+      "--max-replications requires --precision; for a fixed number of replications, use --replications",
     );
   }
 }

@@ -29,7 +29,9 @@ export function parseSamples(text: string): number {
 export function parsePart(text: string): Share {
   const [, number, of] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (!(number >= 1 && number <= of))
-    throw new InvalidArgumentError("Write 3/16 for the third of sixteen, from 1/16 to 16/16.");
+    throw new InvalidArgumentError(
+      "It must be K/N with K from 1 to N, such as 3/16 for the 3rd of 16 shards.",
+    );
   return { number, of };
 }
 
@@ -44,7 +46,7 @@ export function parseNumber(text: string): number {
 
 /** Parts under observation. */
 export function parsePopulation(text: string): number {
-  return parseWhole(text, " of parts", OBSERVATIONS_MAX);
+  return parseWhole(text, " of components", OBSERVATIONS_MAX);
 }
 
 /** Simulated samples behind a p-value: with fewer than 19 none can be below 5 %. */
@@ -54,13 +56,13 @@ export function parseSimulations(text: string): number {
 
 /** Histories behind a backtest: with fewer than 100 hardly any log can be far enough off. */
 export function parseHistories(text: string): number {
-  return parseWhole(text, " of histories", SIMULATIONS_MAX, 100);
+  return parseWhole(text, " of replications", SIMULATIONS_MAX, 100);
 }
 
 /** A unit of durations, kept as text. */
 export function parseUnitOfTime(text: string): string {
   const parsed = parseUnit(`1${text}`, "duration");
-  if ("problem" in parsed) throw new InvalidArgumentError("Units: us, ms, s, min, h, d, w, y.");
+  if ("problem" in parsed) throw new InvalidArgumentError("It must be one of us, ms, s, min, h, d, w, y.");
   return text;
 }
 
@@ -75,7 +77,7 @@ function parseWhole(text: string, what: string, maximum: number, minimum = 1): n
 
 /** How many parts fail together. */
 export function parseSetSize(text: string): number {
-  return parseWhole(text, " of parts", 3);
+  return parseWhole(text, " of components", 3);
 }
 
 /** A percentage strictly between 0 and 100, as a share. */
@@ -110,7 +112,7 @@ const SEED_MAX = 200;
 /** Any short text on one line. */
 export function parseSeed(text: string): string {
   if (text === "" || text.length > SEED_MAX || /\p{Cc}/u.test(text)) {
-    throw new InvalidArgumentError(`It must be a text of 1 to ${SEED_MAX} characters on one line.`);
+    throw new InvalidArgumentError(`It must be a string of 1 to ${SEED_MAX} characters on one line.`);
   }
   return text;
 }
@@ -122,7 +124,7 @@ export function parseTables(text: string): string[] {
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !OPTIONAL_TABLES.includes(name));
   if (unknown !== undefined) {
-    throw new InvalidArgumentError(`Tables that can be asked for: ${OPTIONAL_TABLES.join(", ")}.`);
+    throw new InvalidArgumentError(`The optional tables are: ${OPTIONAL_TABLES.join(", ")}.`);
   }
   return names;
 }
@@ -141,7 +143,9 @@ export function parseDayTime(text: string): number {
   const parsed = parseUnit(text, "duration");
   // "day" alone is a duration, and no moment.
   if ("problem" in parsed || !(parsed.value >= 0) || !/\d/.test(text)) {
-    throw new InvalidArgumentError('It must be a moment such as "day 34 07:12:05.3", "day 34" or 34d.');
+    throw new InvalidArgumentError(
+      'It must be a point in time, such as "day 34 07:12:05.3", "day 34" or 34d.',
+    );
   }
   return parsed.value;
 }

@@ -1,5 +1,5 @@
 /** Option of the commands that look at one design. */
 export const VARIANT_OPTION = [
   "--variant <name>",
-  "one of the variants in the file, instead of it as written",
+  "use this variant of the scenario instead of the baseline",
 ] as const;

@@ -8,7 +8,9 @@ export function openInBrowser(file: string): void {
   const opener = process.env.BROWSER || (OPENERS[process.platform] ?? "xdg-open");
   spawn(opener, [pathToFileURL(file).href], { detached: true, stdio: "ignore" })
     .on("error", () =>
-      process.stderr.write(`No browser could be started (${opener}): open the page yourself.\n`),
+      process.stderr.write(
+        `Could not start a browser with ${opener}. Open the HTML file manually, or set BROWSER.\n`,
+      ),
     )
     .unref();
 }

@@ -49,11 +49,11 @@ export function isTold({ signal }: Interrupt, { resumes }: { readonly resumes?: 
 /** Last words of a command that may have been stopped with work left in a folder. */
 export function sayHowToGoOn({ signal }: Interrupt, folder: string): void {
   if (signal.aborted && isThere(join(folder, UNFINISHED, REQUEST_FILE)))
-    process.stderr.write(`To go on: quorate resume ${shellWord(folder)}\n`);
+    process.stderr.write(`To resume: quorate resume ${shellWord(folder)}\n`);
 }
 
 /** In the place of the progress, if there is any. */
 function sayStopping(): void {
   const clear = canRepaint(process.stderr) ? CLEAR_LINE : "";
-  process.stderr.write(`${clear}Stopping; what is finished is kept. Ctrl-C again quits at once.\n`);
+  process.stderr.write(`${clear}Stopping. Completed work is kept. Press Ctrl-C again to quit immediately.\n`);
 }

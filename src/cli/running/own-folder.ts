@@ -39,7 +39,7 @@ export function makeOwnFolder(folder: string): void {
   makeFolders(folder);
   if (!isFolder(folder))
     throw new UsageError(
-      `${folder} is a link, and nothing is written through one unasked; say where it goes with --out`,
+      `${folder} is a symbolic link, which quorate does not follow by default; specify the output location with --out`,
     );
 }
 

@@ -18,13 +18,14 @@ export async function doPart(
   { out: folder, quiet }: PartArguments,
   work: (folder: string, signal: AbortSignal, show: ShowProgress) => Promise<boolean>,
 ): Promise<void> {
-  if (folder === undefined) throw new UsageError("--part needs --out: the folder that all parts go to");
+  if (folder === undefined)
+    throw new UsageError("--part requires --out; specify the same folder for all shards");
   const interrupt = onInterrupt();
   const isWhole = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
   process.stdout.write(
     isWhole
-      ? `Part ${number} of ${of} is done. When all are: quorate resume ${shellWord(folder)}\n`
-      : `Part ${number} of ${of} was stopped; the same command goes on with it.\n`,
+      ? `Shard ${number} of ${of} is complete. After the last shard, run: quorate resume ${shellWord(folder)}\n`
+      : `Shard ${number} of ${of} was interrupted. Run the same command again to resume it.\n`,
   );
   process.exitCode = isWhole ? 0 : interrupt.exitCode;
 }
@@ -42,7 +43,7 @@ export async function doPartOfRuns(
   const { replications } = runOptions;
   if (typeof replications !== "number")
     throw new UsageError(
-      "--part needs --replications, those of all parts together; quorate resume --precision can go on from there",
+      "--part requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
     );
   const { runShare } = await import("../../experiment/run/run-job.ts");
   return doPart(part, options, (folder, signal, show) =>

@@ -126,13 +126,13 @@ interface Current {
 
 /** What is counted, and as short as it can be told. */
 const COUNTED = {
-  learn: { full: " replications to learn where to look", short: " to learn" },
-  pilot: { full: " pilot replications", short: " pilot" },
+  learn: { full: " replications to tune importance sampling", short: " (tuning)" },
+  pilot: { full: " pilot replications", short: " (pilot)" },
   run: { full: " replications", short: "" },
-  sets: { full: " sets of failures", short: " sets" },
+  sets: { full: " failure combinations", short: " combinations" },
 };
 
-/** `412 of 1,000 replications, 83 per s, 7 s left; api 99.987 % (99.981 … 99.991 %)` */
+/** `412 of 1,000 replications, 83/s, 7 s left; api 99.987 % (99.981 … 99.991 %)` */
 function plainLine(progress: Progress, label: string, current: Current | undefined): string {
   const tail = current === undefined ? "" : `; ${current.service} ${current.availability}`;
   return `${label}${workText(progress, COUNTED[progress.phase].full)}${tail}`;
@@ -158,10 +158,10 @@ function fittingText(progress: Progress, label: string, current: Current | undef
   return fitting.length > room ? `${fitting.slice(0, Math.max(0, room - 1))}…` : fitting;
 }
 
-/** `412 of 1,000 replications, 83 per s, 7 s left` */
+/** `412 of 1,000 replications, 83/s, 7 s left` */
 function workText({ phase, done, of, elapsed }: Progress, counted: string): string {
   const rate = done / Math.max(elapsed, 1e-3);
   const left = phase === "pilot" || phase === "learn" ? "" : `, ${formatWait((of - done) / rate)} left`;
-  const speed = rate >= 1 ? `${formatCount(rate)} per s` : `${formatCount(rate * 60)} per min`;
+  const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

@@ -6,9 +6,9 @@ import { STREAM } from "../../scenario/load/read-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
 const WHY: Readonly<Record<string, string>> = {
-  ENOENT: "there is no such folder",
-  ENOTDIR: "there is no such folder",
-  EACCES: "the file may not be written",
+  ENOENT: "the parent folder does not exist; create it first",
+  ENOTDIR: "the parent folder does not exist; create it first",
+  EACCES: "permission denied; specify a writable file",
 };
 
 /** A UsageError says why it cannot be, also when the file is there and not to be replaced. */
@@ -33,10 +33,10 @@ function modeOf(file: string, replaces: boolean): number | undefined {
   if (there === undefined) return undefined;
   const refused = (why: string) => new UsageError(`${file}: ${why}`);
   if (there.isSymbolicLink())
-    throw refused("this is a link, and nothing is written through one; name a file");
+    throw refused("this is a symbolic link, which quorate does not write through; specify a regular file");
   if (!there.isFile())
-    throw refused(`this is a ${there.isDirectory() ? "folder" : "device or pipe"}, not a file`);
-  if (!replaces) throw refused("there is such a file already; --force replaces it");
+    throw refused(`this is a ${there.isDirectory() ? "folder" : "device or pipe"}; specify a regular file`);
+  if (!replaces) throw refused("the file already exists; use --force to overwrite it");
   accessSync(file, constants.W_OK);
   return there.mode & 0o777;
 }

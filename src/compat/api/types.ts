@@ -23,7 +23,7 @@ export interface ServiceResult extends CurrentService, LegacyServiceFields {
   readonly objective: Objective | undefined;
 }
 
-/** How much more of a metric a service has in `variant` than in `than`: a row of differences.arrow. */
+/** A service's metric in `variant` minus the same metric in `than`: a row of differences.arrow. */
 export type Difference = DifferenceRow & LegacyDifferenceFields;
 
 interface Objective extends CurrentObjective, LegacyObjectiveFields {}
@@ -36,13 +36,13 @@ export interface RunResult extends LegacyResultFields {
 /** @deprecated Use `ServiceResult`. */
 export interface ServiceEstimates extends LegacyServiceFields {
   readonly name: string;
-  /** Observed time of one replication, s. */
+  /** The observed time of one replication, in seconds. */
   readonly observed: number;
   readonly objective?: Objective;
 }
 
 /**
- * A row of metrics.arrow. Numbers that do not exist or are infinite are null.
+ * A row of metrics.arrow. Undefined and infinite numbers are null.
  * @deprecated Use the `metrics` of a `ServiceResult`, which are `Interval`s by name.
  */
 export interface MetricRow {
@@ -122,24 +122,24 @@ export interface LegacyDifferenceFields {
 
 /** Durations are in seconds. */
 export interface OutageDurations {
-  /** The outages behind the quantiles, and the replications that they come from. */
+  /** The number of outages from which the quantiles are estimated. */
   readonly count: number;
   readonly replications: number;
   readonly mean: Interval;
   readonly median: Interval;
   readonly p95: Interval;
   readonly longest: number;
-  /** The horizon cut the longest outage off. */
+  /** True if the longest outage was still in progress at the end of the horizon. */
   readonly longestCensored: boolean;
 }
 
 export interface YearlyEstimates {
-  /** The whole years that were simulated, and the replications that they come from. */
+  /** The number of complete years that were simulated. */
   readonly years: number;
   readonly replications: number;
   readonly picked: readonly {
     readonly name: "median_year" | "worst_year_in_10" | "worst_year_in_100";
-    /** s */
+    /** In seconds. */
     readonly downtime: Interval;
   }[];
   readonly withoutOutage: Interval;

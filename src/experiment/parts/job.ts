@@ -56,7 +56,7 @@ export class Job {
     this.reusesResult = earlier !== undefined && keyOf(earlier.request) === key;
     if (typeof request.replications === "number" && request.replications < (this.had ?? 0))
       throw new ResultsError(
-        `${output.folder} has ${formatCount(this.had ?? 0)} replications; ask for as many or more`,
+        `${output.folder} already has ${formatCount(this.had ?? 0)} replications; request at least that many`,
       );
     dropOtherParts(output, request, options);
     this.parts = new Parts(output.unfinished, key);
@@ -72,7 +72,7 @@ export class Job {
       const done = await closing({ close: () => job.parts.flush() }, () => work(job)).catch((error) => {
         if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || job.parts.isEmpty) throw error;
         throw new ResultsError(
-          `${error.message}\nWhat is finished is kept; quorate resume goes on with it.`,
+          `${error.message}\nCompleted replications are saved. Fix the problem, then run quorate resume.`,
           { cause: error },
         );
       });
@@ -138,12 +138,12 @@ function dropOtherParts(output: Output, request: Request, { part }: JobOptions):
     part !== undefined
   ) {
     throw new ResultsError(
-      `${folder} holds parts that this version cannot add to. ${whyNotReusable(begun)} Use one version of quorate for all parts, or run quorate resume to recompute them.`,
+      `${folder} contains shards from an incompatible version. ${whyNotReusable(begun)} Use the same version of quorate for all shards, or run quorate resume to recompute them.`,
     );
   }
   if (others.size > 0) {
     throw new ResultsError(
-      `${folder} holds an unfinished run of another scenario, seed or method; quorate resume goes on with it, or remove ${unfinished}`,
+      `${folder} contains an unfinished run with a different scenario, seed or method; complete it with quorate resume, or delete ${unfinished}`,
     );
   }
   output.removeUnfinished((name) => keyOfPart(name) !== key);

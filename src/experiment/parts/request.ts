@@ -92,7 +92,7 @@ export function requestIn(folder: string): Request {
   const request = unfinishedRequest(folder) ?? finishedRequest(folder);
   if (request !== undefined) return request;
   throw new ResultsError(
-    `${folder} holds nothing to go on with (no ${REQUEST_FILE}); name the folder that run, compare or sweep wrote to`,
+    `${folder} contains nothing to resume (${REQUEST_FILE} is missing); specify a folder written by run, compare or sweep`,
   );
 }
 

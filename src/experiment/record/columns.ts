@@ -15,7 +15,7 @@ export interface Rows<T extends Table> {
 /** The batch of a table among the batches of a task, which has to be there. */
 export function batchOf(batches: readonly ColumnBatch[], table: Table): ColumnBatch {
   const batch = batches.find((one) => one.table === table.name);
-  if (batch === undefined) throw new Error(`the simulation gave no rows of table ${table.name}`);
+  if (batch === undefined) throw new Error(`the simulation returned no rows for table ${table.name}`);
   return batch;
 }
 

@@ -47,7 +47,7 @@ export function impossibleIn(
       ? replications.every((own, row) => own >= (replications[row - 1] ?? from) && own < to)
       : batch.rows === each * (to - from) &&
         replications.every((own, row) => own === from + Math.floor(row / each));
-  if (!isInOrder) return "its rows are not those of the replications of the run";
+  if (!isInOrder) return "its rows do not match the replications of the run";
   const wrong = table.columns.find((column, i) => {
     const [least, most] = boundsOf(column, table, limits);
     const values = batch.columns[i];
@@ -57,7 +57,7 @@ export function impossibleIn(
     }
     return false;
   });
-  return wrong && `its column "${wrong.name}" has a value that cannot be`;
+  return wrong && `column "${wrong.name}" has an invalid value`;
 }
 
 /** Beyond anything that is counted or timed, and far from where squares overflow. */

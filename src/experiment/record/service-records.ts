@@ -29,10 +29,10 @@ export class ServiceRecords {
     );
   }
 
-  /** By its number in the model. RangeError for one that is not watched. */
+  /** By its number in the model. RangeError for one that is not recorded. */
   of(service: number): ServiceRecord {
     const record = this.#byNumber[service];
-    if (record === undefined) throw new RangeError(`service ${service} is not watched`);
+    if (record === undefined) throw new RangeError(`service ${service} is not recorded`);
     return record;
   }
 

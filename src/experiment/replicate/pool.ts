@@ -88,7 +88,7 @@ export class ContingencyPool {
     const result = await this.#piscina.run(task);
     if (result.ok) return result.value;
     if (result.isRunaway) throw new Runaway(result.message);
-    const error = new ContingencyError(`a set of failures cannot be simulated: ${result.message}`);
+    const error = new ContingencyError(`the simulation of a failure combination failed: ${result.message}`);
     error.stack = result.stack;
     throw error;
   }

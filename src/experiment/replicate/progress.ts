@@ -1,13 +1,22 @@
 import type { Interval } from "../../statistics/interval.ts";
 
-/** How far a run is, told whenever rows come in. */
+/** The progress of a run, reported after each batch of replications. */
 export interface Progress {
-  /** Replications; those that tell where to look, or of a pilot, which decides how many there will be; or sets of failures. */
+  /**
+   * What is being counted: replications that tune importance sampling ("learn"), pilot replications that
+   * determine the size of the run ("pilot"), the replications of the run itself ("run"), or the failure
+   * combinations of a contingency analysis ("sets").
+   */
   readonly phase: "learn" | "pilot" | "run" | "sets";
+  /** The number completed in this phase. */
   readonly done: number;
+  /** The number planned for this phase. It can grow while the run approaches a target precision. */
   readonly of: number;
-  /** Time since the phase began, s. */
+  /** The time since the phase began, in seconds. */
   readonly elapsed: number;
-  /** The availability so far of the service that matters most; costs time in proportion to the replications done. */
+  /**
+   * Estimates the availability so far of the first service with an SLO, or else of the first service. The cost
+   * of a call is proportional to `done`.
+   */
   readonly current?: () => { readonly service: string; readonly availability: Interval } | undefined;
 }

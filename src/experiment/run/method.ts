@@ -22,9 +22,9 @@ export interface Simulated {
   readonly plainBecause?: string;
 }
 
-export const NOTHING_BY_CHANCE = "nothing fails by chance, so nothing was made to fail";
-const SEEN_OFTEN = "what fails is seen often enough, so nothing was made to fail";
-const MOSTLY_BROKEN = "something is broken most of the time, so nothing was made to fail";
+export const NOTHING_BY_CHANCE = "the scenario has no random failures, so importance sampling was not used";
+const SEEN_OFTEN = "outages are frequent enough that importance sampling was not needed";
+const MOSTLY_BROKEN = "a failure is in progress most of the time, so importance sampling was not used";
 
 /** Outages in a history from which on they are not rare. */
 const OFTEN = 0.3;

@@ -80,7 +80,7 @@ export function readStoredScenario(folder: string, sha256: string): StoredScenar
   const files = checksumsIn(folder).has(FILES_FILE) ? readJson(checked(folder, FILES_FILE), FILES) : {};
   if (scenarioHash(text, files) !== sha256) {
     throw new ResultsError(
-      `${file} is not the scenario that was run, by the hash in ${RUN_FILE}; it was changed, or belongs to another run`,
+      `${file} does not match the scenario hash in ${RUN_FILE} (it was modified, or belongs to another run); restore it, or repeat the run`,
     );
   }
   return { text, files };
@@ -89,15 +89,21 @@ export function readStoredScenario(folder: string, sha256: string): StoredScenar
 function readRun(folder: string): z.infer<typeof RUN> {
   const beside = runsBesideEachOther(folder);
   if (beside !== undefined)
-    throw new ResultsError(`${folder} holds several runs; name one, such as ${join(folder, beside[0])}`);
+    throw new ResultsError(
+      `${folder} contains several runs; specify one, such as ${join(folder, beside[0])}`,
+    );
   const file = checked(folder, RUN_FILE);
   const other = OTHER.safeParse(readJson(file, z.unknown()));
   if (other.success && other.data.command === "compare") {
     const variants = (other.data.variants ?? []).map((variant) => join(folder, variant.folder));
-    throw new ResultsError(`${folder} is a comparison; name one of its variants: ${variants.join(", ")}`);
+    throw new ResultsError(
+      `${folder} contains a comparison; specify one of its variants: ${variants.join(", ")}`,
+    );
   }
   if (other.success && other.data.command !== "run") {
-    throw new ResultsError(`${folder} is of quorate ${other.data.command}; name the folder of a run`);
+    throw new ResultsError(
+      `${folder} contains the results of quorate ${other.data.command}; specify the results folder of a run`,
+    );
   }
   return readJson(file, RUN);
 }

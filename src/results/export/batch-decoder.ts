@@ -79,7 +79,8 @@ class ColumnDecoder<T> {
     const names = this.#namesOf(dictionary);
     return (row) => {
       const code = values[row];
-      if (code < 0 || code >= names.length) throw new RangeError(`code ${code} with ${names.length} names`);
+      if (code < 0 || code >= names.length)
+        throw new RangeError(`dictionary index ${code} is out of range for ${names.length} names`);
       return names[code];
     };
   }

@@ -74,7 +74,7 @@ export async function exportTables(
 export function checkNoLink(folder: string): void {
   if (isThere(folder) && !isFolder(folder))
     throw new ResultsError(
-      `${folder} is a link or a file, where a folder belongs; name another one with --out`,
+      `${folder} must be a folder, but is a symbolic link or a file; specify another folder with --out`,
     );
 }
 
@@ -94,7 +94,7 @@ async function exportTable(
       onProgress?.(table, rows);
     }
     if (rows !== (table.rows ?? rows))
-      throw damaged(table.path, `it has ${rows} rows, and its run says ${table.rows}`);
+      throw damaged(table.path, `it has ${rows} rows, but the run recorded ${table.rows}`);
     await target.end();
   } finally {
     await source.close();

@@ -49,5 +49,5 @@ const WORDING: Wording<string> = {
 
 function jsonFloat(value: number): string {
   if (Number.isFinite(value)) return floatText(value);
-  throw new RangeError(`JSON has no number for ${value}; export the table as csv or parquet`);
+  throw new RangeError(`JSON cannot represent ${value}; export the table as csv or parquet`);
 }

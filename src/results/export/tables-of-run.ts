@@ -60,7 +60,7 @@ export function tablesOfRun(folder: string, names?: readonly string[]): RunTable
   const known = [...new Set(all.map(({ name }) => name))].sort();
   const unknown = names?.find((name) => !known.includes(name));
   if (unknown !== undefined)
-    throw new ResultsError(`there is no table ${JSON.stringify(unknown)}; there are: ${known.join(", ")}`);
+    throw new ResultsError(`unknown table ${JSON.stringify(unknown)}; available tables: ${known.join(", ")}`);
   return all
     .filter(({ name }) => names?.includes(name) ?? true)
     .map(({ own, file, ...table }) => ({ ...table, path: checked(own, file) }));

@@ -30,14 +30,17 @@ export function checksumsIn(folder: string): Map<string, string | null> {
   const path = join(folder, CHECKSUMS_FILE);
   if (!isThere(path)) {
     const names = filesOfFormat1(folder);
-    if (names === undefined) throw new ResultsError(`${path} is missing: the folder is incomplete`);
+    if (names === undefined)
+      throw new ResultsError(
+        `${path} is missing, so the results are incomplete; restore it, or repeat the run`,
+      );
     return new Map(names.map((name) => [name, null]));
   }
   const lines = textOfFile(path).trimEnd().split("\n");
   return new Map(
     lines.map((line, i) => {
       const [, checksum, name] = LINE.exec(line) ?? [];
-      if (name === undefined) throw damaged(path, `line ${i + 1} is no checksum of a file`);
+      if (name === undefined) throw damaged(path, `line ${i + 1} is not a valid checksum entry`);
       return [name, checksum];
     }),
   );
@@ -53,13 +56,13 @@ export function checked(folder: string, name: string): string {
   const path = join(folder, name);
   const checksum = checksumsIn(folder).get(name);
   if (checksum === undefined) throw damaged(join(folder, CHECKSUMS_FILE), `it does not list ${name}`);
-  if (name.includes("/") && !isFolder(dirname(path))) throw damaged(dirname(path), "it is no folder");
+  if (name.includes("/") && !isFolder(dirname(path))) throw damaged(dirname(path), "it is not a folder");
   if (checksum === null) {
     if (!name.includes("/")) sizeOfFile(path);
   } else if (checksumOf(path) !== checksum)
     throw damaged(
       path,
-      `it was changed, or is of another run; its checksum is not that in ${CHECKSUMS_FILE}`,
+      `its checksum does not match ${CHECKSUMS_FILE} (it was modified, or belongs to another run)`,
     );
   return path;
 }
@@ -75,7 +78,10 @@ export function stillTheSame(folder: string): () => void {
   const now = () => isThere(path) && textOfFile(path);
   const before = now();
   return () => {
-    if (now() !== before) throw new ResultsError(`${folder} has got another result meanwhile; do it again`);
+    if (now() !== before)
+      throw new ResultsError(
+        `the results in ${folder} were replaced while they were being read; run the command again`,
+      );
   };
 }
 
@@ -86,8 +92,8 @@ export function readJson<T>(path: string, schema: z.ZodType<T>): T {
     return schema.parse(JSON.parse(text));
   } catch (error) {
     const [issue] = (error as Partial<z.ZodError>).issues ?? [];
-    const what = issue?.path.length ? issue.path.join(".").slice(0, 80) : "it";
-    throw damaged(path, `${what} is not what quorate writes`, error);
+    const what = issue?.path.length ? `the field ${issue.path.join(".").slice(0, 80)}` : "its content";
+    throw damaged(path, `${what} is invalid`, error);
   }
 }
 

@@ -27,7 +27,8 @@ export function isFolder(path: string): boolean {
 /** Its size in bytes. ResultsError for what is missing, or a link, pipe, device or folder. */
 export function sizeOfFile(path: string): number {
   const entry = onDisk(path, "read", () => lstatSync(path));
-  if (!entry.isFile()) throw damaged(path, entry.isSymbolicLink() ? "it is a link" : "it is no file");
+  if (!entry.isFile())
+    throw damaged(path, entry.isSymbolicLink() ? "it is a symbolic link" : "it is not a regular file");
   return entry.size;
 }
 
@@ -57,7 +58,7 @@ export function makeFolders(folder: string): string[] {
     return made;
   } catch (error) {
     removeIfEmpty(...made.toReversed());
-    const message = `${folder} cannot be used as output folder: ${whyNot(folder, error)}`;
+    const message = `${folder} cannot be used as the output folder: ${whyNot(folder, error)}`;
     throw new ResultsError(message, { cause: error });
   }
 }
@@ -74,10 +75,10 @@ export function removeIfEmpty(...folders: readonly string[]): void {
 
 function whyNot(folder: string, error: unknown): string {
   const file = fileOnTheWay(folder);
-  if (file === folder) return "there is a file of that name";
+  if (file === folder) return "a file with that name already exists";
   if (file !== undefined) return `${file} is a file, not a folder`;
-  if (codeOf(error) === "EEXIST") return "it is a link to a folder that is not there";
-  return codeOf(error) === "ENOENT" ? "it cannot be made in this place" : reasonOf(error);
+  if (codeOf(error) === "EEXIST") return "it is a broken symbolic link";
+  return codeOf(error) === "ENOENT" ? "it cannot be created in this location" : reasonOf(error);
 }
 
 /** The path itself, or what it leads through, if that is a file. */

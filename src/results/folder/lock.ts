@@ -47,9 +47,9 @@ export class Lock {
       const other = onDisk(dirname(unfinished), "written", () => announce(path, purpose));
       if (other === undefined) return new Lock(path);
       if (tries === TRIES) {
-        const wait = other.host === HOST ? "" : ` (a minute, if it was killed)`;
+        const wait = other.host === HOST ? "" : " (if it was killed, its lock expires after one minute)";
         throw new ResultsError(
-          `${dirname(unfinished)} is in use by process ${other.pid} on ${other.host}; wait until that has ended${wait}, or name another folder with --out`,
+          `${dirname(unfinished)} is in use by process ${other.pid} on ${other.host}; wait for it to finish${wait}, or specify another folder with --out`,
         );
       }
       await sleep(Math.random() * BACK_OFF);
@@ -60,7 +60,9 @@ export class Lock {
   check(): void {
     this.#sign();
     if (!isThere(this.#path))
-      throw new ResultsError(`${dirname(dirname(this.#path))} was taken over while this run stood still`);
+      throw new ResultsError(
+        `another process took over ${dirname(dirname(this.#path))} while this run was suspended; run the command again, or specify another folder with --out`,
+      );
   }
 
   release(): void {

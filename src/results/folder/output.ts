@@ -80,20 +80,21 @@ export function createRunFolder(folder: string, variants: readonly string[] = []
 }
 
 function checkOurs(folder: string, variants: readonly string[]): void {
-  const refusal = (what: string) => new ResultsError(`${what}; name a new or empty folder with --out`);
+  const refusal = (what: string) => new ResultsError(`${what}; specify a new or empty folder with --out`);
   const entries = readdirSync(folder);
   const ownFolders = [UNFINISHED, ...variants].filter((name) => entries.includes(name));
   for (const name of ownFolders) {
     const path = join(folder, name);
-    if (!isFolder(path)) throw refusal(`${path} is a link or a file, where a folder belongs`);
+    if (!isFolder(path)) throw refusal(`${path} must be a folder, but is a symbolic link or a file`);
     if (name !== UNFINISHED) checkOurs(path, []);
-    else if (!readdirSync(path).every(isOfUnfinished)) throw refusal(`${path} is not of quorate`);
+    else if (!readdirSync(path).every(isOfUnfinished))
+      throw refusal(`${path} contains files that quorate did not write`);
   }
   // A scenario.yaml may be someone's own.
   const isLeftover = (entry: string) =>
     [...TABLE_FILES, SOURCE_FILE, ...ownFolders].includes(finalName(entry));
   if (!entries.includes(RUN_FILE) && !entries.every(isLeftover) && !listedIn(folder).includes(RUN_FILE))
-    throw refusal(`${folder} is not empty and holds no earlier run (no ${RUN_FILE})`);
+    throw refusal(`${folder} is not empty and contains no earlier run (${RUN_FILE} is missing)`);
 }
 
 /** Hidden files are those of file systems and desktops. */

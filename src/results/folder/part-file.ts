@@ -6,7 +6,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
-import { damaged, onDisk } from "../results-error.ts";
+import { onDisk, ResultsError } from "../results-error.ts";
 import { type ColumnArray, type ColumnBatch, createColumnArray, type Table } from "../table.ts";
 import { TABLES } from "../tables.ts";
 import { writeWhole } from "../whole-file.ts";
@@ -92,7 +92,9 @@ export function stretchesIn(path: string): StoredStretch[] {
 }
 
 export function damagedPart(path: string): Error {
-  return damaged(path, "remove it, and what it held is simulated again");
+  return new ResultsError(
+    `${path} is damaged; delete this checkpoint file and resume, which simulates its replications again`,
+  );
 }
 
 function bytesOf(batches: readonly ColumnBatch[]): Uint8Array[] {

@@ -11,12 +11,14 @@ export function runsBesideEachOther(folder: string): string[] | undefined {
   const holdsRun = (name: string) => isThere(join(folder, name, RUN_FILE));
   if (holdsRun("")) return undefined;
   if (isThere(join(folder, UNFINISHED, REQUEST_FILE)))
-    throw new ResultsError(`${folder} holds a run that is not finished; quorate resume goes on with it`);
+    throw new ResultsError(`${folder} contains an unfinished run; complete it with quorate resume`);
   if (!existsSync(join(folder, "/")))
-    throw new ResultsError(`${folder} is not a folder; name the folder of a run`);
+    throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = onDisk(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
   // Otherwise they are what is left of a comparison.
   if (runs.length > 0 && listedIn(folder).length === 0) return runs.sort();
-  throw new ResultsError(`${folder} holds no run (no ${RUN_FILE}); name the folder that quorate run wrote`);
+  throw new ResultsError(
+    `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,
+  );
 }

@@ -44,7 +44,7 @@ test("elsewhere than on a terminal: a plain line every tenth", () => {
   report(out, 30);
   const lines = out.text.trimEnd().split("\n");
   expect(lines).toHaveLength(10);
-  expect(lines[0]).toBe("100 of 1,000 replications, 33 per s, 27 s left; api 99.987 % (99.985 … 99.989 %)");
+  expect(lines[0]).toBe("100 of 1,000 replications, 33/s, 27 s left; api 99.987 % (99.985 … 99.989 %)");
   expect(out.text).not.toContain("\u001b");
 });
 
@@ -76,7 +76,7 @@ test("a label goes before the line of each of several scenarios", () => {
   time = 60_000;
   const progress = { phase: "run", done: 500, of: 1000, elapsed: 60, current: () => undefined } as const;
   printer.update(progress, "vsphere (1 of 3): ");
-  expect(out.text).toBe("vsphere (1 of 3): 500 of 1,000 replications, 8 per s, 1 min left\n");
+  expect(out.text).toBe("vsphere (1 of 3): 500 of 1,000 replications, 8/s, 1 min left\n");
 });
 
 test("with another label, nothing is told of what was before", () => {
@@ -104,25 +104,25 @@ function painted(columns: number, label: string, service: string, phase: Progres
 }
 
 const LABEL = "two-rooms (1 of 3): ";
-const WORK = "412 of 1,000, 82 per s, 7 s left";
+const WORK = "412 of 1,000, 82/s, 7 s left";
 const NUMBER = "99.987 % (99.985 … 99.989 %)";
 
 test.each([
-  [110, "", "api", `${"━".repeat(20)}  412 of 1,000 replications, 82 per s, 7 s left; api ${NUMBER}`],
-  [80, "", "api", `${"━".repeat(11)}  ${WORK}; api ${NUMBER}`],
+  [110, "", "api", `${"━".repeat(20)}  412 of 1,000 replications, 82/s, 7 s left; api ${NUMBER}`],
+  [80, "", "api", `${"━".repeat(15)}  ${WORK}; api ${NUMBER}`],
   [80, "", "kubernetes-api", `${WORK}; kubernetes-api ${NUMBER}`],
   [110, LABEL, "api", `${"━".repeat(20)}  ${LABEL}${WORK}; api ${NUMBER}`],
   [80, LABEL, "kubernetes-api", `${WORK}; kubernetes-api ${NUMBER}`],
-  [70, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${WORK}; ${NUMBER}`],
-  [60, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${LABEL}${WORK}`],
-  [50, LABEL, "kubernetes-api", `${"━".repeat(15)}  ${WORK}`],
-  [33, LABEL, "kubernetes-api", WORK],
+  [66, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${WORK}; ${NUMBER}`],
+  [56, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${LABEL}${WORK}`],
+  [46, LABEL, "kubernetes-api", `${"━".repeat(15)}  ${WORK}`],
+  [29, LABEL, "kubernetes-api", WORK],
   [20, LABEL, "kubernetes-api", `${WORK.slice(0, 18)}…`],
 ])("at %i columns, label %j, %s: what fits, rate and time left first", (columns, label, service, text) => {
   expect(painted(columns, label, service)).toBe(text);
 });
 
-test("a pilot and sets of failures are told in short, too", () => {
-  expect(painted(50, "", "api", "pilot")).toBe(`${"━".repeat(19)}  412 of 1,000 pilot, 82 per s`);
-  expect(painted(50, "", "api", "sets")).toBe(`${"━".repeat(10)}  412 of 1,000 sets, 82 per s, 7 s left`);
+test("abbreviates the pilot and contingency phases too", () => {
+  expect(painted(50, "", "api", "pilot")).toBe(`${"━".repeat(20)}  412 of 1,000 (pilot), 82/s`);
+  expect(painted(50, "", "api", "sets")).toBe(`${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`);
 });

@@ -77,7 +77,7 @@ describe("draw", () => {
   it.each([
     ["-k 1", "--replication goes with --at"],
     ["--at 2y", "after the beginning of a replication"],
-    ["-o missing/site.svg", "there is no such folder"],
+    ["-o missing/site.svg", "the parent folder does not exist"],
   ])("refuses %s", async (flags, message) => {
     const { code, stdout, stderr } = await call(`draw site.yaml ${flags}`);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });

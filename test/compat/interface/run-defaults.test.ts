@@ -131,7 +131,7 @@ describe("a precision", () => {
     for (const line of ["run site.yaml", "run stated.yaml -n 3"]) {
       const { code, stderr } = await call(`${line} --max-replications 40`);
       expect(code).toBe(2);
-      expect(stderr).toContain("--max-replications goes with --precision");
+      expect(stderr).toContain("--max-replications requires --precision");
     }
   });
 });

@@ -21,7 +21,7 @@ test("beyond a limit only the outages of the first replications are kept; totals
   expect([...record.outageCounts.values()]).toEqual([2, 2, 2, 2]);
 });
 
-test("each outage goes to its own service and replication, and services that are not watched have no record", () => {
+test("each outage goes to its own service and replication, and services that are not recorded have no record", () => {
   const outagesOf = (replication: number) =>
     replication === 1
       ? []
@@ -35,5 +35,5 @@ test("each outage goes to its own service and replication, and services that are
   expect([...outageCounts.values()]).toEqual([2, 0, 2]);
   expect([...outages.durations.values()]).toEqual([1, 2, 21, 22]);
   expect([...outages.histories.values()]).toEqual([0, 0, 2, 2]);
-  expect(() => records.of(0)).toThrow("not watched");
+  expect(() => records.of(0)).toThrow("not recorded");
 });

@@ -43,6 +43,8 @@ test("codes become names", () => {
 });
 
 test.each([-1, 2])("the code %d without a name is an error", (code) => {
-  expect(() => decoded(names(0, code), "name")).toThrow(`a.arrow: column "x": code ${code} with 2 names`);
+  expect(() => decoded(names(0, code), "name")).toThrow(
+    `a.arrow: column "x": dictionary index ${code} is out of range for 2 names`,
+  );
   expect(() => decoded(names(0, code), "name")).toThrow(ResultsError);
 });

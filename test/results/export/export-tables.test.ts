@@ -66,7 +66,7 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
     const bytes = readFileSync(bad.path);
     writeFileSync(bad.path, bytes.subarray(0, bytes.length - 100));
     const attempt = exportTables([good, bad], { format, folder: inFolder("out", "deep") });
-    await expect(attempt).rejects.toThrow(/b\.arrow is damaged: it is cut off/);
+    await expect(attempt).rejects.toThrow(/b\.arrow is damaged: it is truncated/);
     expect(existsSync(inFolder("out"))).toBe(false);
   });
 
@@ -81,7 +81,9 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
     mkdirSync(inFolder("out"));
     writeFileSync(inFolder("out", `a.${format}`), "before");
     const attempt = exportTables([table], { format, folder: inFolder("out") });
-    await expect(attempt).rejects.toThrow(/a\.arrow: column "(host|spare)": code 9 with 4 names/);
+    await expect(attempt).rejects.toThrow(
+      /a\.arrow: column "(host|spare)": dictionary index 9 is out of range for 4 names/,
+    );
     expect(readdirSync(inFolder("out"))).toEqual([`a.${format}`]);
     expect(readFileSync(inFolder("out", `a.${format}`), "utf8")).toBe("before");
   });
@@ -116,9 +118,7 @@ describe("what is wrong is said in one line", () => {
       /empty\.arrow is damaged: it is not an Arrow file/,
     );
     await expect(attempt(inFolder("magic.arrow"))).rejects.toThrow(/magic\.arrow is damaged/);
-    await expect(attempt(inFolder("none.arrow"))).rejects.toThrow(
-      /none\.arrow cannot be read: there is no such/,
-    );
+    await expect(attempt(inFolder("none.arrow"))).rejects.toThrow(/none\.arrow cannot be read: no such/);
     await expect(attempt(inFolder("none.arrow"))).rejects.toBeInstanceOf(ResultsError);
   });
 
@@ -136,7 +136,9 @@ describe("what is wrong is said in one line", () => {
         messages.add(error.message.replace(/^.*copy\.arrow /, ""));
       });
     }
-    expect(messages).toContain("is damaged: it is cut off, or not what Arrow files hold");
+    expect(messages).toContain(
+      "is damaged: it is truncated or contains invalid Arrow data; restore it, or repeat the run in a new folder",
+    );
   });
 
   test("columns of types that quorate never writes", async () => {
@@ -145,16 +147,18 @@ describe("what is wrong is said in one line", () => {
       inFolder("other.arrow"),
       RecordBatchFileWriter.writeAll(new Table(schema)).toUint8Array(true),
     );
-    await expect(attempt(inFolder("other.arrow"))).rejects.toThrow(/column "list" is Struct.*never writes/);
+    await expect(attempt(inFolder("other.arrow"))).rejects.toThrow(
+      /column "list" has the unsupported type Struct/,
+    );
   });
 
   test("folders that cannot be made", async () => {
     writeFileSync(inFolder("file"), "");
     const { path } = writeSample("a");
     await expect(attempt(path, inFolder("file", "below"))).rejects.toThrow(/file is a file, not a folder/);
-    await expect(attempt(path, inFolder("file"))).rejects.toThrow(/there is a file of that name/);
+    await expect(attempt(path, inFolder("file"))).rejects.toThrow(/a file with that name already exists/);
     await expect(attempt(path, "/proc/none/below")).rejects.toThrow(
-      /output folder: it cannot be made in this place/,
+      /output folder: it cannot be created in this location/,
     );
   });
 });

@@ -41,7 +41,7 @@ test("a table without rows is an empty array", async () => {
 
 test("says that JSON has no infinity, rather than to write null", async () => {
   await expect(exported([["a", null, Number.POSITIVE_INFINITY, null, null, 0, true]])).rejects.toThrow(
-    /hard.arrow: column "size_s": JSON has no number for Infinity; .* csv or parquet/,
+    /hard.arrow: column "size_s": JSON cannot represent Infinity; .* csv or parquet/,
   );
   expect(readdirSync(inFolder())).toEqual(["hard.arrow"]);
 });

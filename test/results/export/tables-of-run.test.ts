@@ -31,7 +31,7 @@ test("a comparison has those of its variants as well; other folders are not look
     ["a", "metrics"],
     ["b", "metrics"],
   ]);
-  expect(() => tablesOfRun(inFolder("run"), ["none"])).toThrow(/there are: differences, metrics$/);
+  expect(() => tablesOfRun(inFolder("run"), ["none"])).toThrow(/available tables: differences, metrics$/);
   expect(tablesOfRun(inFolder("run"), ["metrics"]).map(({ variant }) => variant)).toEqual(["a", "b"]);
 });
 
@@ -44,12 +44,12 @@ test("runs beside each other need no run.json above them", () => {
 
 test("says what is wrong with a folder", () => {
   expect(() => tablesOfRun(inFolder("none"))).toThrow(/none is not a folder/);
-  expect(() => tablesOfRun(inFolder())).toThrow(/holds no run \(no run\.json\)/);
+  expect(() => tablesOfRun(inFolder())).toThrow(/contains no run \(run\.json is missing\)/);
 });
 
 test("names that no table has are an error that lists those there are", () => {
   makeRun(inFolder("run"), ["run.json", "outages.arrow", "metrics.arrow"]);
   expect(() => tablesOfRun(inFolder("run"), ["metrics", "outage"])).toThrow(
-    'there is no table "outage"; there are: metrics, outages',
+    'unknown table "outage"; available tables: metrics, outages',
   );
 });

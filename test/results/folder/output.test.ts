@@ -57,26 +57,26 @@ describe("createRunFolder", () => {
     "v/a",
   ])("refuses a folder with %s in it", (name) => {
     put(inFolder(), name);
-    expect(() => createRunFolder(inFolder(), ["v"])).toThrow(/name a new or empty folder with --out/);
+    expect(() => createRunFolder(inFolder(), ["v"])).toThrow(/specify a new or empty folder with --out/);
   });
 
   test("refuses a file", () => {
     writeFileSync(inFolder("file"), "");
     expect(() => createRunFolder(inFolder("file"))).toThrow(
-      `${inFolder("file")} cannot be used as output folder: there is a file of that name`,
+      `${inFolder("file")} cannot be used as the output folder: a file with that name already exists`,
     );
     expect(() => createRunFolder(inFolder("file", "run", "1"))).toThrow(
-      `cannot be used as output folder: ${inFolder("file")} is a file, not a folder`,
+      `cannot be used as the output folder: ${inFolder("file")} is a file, not a folder`,
     );
   });
 
   test.each([
     ["n".repeat(300), "the name is too long"],
-    ["dangling", "it is a link to a folder that is not there"],
+    ["dangling", "it is a broken symbolic link"],
   ])("says in plain words why %s cannot be made", (name, reason) => {
     symlinkSync(inFolder("nowhere"), inFolder("dangling"));
     const folder = inFolder(name);
-    expect(() => createRunFolder(folder)).toThrow(`${folder} cannot be used as output folder: ${reason}`);
+    expect(() => createRunFolder(folder)).toThrow(`${folder} cannot be used as the output folder: ${reason}`);
   });
 });
 
@@ -102,10 +102,12 @@ describe("a new result", () => {
     symlinkSync(inFolder("mine", "secret.csv"), inFolder("out", "outages.arrow"));
     symlinkSync(inFolder("mine"), inFolder("out", "csv"));
     symlinkSync(inFolder("mine"), inFolder("out", "b"));
-    await expect(publish([], ["b"])).rejects.toThrow(/b is a link or a file/);
+    await expect(publish([], ["b"])).rejects.toThrow(/b must be a folder, but is a symbolic link or a file/);
     await publish(["outages.arrow"]);
     symlinkSync(inFolder("mine"), inFolder("out", "unfinished"));
-    await expect(publish([])).rejects.toThrow(/unfinished is a link or a file/);
+    await expect(publish([])).rejects.toThrow(
+      /unfinished must be a folder, but is a symbolic link or a file/,
+    );
     expect(filesIn("mine")).toEqual(["run.json", "secret.csv"]);
     expect(readFileSync(inFolder("mine", "secret.csv"), "utf8")).toBe("secret.csv");
   });
@@ -135,7 +137,7 @@ describe("a folder in use", () => {
       far,
       `unfinished/result.a.4999999.${hostname().replaceAll(/\W(?<!-)/g, "_")}.00000000.lock`,
     );
-    await expect(Output.open(inFolder(), RESULT)).rejects.toThrow(/on far-away; .*a minute/);
+    await expect(Output.open(inFolder(), RESULT)).rejects.toThrow(/on far-away; .*expires after one minute/);
     const before = Date.now() / 1000 - 70;
     utimesSync(inFolder(far), before, before);
     (await Output.open(inFolder(), RESULT)).close();
@@ -147,7 +149,7 @@ describe("a folder in use", () => {
     const [lock] = readdirSync(asleep.unfinished);
     utimesSync(join(asleep.unfinished, lock), 0, 0);
     const other = await Output.open(inFolder(), RESULT);
-    expect(() => asleep.publish()).toThrow(/was taken over/);
+    expect(() => asleep.publish()).toThrow(/another process took over/);
     for (const output of [asleep, other]) output.close();
   });
 });

@@ -51,7 +51,7 @@ export class Slowdowns {
 
   private at(host: number, slow: Slowness): number {
     const number = this.numberOf.get(slow);
-    if (number === undefined) throw new Error("a slowness that is not of the model");
+    if (number === undefined) throw new Error("the slowdown is not defined in the model");
     return host * this.all.length + number;
   }
 }
