@@ -43,7 +43,7 @@ test("the help says where the documents that it names are", async () => {
   for (const command of COMMANDS) {
     const help = await helpOf(...command);
     const [, folder] = /^The documentation \(docs\/\) is in (.*)$/m.exec(help) ?? [];
-    named.push(...[...help.matchAll(/docs(\/[\w-]+\.md)/g)].map(([, file]) => folder + file));
+    named.push(...[...help.matchAll(/docs((?:\/[\w-]+)+\.md)/g)].map(([, file]) => folder + file));
   }
   expect(named.length).toBeGreaterThan(3);
   expect(named.filter((path) => !existsSync(path))).toEqual([]);

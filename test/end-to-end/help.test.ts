@@ -1,19 +1,29 @@
-/** What the program says of itself, and what it takes to say it. */
+/** Tests of `--help`. UPDATE_DOCS=1 regenerates the table of commands in docs/reference/cli.md. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { commandsIn } from "./help-examples.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
 
-test("README.md has a row for every command, and for no other", async () => {
-  const { stdout } = await quorate(["--help"], REPOSITORY);
-  const [, list] = /\nCommands:\n([\s\S]*?)\n\n/.exec(stdout) ?? ["", ""];
-  const commands = [...list.matchAll(/^ {2}(\S+)/gm)]
-    .map(([, name]) => name)
-    .filter((name) => name !== "help");
-  const readme = readFileSync(`${REPOSITORY}/README.md`, "utf8");
-  const rows = [...readme.matchAll(/^\| `quorate ([\w-]+)/gm)].map(([, name]) => name);
+const REFERENCE = `${REPOSITORY}/docs/reference/cli.md`;
+const TABLE_HEAD = "| Command | Description |\n|---|---|\n";
+
+test("docs/reference/cli.md lists every command with its description", async () => {
+  const help = (await quorate(["--help"], REPOSITORY)).stdout;
+  const commands = commandsIn(help);
   expect(commands).toContain("completion");
-  expect(rows.toSorted()).toEqual(commands.toSorted());
+  let table = TABLE_HEAD;
+  for (const name of commands) {
+    // The description is the paragraph after the usage line.
+    const [, description] = (await quorate([name, "--help"], REPOSITORY)).stdout.split("\n\n");
+    expect(description, name).toMatch(/^[a-z]/);
+    table += `| \`${name}\` | ${description.replaceAll("\n", " ")} |\n`;
+  }
+  const page = readFileSync(REFERENCE, "utf8");
+  expect(page).toContain(TABLE_HEAD);
+  const updated = page.replace(/^\| Command \|.*\n(?:\|.*\n)+/m, () => table);
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(REFERENCE, updated);
+  else expect(page).toBe(updated);
 });
 
 /** Prints the address of every module that is loaded. */
