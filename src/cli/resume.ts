@@ -61,7 +61,9 @@ async function resume(folder: string, given: AnswerArguments): Promise<void> {
   }
   if (request.command !== (all.length === 1 ? "run" : "compare"))
     throw damaged(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");
-  const scenarios = await Promise.all(all.map((resolved) => compiled(file, resolved)));
+  const scenarios = await Promise.all(
+    all.map((resolved, i) => compiled(file, resolved, request.scenarios[i].file)),
+  );
   checkNames(scenarios);
   return request.command === "run"
     ? answerRuns([{ ...scenarios[0], folder }], options)

@@ -1,20 +1,26 @@
-/** `quorate validate`: whether a scenario is right, without running it. */
+/** `quorate validate`: checks scenario files without running them. */
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { widthOf } from "../report/terminal/appearance.ts";
+import { appearanceOf } from "../report/terminal/appearance.ts";
 import type { Problem } from "../scenario/index.ts";
+import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { printError } from "./running/print-error.ts";
 
 export function register(program: Command): void {
   program
     .command("validate")
-    .description("check scenario files and print what they hold")
+    .description("check scenario files and report their capacity, defaults and warnings")
     .argument("<file...>", "scenario files")
     .option(...VARIANT_OPTION)
-    .option("--json", "print JSON")
+    .option("--json", "print the results as JSON")
+    .addHelpText("after", HELP)
     .action(validate);
 }
+
+const HELP = `
+All variants are checked unless --variant selects one. Exit codes: 0 every file
+is valid (warnings are allowed), 2 a file is invalid.`;
 
 async function validate(
   files: string[],
@@ -22,14 +28,17 @@ async function validate(
 ): Promise<void> {
   const { ScenarioError } = await import("../scenario/index.ts");
   const { scenarioText } = await import("../scenario/readable.ts");
-  const { validText } = await import("../report/terminal/validate.ts");
+  const { renderTerminal } = await import("../report/document/terminal.ts");
+  const { validateView } = await import("../report/views/validate.ts");
   const scenarios = [];
   for (const file of files) {
     try {
       const text = scenarioText(file);
       const contents = await contentsOf(file, text, variant);
+      const gap = scenarios.length > 0 ? "\n" : "";
       scenarios.push(contents);
-      if (!json) process.stdout.write(validText(contents, widthOf(process.stdout)));
+      if (!json)
+        process.stdout.write(gap + renderTerminal(validateView(contents), appearanceOf(process.stdout)));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       scenarios.push({ file, valid: false, problems: error.problems });
@@ -40,27 +49,29 @@ async function validate(
   if (json) process.stdout.write(jsonText({ version: 1, scenarios }));
 }
 
-/** What a scenario holds. ScenarioError when it, or one of its variants, is not right. */
+/** Returns the JSON entry of a file. Throws a ScenarioError if the scenario or a variant is invalid. */
 async function contentsOf(file: string, text: string, only: string | undefined) {
   const { allRight, compile, notesOn, parseVariants, scenarioHash, unsaidRates } = await import(
     "../scenario/index.ts"
   );
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
-  const { sharedFates } = await import("../warnings/shared-fates.ts");
+  const { inVariant } = await import("../warnings/catalog.ts");
+  const { singlePointWarnings } = await import("../warnings/shared-fates.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];
   const { capacityOf, largestLosses } = await import("../warnings/capacity.ts");
-  const { warningsOn } = await import("../warnings/warnings.ts");
+  const { plainWarning, warningsOn } = await import("../warnings/warnings.ts");
   const [model, ...models] = allRight([resolved, ...variants].map((one) => () => compile(one)));
   const warnings = warningsOn(resolved, model);
-  // The same with other numbers is the same.
-  const kindOf = ({ path, message }: Problem) => `${path} ${message.replace(/\d+/g, "")}`;
-  const seen = new Set(warnings.map(kindOf));
-  const ofVariants = variants.flatMap((variant, i) =>
-    warningsOn(variant, models[i]).flatMap((one) =>
-      seen.has(kindOf(one)) ? [] : { ...one, variant: variant.name },
+  // A variant does not repeat a warning of the baseline that differs only in its numbers.
+  const keyOf = ({ path, message }: Problem): string => `${path} ${message.replace(/[\d.]+/g, "")}`;
+  const seen = new Set(warnings.map(keyOf));
+  const ofVariants = variants.flatMap(({ name }, i) =>
+    warningsOn(variants[i], models[i]).flatMap((warning) =>
+      seen.has(keyOf(warning)) ? [] : { ...warning, variant: name },
     ),
   );
+  const singlePoints = singlePointWarnings(model);
   const losses = largestLosses(model);
   return {
     file,
@@ -78,7 +89,17 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
     })),
     defaults: unsaidRates(resolved),
     notes: notesOn(resolved, variants),
-    shared_fates: sharedFates(model),
-    warnings: [...warnings, ...ofVariants],
+    shared_fates: singlePoints.map(({ message }) => message),
+    warnings: [...warnings, ...ofVariants].map(asProblem),
+    diagnostics: [
+      ...warnings.map((warning) => plainWarning(warning)),
+      ...ofVariants.map((warning) => inVariant(plainWarning(warning), warning.variant)),
+      ...singlePoints,
+    ],
   };
+}
+
+function asProblem(warning: ScenarioWarning): Problem {
+  const { file, line, column, path, message, variant, included, quote } = warning;
+  return { file, line, column, path, message, variant, included, quote };
 }

@@ -3,24 +3,23 @@ import type { Model } from "../model/model.ts";
 import type { ReplicatedStore } from "../model/stores.ts";
 import { allAround } from "../scenario/compile/domains.ts";
 import type { Resolved } from "../scenario/index.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import { KINDS } from "../scenario/language/kinds.ts";
 import { pathText } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** The largest first. */
 const PLACES = Object.keys(KINDS).filter((kind) => KINDS[kind].isPlace);
 
-export function copiesTogether({ scenario, values }: Resolved, model: Model): Finding[] {
+export function copiesTogether({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
   const said = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
   return Object.entries(scenario.clusters).flatMap(([cluster, { storage, instances = {} }]) => {
     const all = [storage, ...Object.values(instances).flatMap((group) => group.storage ?? [])];
-    return all.flatMap(({ name, path }): Finding[] => {
+    return all.flatMap(({ name, path }): ScenarioFinding[] => {
       const store = model.stores.find((one) => one.name === `${cluster}/${name}`);
       if (store?.kind !== "replicated" || store.witnessAt === undefined) return [];
       const place = PLACES.find((kind) => isStretched(model, store, kind));
       if (place === undefined || said.has(pathText([...path, name, "apart"]))) return [];
-      const message = `copies are on different hosts, and all can be in one ${place}; in a stretched cluster they are apart: ${place}`;
-      return [{ path, message }];
+      return [{ code: "replicas-not-stretched", parts: [store.name], figures: { domain_kind: place }, path }];
     });
   });
 }

@@ -2,20 +2,20 @@
 import type { Model } from "../model/model.ts";
 import { allAround } from "../scenario/compile/domains.ts";
 import type { Resolved } from "../scenario/index.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import { isMap } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** Domains whose loss nothing feels: nothing is in them or needs them. */
-export function idleDomains({ scenario, raw }: Resolved, model: Model): Finding[] {
+export function idleDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
   // What is only made to fail, or worked on, is not needed.
   const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined }));
-  return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): Finding[] => {
+  return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {
     const isOne = (called: string) => called === name || called.replace(/-\d+$/, "") === name;
     const members = model.domains.flatMap((domain, index) => (isOne(domain.name) ? [index] : []));
     if (kind === "backup" || members.length === 0 || members.some((domain) => needed.has(domain))) return [];
-    const message = "nothing is in it or needs it, so it changes nothing";
-    return [...words].some(isOne) ? [] : [{ path: ["domains", name], message, atKey: true }];
+    if ([...words].some(isOne)) return [];
+    return [{ code: "unused-domain", parts: [name], path: ["domains", name], atKey: true }];
   });
 }
 

@@ -1,38 +1,38 @@
 /** What names a thing, and does not reach what is in it. */
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import { KINDS } from "../scenario/language/kinds.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
-export function notReached(scenario: Scenario, model: Model): Finding[] {
+export function notReached(scenario: Scenario, model: Model): ScenarioFinding[] {
   return [...placesWithNeeds(scenario), ...undrained(model)];
 }
 
 /** What a place needs is needed by the hosts in it; the place itself stays up. */
-function placesWithNeeds({ services = {}, domains = {} }: Scenario): Finding[] {
-  const references = Object.values(services).flatMap(({ needs = [], quorum = {} }) => [
-    ...needs,
-    ...Object.values(quorum).flatMap(({ members }) => members),
-  ]);
-  return references.flatMap(({ names, path }) =>
-    names.flatMap((name) => {
+function placesWithNeeds({ services = {}, domains = {} }: Scenario): ScenarioFinding[] {
+  const references = Object.entries(services).flatMap(([service, { needs = [], quorum = {} }]) =>
+    [...needs, ...Object.values(quorum).flatMap(({ members }) => members)].map(({ names, path }) => ({
+      service,
+      names,
+      path,
+    })),
+  );
+  return references.flatMap(({ service, names, path }) =>
+    names.flatMap((name): ScenarioFinding[] => {
       const domain = domains[name] ?? domains[name.replace(/[\s-]\d+$/, "")];
       if (domain?.needs === undefined || !KINDS[domain.kind].isPlace || Object.hasOwn(services, name))
         return [];
-      return {
-        path,
-        message: `${name} counts as there even without what it needs: name a host in it instead`,
-      };
+      return [{ code: "ignored-dependency", parts: [service, name], path }];
     }),
   );
 }
 
-function undrained({ changes, hosts, clusters }: Model): Finding[] {
-  return changes.flatMap(({ name, stages }) => {
+function undrained({ changes, hosts, clusters }: Model): ScenarioFinding[] {
+  return changes.flatMap(({ name, stages }): ScenarioFinding[] => {
     const restarted = new Set(stages.flatMap(({ kind, subjects }) => (kind === "instance" ? subjects : [])));
     const inner = hosts.find(({ nestedIn }) => nestedIn !== undefined && restarted.has(nestedIn));
     if (inner === undefined) return [];
-    const message = `these are restarted with all that runs in them; to empty them first write to: ${clusters[inner.cluster].name}`;
-    return { path: ["changes", name, "to"], message };
+    const parts = [name, clusters[inner.cluster].name];
+    return [{ code: "restart-without-drain", parts, path: ["changes", name, "to"] }];
   });
 }

@@ -4,24 +4,27 @@ import type { Model } from "../model/model.ts";
 import { calledControllers } from "../scenario/compile/controllers.ts";
 import { groupsOf } from "../scenario/compile/groups.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import { type Path, parsePath, pathText } from "../scenario/paths.ts";
 import { capacityOf, homelessIn, hostsForInstances } from "./capacity.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** Hosts that a platform takes for its control plane though nobody said which. */
-export function takenHosts({ clusters }: Scenario, model: Model): Finding[] {
-  return model.clusters.flatMap((cluster) => {
+export function takenHosts({ clusters }: Scenario, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const given = clusters[cluster.name];
     if (!given.isSelfManaged || calledControllers(given).length > 0) return [];
     const open = new Set(hostsForInstances(model, cluster));
     const voters = new Set(votersOf(model, cluster));
     const taken = cluster.hosts.filter((host) => !open.has(host) && voters.has(host));
     if (taken.length === 0) return [];
-    const names = taken.map((host) => model.hosts[host].name.slice(cluster.name.length + 1));
-    return {
-      path: ["clusters", cluster.name, "hosts"],
-      message: `${names.join(", ")} carry the control plane of ${given.on.name} and take no instances; hosts called controllers would be taken instead`,
-    };
+    return [
+      {
+        code: "control-plane-hosts",
+        parts: taken.map((host) => model.hosts[host].name),
+        figures: { platform: given.on.name },
+        path: ["clusters", cluster.name, "hosts"],
+      },
+    ];
   });
 }
 
@@ -42,7 +45,7 @@ export function pathsOfGroups(scenario: Scenario, { clusters }: Model): Path[] {
 }
 
 /** By what was written: how many instances find no host before anything has failed. */
-export function missingRoom(scenario: Scenario, model: Model): Finding[] {
+export function missingRoom(scenario: Scenario, model: Model): ScenarioFinding[] {
   const keys = pathsOfGroups(scenario, model).map(pathText);
   const homeless = new Set(homelessIn(model));
   const counts = new Map<string, { all: number; homeless: number }>();
@@ -55,15 +58,17 @@ export function missingRoom(scenario: Scenario, model: Model): Finding[] {
   return [...counts]
     .filter(([, count]) => count.homeless > 0)
     .map(([key, count]) => ({
+      code: "unplaced-instances",
+      parts: [String(parsePath(key).at(-1))],
+      figures: { unplaced: count.homeless, instances: count.all },
       path: parsePath(key),
-      message: `${count.homeless} of ${count.all} find no room even before anything fails, and are down until there is some`,
       atKey: true,
     }));
 }
 
 /** Memory that instances are promised and hosts do not have. */
-export function missingMemory({ clusters }: Scenario, model: Model): Finding[] {
-  return model.clusters.flatMap((cluster) => {
+export function missingMemory({ clusters }: Scenario, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const { memory_bytes: there, asked_memory_bytes: asked } = capacityOf(model, cluster);
     if (asked <= there || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY) return [];
     // A lower factor would reserve more memory than there is, which is an error.
@@ -71,19 +76,22 @@ export function missingMemory({ clusters }: Scenario, model: Model): Finding[] {
       (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
       0,
     );
-    const factor = Math.ceil((10 * asked) / (there - reserved)) / 10;
-    const intended = there > reserved ? `; if that is intended, write overcommit: {memory: ${factor}}` : "";
-    return {
-      path: ["clusters", cluster.name, "instances"],
-      message: `they have ${(asked / there).toPrecision(2)} times the memory of their hosts, and all are started${intended}`,
-      atKey: true,
-    };
+    const overcommit = there > reserved ? Math.ceil((10 * asked) / (there - reserved)) / 10 : undefined;
+    return [
+      {
+        code: "memory-overcommitted",
+        parts: [cluster.name],
+        figures: { requested_bytes: asked, capacity_bytes: there, overcommit },
+        path: ["clusters", cluster.name, "instances"],
+        atKey: true,
+      },
+    ];
   });
 }
 
 /** Room that a person keeps free for lost hosts, where only reservations count and there are none. */
-export function uselessSpare({ values }: Resolved, model: Model): Finding[] {
-  return model.clusters.flatMap((cluster) => {
+export function uselessSpare({ values }: Resolved, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const { name, admission, instances } = cluster;
     const path = ["clusters", name, "spare"];
     const isSaid = values.some((value) => value.path === pathText(path) && value.origin === "set by you");
@@ -93,8 +101,7 @@ export function uselessSpare({ values }: Resolved, model: Model): Finding[] {
     );
     if (!isSaid || isReserved || admission.policy !== "percentage") return [];
     const { memory_bytes: there, asked_memory_bytes: asked } = capacityOf(model, cluster);
-    const remedy = asked <= there ? ": overcommit: {memory: 1} reserves the memory of all instances" : "";
-    const message = `this keeps room for what is reserved, and nothing is${remedy}`;
-    return [{ path, message }];
+    const figures = { requested_bytes: asked, capacity_bytes: there };
+    return [{ code: "spare-without-reservations", parts: [name], figures, path }];
   });
 }

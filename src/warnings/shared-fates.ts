@@ -1,14 +1,10 @@
-/** What is there several times and can be lost at once: "room-1 holds 3 of 3 voters of etcd and the only array." */
+/** Finds single points of failure: hosts and domains whose loss takes down a redundant quorum or service. */
 import { grouped } from "../format/grouped.ts";
-import { joined } from "../format/joined.ts";
-import { nameList } from "../format/name-list.ts";
 import type { Model } from "../model/model.ts";
 import type { Part, Term } from "../model/services.ts";
+import { type Finding, type Loss, lossText, toWarning } from "./catalog.ts";
 import { type Point, SinglePoints } from "./single-points.ts";
-
-const NAMES_MAX = 3;
-/** Kinds of things that are said of one point. */
-const LOSSES_MAX = 3;
+import type { Warning } from "./warning.ts";
 
 /** Several parts of which some may be lost. */
 interface Redundant extends Term {
@@ -23,43 +19,57 @@ interface Fate {
   readonly lost: number;
 }
 
-/** As things are placed at the beginning; what takes a majority of voters comes first. */
-export function sharedFates(model: Model): string[] {
+/** Applies to the initial placement. Lost quorums come first, then other services, then storage arrays. */
+export function singlePointWarnings(model: Model): Warning[] {
   const points = new SinglePoints(model);
-  const all = redundantIn(model);
-  const fates = all.flatMap((of) => fatesOf(of, points, model));
-  const arrays = new Set(all.flatMap((of) => arraysOf(of, points, model)));
-  const things = new Map(
-    grouped(fates, ({ point }) => point).map(([point, own]) => [
-      point,
-      lossesInWords(own).slice(0, LOSSES_MAX),
-    ]),
-  );
-  const nowhere: string[] = [];
-  for (const array of arrays) {
-    const isOnly = model.domains.filter(isArray).length === 1;
-    const name = points.nameOf(array);
-    const places = points.of({ kind: "domain", index: array }).filter((point) => points.isPlace(point));
-    const place = places.find((one) => things.has(one)) ?? places[0];
-    if (place !== undefined)
-      things.set(place, [...(things.get(place) ?? []), isOnly ? "the only array" : name]);
-    else nowhere.push(name);
-  }
-  const alike = grouped([...things], ([point, own]) => `${points.isPlace(point)} ${own}`);
-  const sentences = alike.map(([, same]) => {
-    const [[first, own]] = same;
-    const names = nameList(
-      same.map(([point]) => points.nameOf(point)),
-      NAMES_MAX,
-    );
-    const [one, several] = points.isPlace(first)
-      ? ["holds", "each hold"]
-      : ["is needed by", "are each needed by"];
-    return `${names} ${same.length > 1 ? several : one} ${joined(own)}.`;
+  const redundant = redundantIn(model);
+  const fates = redundant.flatMap((of) => fatesOf(of, points, model));
+  return [...lossFindings(fates, points), ...arrayFindings(redundant, fates, points, model)].map(toWarning);
+}
+
+/** The messages of `singlePointWarnings`. */
+export function sharedFates(model: Model): string[] {
+  return singlePointWarnings(model).map(({ message }) => message);
+}
+
+/** Merges the groups that lose as much with the same point, and then the points that have the same effect. */
+function lossFindings(fates: readonly Fate[], points: SinglePoints): Finding[] {
+  const effects = fates.map((fate) => {
+    const relation = points.isPlace(fate.point) ? ("holds" as const) : ("supports" as const);
+    return { ...fate, figures: { relation, ...lossOf(fate), needed: fate.of.need } };
   });
-  return nowhere.length === 0
-    ? sentences
-    : [...sentences, `Nothing stands in for ${nameList(nowhere, NAMES_MAX)}.`];
+  const byPoint = grouped(effects, ({ point, figures }) => JSON.stringify([point, figures])).map(
+    ([, same]) => ({ ...same[0], affected: distinct(same.map(({ of }) => of.name)) }),
+  );
+  return grouped(byPoint, ({ affected, figures }) => JSON.stringify([affected, figures])).map(([, same]) => ({
+    code: "single-point-of-failure",
+    parts: [...same.map(({ point }) => points.nameOf(point)), ...same[0].affected],
+    figures: { points: same.length, ...same[0].figures },
+  }));
+}
+
+/** Merges the arrays of one place. Among nested places, it prefers one that is already reported. */
+function arrayFindings(
+  redundant: readonly Redundant[],
+  fates: readonly Fate[],
+  points: SinglePoints,
+  model: Model,
+): Finding[] {
+  const reported = new Set(fates.map(({ point }) => point));
+  const placeOf = (array: Point): string | undefined => {
+    const places = points.of({ kind: "domain", index: array }).filter((point) => points.isPlace(point));
+    const place = places.find((point) => reported.has(point)) ?? places[0];
+    return place === undefined ? undefined : points.nameOf(place);
+  };
+  const uses = redundant.flatMap((of) => arraysOf(of, points, model).map((array) => ({ array, of })));
+  return grouped(uses, ({ array }) => placeOf(array)).map(([place, same]) => {
+    const arrays = distinct(same.map(({ array }) => points.nameOf(array)));
+    return {
+      code: "single-storage-array",
+      parts: [...arrays, ...distinct(same.map(({ of }) => of.name))],
+      figures: { points: arrays.length, place },
+    };
+  });
 }
 
 /** One host or domain, and one thing that it takes too many of. */
@@ -69,7 +79,7 @@ export interface SingleFate {
   readonly isPlace: boolean;
   /** The quorum or service. */
   readonly of: string;
-  /** "2 of 3 voters of etcd" */
+  /** "2 of 3 quorum members of etcd" */
   readonly loss: string;
   /** The scenario says where all the parts begin: it is not the engine that put them together. */
   readonly isKnown: boolean;
@@ -84,7 +94,7 @@ export function singleFates(model: Model): SingleFate[] {
       point: points.nameOf(fate.point),
       isPlace: points.isPlace(fate.point),
       of: fate.of.name,
-      loss: lossesInWords([fate])[0],
+      loss: lossText([fate.of.name], lossOf(fate)),
       isKnown: fate.of.parts.every(
         ({ kind, index }) => kind !== "instance" || model.instances[index].beginsOn !== undefined,
       ),
@@ -128,17 +138,10 @@ function isArray(domain: Model["domains"][number] | undefined): boolean {
   return domain?.level === "array";
 }
 
-/** "2 of 3 voters of etcd", "3 of 6 instances for shop" */
-function lossesInWords(fates: readonly Fate[]): string[] {
-  const alike = grouped(fates, ({ of, lost }) =>
-    String([of.areVoters, lost, of.parts[0].kind, of.parts.length]),
-  );
-  return alike.map(([, same]) => {
-    const [{ of, lost }] = same;
-    const names = nameList(
-      same.map((fate) => fate.of.name),
-      NAMES_MAX,
-    );
-    return `${lost} of ${of.parts.length} ${of.areVoters ? "voters of" : `${of.parts[0].kind}s for`} ${names}`;
-  });
+function lossOf({ of: { parts, areVoters }, lost }: Fate): Loss {
+  return { lost, members: parts.length, member_kind: areVoters ? "quorum member" : parts[0].kind };
+}
+
+function distinct(names: readonly string[]): string[] {
+  return [...new Set(names)];
 }

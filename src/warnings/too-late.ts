@@ -6,10 +6,10 @@ import { Streams } from "../kernel/streams.ts";
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
 import type { Failure } from "../scenario/language/failures.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import type { Path } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
-export function lateFailures(scenario: Scenario, model: Model): Finding[] {
+export function lateFailures(scenario: Scenario, model: Model): ScenarioFinding[] {
   return failuresIn(scenario).flatMap(([path, failure]) => [
     ...afterTheirCause(failure, model),
     ...(renewedBefore(path, failure, model) ?? afterTheHorizon(path, failure, scenario)),
@@ -39,7 +39,7 @@ function failuresIn({ domains, clusters, services }: Scenario): [Path, Failure][
 }
 
 /** What a domain sets off is spared once that is back. */
-function afterTheirCause({ trigger }: Failure, model: Model): Finding[] {
+function afterTheirCause({ trigger }: Failure, model: Model): ScenarioFinding[] {
   if (trigger?.after === undefined) return [];
   const { when, after } = trigger;
   const causes = model.commonCauses
@@ -47,8 +47,7 @@ function afterTheirCause({ trigger }: Failure, model: Model): Finding[] {
     .map((cause) => cause.trigger);
   const domains = causes.flatMap((cause) => (cause?.owner === "domain" ? cause.subjects : []));
   if (domains.length === 0 || domains.some((domain) => lasts(model, domain, after))) return [];
-  const message = `${when.name} is back before "after" is over, and what has not failed by then is spared: say how long ${when.name} is down, or a shorter "after"`;
-  return [{ path: when.path, message }];
+  return [{ code: "trigger-ends-first", parts: [when.name], path: when.path }];
 }
 
 /** Everything is new at the beginning, and what wears out has not by the end: far fewer fail than in the long run. */
@@ -56,14 +55,14 @@ function afterTheHorizon(
   path: Path,
   { lifetime, isAgeing }: Failure,
   { horizon, warmUp }: Scenario,
-): Finding[] {
+): ScenarioFinding[] {
   if (lifetime === undefined || isAgeing || warmUp > 0 || isExponential(lifetime)) return [];
   const inTheLongRun = horizon / mean(lifetime);
   if (inTheLongRun === 0 || inTheLongRun > 1 || shareAbove(fixed(horizon), lifetime) > inTheLongRun / 2)
     return [];
-  const message =
-    "all are new at the beginning, and few wear out within the horizon: for a site of mixed ages say a longer horizon, and a warmUp that is left out";
-  return [{ path: [...path, "lifetime"], message }];
+  const { part, failure } = namesIn(path);
+  const figures = { failure, lifetime_s: mean(lifetime), horizon_s: horizon };
+  return [{ code: "wear-beyond-horizon", parts: [part], figures, path: [...path, "lifetime"] }];
 }
 
 /** Whoever gives hosts a lifetime of years means wear, or what was fitted to a log; patches cure neither. */
@@ -71,7 +70,7 @@ function renewedBefore(
   path: Path,
   { lifetime, isAgeing, renewed }: Failure,
   { changes, hosts, clusters }: Model,
-): Finding[] | undefined {
+): ScenarioFinding[] | undefined {
   if (path[2] !== "hosts" || lifetime === undefined || isAgeing || renewed !== undefined) return undefined;
   if (isExponential(lifetime) || isNever(lifetime)) return undefined;
   const change = changes.find(({ stages }) =>
@@ -80,15 +79,24 @@ function renewedBefore(
     ),
   );
   if (change === undefined || mean(lifetime) < 6 * change.every) return undefined;
-  const message = `each round of ${change.name} makes the hosts new: if it is hardware that wears out write renewed: repair; if software, renewed: restart`;
-  return [{ path: [...path, "lifetime"], message }];
+  const { part, failure } = namesIn(path);
+  const figures = { failure, lifetime_s: mean(lifetime), interval_s: change.every };
+  return [
+    { code: "maintenance-resets-wear", parts: [part, change.name], figures, path: [...path, "lifetime"] },
+  ];
 }
 
 /** All is sound at the beginning. */
-function seldomTested(path: Path, { tested = 0 }: Failure, { horizon }: Scenario): Finding[] {
-  const message =
-    "a history ends before the first test, so far fewer faults are hidden than in the long run: say a horizon as long as this";
-  return tested > horizon ? [{ path: [...path, "tested"], message }] : [];
+function seldomTested(path: Path, { tested = 0 }: Failure, { horizon }: Scenario): ScenarioFinding[] {
+  if (tested <= horizon) return [];
+  const { part, failure } = namesIn(path);
+  const figures = { failure, interval_s: tested, horizon_s: horizon };
+  return [{ code: "test-beyond-horizon", parts: [part], figures, path: [...path, "tested"] }];
+}
+
+/** The path of a failure ends in `PART.failures.FAILURE`. */
+function namesIn(path: Path): { part: string; failure: string } {
+  return { part: String(path.at(-3)), failure: String(path.at(-1)) };
 }
 
 const DRAWS = 1000;

@@ -2,36 +2,28 @@
 import { groupsOf } from "../scenario/compile/groups.ts";
 import { hostsCalled } from "../scenario/compile/per.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import { pathText } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
-export function twoReadings({ scenario, values }: Resolved): Finding[] {
+export function twoReadings({ scenario, values }: Resolved): ScenarioFinding[] {
   const written = new Map(
     values.filter(({ origin }) => origin === "set by you").map(({ path, value }) => [path, value]),
   );
   const { services = {} } = scenario;
   return Object.entries(services).flatMap(([service, { needs = [] }]) =>
-    needs.flatMap(({ names, amount, path }): Finding[] => {
+    needs.flatMap(({ names, amount, path }): ScenarioFinding[] => {
       const text = written.get(pathText(path));
       const isService = names.some((name) => name !== service && Object.hasOwn(services, name));
       const sizes = names.map((name) => sizeOf(scenario, name));
       const all = sizes.reduce((sum, size) => sum + size, 0);
       if (text === undefined || isService || Math.max(...sizes) < 2) return [];
-      if (amount === undefined) {
-        const fewer = all < 5 ? all - 1 : "80%";
-        const message = `all ${all} are needed, so it is down while any of them is; if fewer are enough write ${fewer} of ${text}, else all of ${text}`;
-        return [{ path, message }];
-      }
+      const parts = [service, ...names];
+      if (amount === undefined)
+        return [{ code: "all-members-required", parts, figures: { members: all, needs: text }, path }];
       // Of more than there are groups only their members can be meant.
       if (!/^\d/.test(text) || amount.isShare || names.length < 2 || amount.value > names.length) return [];
-      const groups = names.map((name) => `${name.replace("/", "-")}-works: {needs: 80% of ${name}}`);
-      const message = `any ${amount.value} of these ${all} is enough, wherever it is; to count groups make each a service: ${groups.join(", ")}`;
-      return [
-        {
-          path,
-          message: amount.value === 1 ? `${message}; else write any of ${names.join(" + ")}` : message,
-        },
-      ];
+      const figures = { members: all, needed: amount.value };
+      return [{ code: "members-counted-together", parts, figures, path }];
     }),
   );
 }

@@ -2,24 +2,24 @@
 
 import type { Scenario } from "../scenario/index.ts";
 import type { Domain } from "../scenario/language/domains.ts";
-import type { Finding } from "../scenario/language/given.ts";
 import type { Hosts } from "../scenario/language/hosts.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** Two racks on either of two feeds are common; from three on it is likely that each was to have its own. */
 const LEAST_PAIRS = 3;
 
-export function unpaired({ domains = {}, clusters }: Scenario): Finding[] {
+export function unpaired({ domains = {}, clusters }: Scenario): ScenarioFinding[] {
   const groups = Object.values(clusters).flatMap(({ hosts }) => Object.entries(hosts));
   return [...Object.entries(domains), ...groups].flatMap(
     ([name, { count = 1, needs = [] }]: [string, Domain | Hosts]) =>
-      needs.flatMap(({ names, amount, path }): Finding[] => {
+      needs.flatMap(({ names, amount, path }): ScenarioFinding[] => {
         const isPair = (other: string) => domains[other]?.count === count && domains[other].in === undefined;
         const least = amount === undefined ? 2 : LEAST_PAIRS;
         const pairs = count < least ? [] : names.filter(isPair);
         if (pairs.length === 0) return [];
-        const what = amount === undefined ? `all ${count}` : `any of the ${count * pairs.length}`;
-        const remedy = pairs.map((pair) => `${pair}: {per: ${name}}`).join(", ");
-        return [{ path, message: `each ${name} needs ${what}; if each has its own, write ${remedy}` }];
+        const needed = amount === undefined ? "all" : "any";
+        const members = count * pairs.length;
+        return [{ code: "unpaired-dependency", parts: [name, ...pairs], figures: { members, needed }, path }];
       }),
   );
 }

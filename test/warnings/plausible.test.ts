@@ -21,17 +21,23 @@ type Case = [changes: Record<string, unknown>, ...said: string[]];
 
 test.each<Case>([
   [{}],
-  [{ [`${VM}.count`]: 78 }, "7: they ask for 810 GB of memory, and without room-1 there are 800 GB"],
-  [{ [`${VM}.count`]: 98 }, "without rack-1 there are 1000 GB"],
-  [{ [`${VM}.count`]: 108 }, "without c/h-01 there are 1100 GB"],
+  [
+    { [`${VM}.count`]: 78 },
+    "7: The instances of c request 810 GB of memory, but only 800 GB remain without room-1.",
+  ],
+  [{ [`${VM}.count`]: 98 }, "only 1000 GB remain without rack-1"],
+  [{ [`${VM}.count`]: 108 }, "only 1100 GB remain without c/h-01"],
   [{ [`${VM}.count`]: 237 }, "2.0 times the memory"],
   [{ [`${VM}.count`]: 108, "clusters.c.overcommit.memory": 1.5 }],
   [
     { [`${HOSTS}.failures.hardware`]: { mtbf: "6m", repair: "4h" } },
-    "6: it fails after 6 min and is repaired in 4 h",
+    "6: On average, h fails after 6 min and takes 4 h to repair",
   ],
   [{ services: null }, "no service"],
-  [{ [`${VOTER}.apart`]: "room" }, "8: 3 in 3 places cannot be kept apart"],
+  [
+    { [`${VOTER}.apart`]: "room" },
+    "8: Anti-affinity puts the 3 instances of voter in all 3 eligible failure domains",
+  ],
   [{ [`${VOTER}.apart`]: "rack" }],
   [{ [`${VOTER}.apart`]: "room", [`${VOTER}.storage`]: "local" }],
   [
@@ -39,7 +45,10 @@ test.each<Case>([
     "5: api runs on the cluster that it manages",
   ],
   [{ "clusters.c.management": "api" }],
-  [{ domains: null, [`${HOSTS}.in`]: null, [`${VOTER}.spread`]: null }, "2: there are no domains"],
+  [
+    { domains: null, [`${HOSTS}.in`]: null, [`${VOTER}.spread`]: null },
+    "2: The scenario has no failure domains",
+  ],
 ])("warnings with %j", (changes, ...said) => {
   const resolved = parseScenario(SITE, "s.yaml", changes);
   const warnings = warningsOn(resolved, compile(resolved)).map(({ line, message }) => `${line}: ${message}`);
@@ -56,16 +65,26 @@ const ON_ARRAY = { "clusters.c.storage": "array" };
 
 test.each<Case>([
   [{}],
-  [{ "domains.room": 2 }, "rack-1 holds 2 of 3 voters of etcd."],
-  [{ "domains.room": 2, [`${VOTER}.apart`]: "rack" }, "room-1 holds 2 of 3 voters of etcd."],
+  [{ "domains.room": 2 }, "rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd."],
+  [
+    { "domains.room": 2, [`${VOTER}.apart`]: "rack" },
+    "room-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
+  ],
   [
     { ...IN_ONE_ROOM, ...ON_ARRAY, "domains.array": { in: "room-1" } },
-    "room-1 holds 3 of 3 voters of etcd and the only array.",
+    "room-1 is a single point of failure: it holds 3 of 3 quorum members of etcd.",
+    "array is a single point of failure for the disks of etcd. So is room-1, which holds it.",
   ],
-  [{ ...ON_ARRAY, "domains.array": {} }, "Nothing stands in for array."],
-  [{ "domains.feed": {}, "domains.rack.needs": "feed" }, "feed is needed by 3 of 3 voters of etcd."],
+  [{ ...ON_ARRAY, "domains.array": {} }, "array is a single point of failure for the disks of etcd."],
+  [
+    { "domains.feed": {}, "domains.rack.needs": "feed" },
+    "feed is a single point of failure: 3 of 3 quorum members of etcd depend on it.",
+  ],
   [{ "domains.feed": 2, "domains.rack.needs": "1 of feed" }],
-  [{ "services.most": { needs: "9 of h" } }, "room-1 … -3 each hold 4 of 12 hosts for most."],
-])("shared fates with %j", (changes, ...said) => {
+  [
+    { "services.most": { needs: "9 of h" } },
+    "room-1 to room-3 are single points of failure: each holds 4 of 12 hosts of most, and 9 must be up.",
+  ],
+])("single points of failure with %j", (changes, ...said) => {
   expect(sharedFates(compile(parseScenario(SITE, "s.yaml", changes)))).toEqual(said);
 });

@@ -5,12 +5,12 @@ import { capacityOf, largestLosses } from "../../src/warnings/capacity.ts";
 import { warningsOn } from "../../src/warnings/warnings.ts";
 
 /** These are in plausible.test.ts. */
-const OF_ANY_SMALL_SITE = /^there are no domains|of memory, and without/;
+const OF_ANY_SMALL_SITE = ["no-failure-domains", "no-failover-memory"];
 
 function warningsIn(text: string, files: Readonly<Record<string, string>> = {}): string[] {
   const resolved = parseScenario(text, "s.yaml", {}, files);
   return warningsOn(resolved, compile(resolved))
-    .filter(({ message }) => !OF_ANY_SMALL_SITE.test(message))
+    .filter(({ code }) => !OF_ANY_SMALL_SITE.includes(code))
     .map(({ line, path, message }) => `${line} ${path}: ${message}`);
 }
 
@@ -31,8 +31,8 @@ services: {s: {needs: all of vm}}
 describe("room", () => {
   test("three of six hosts carry KubeVirt's control plane: 30 of 40 VMs fit on the others", () => {
     expect(warningsIn(site("kubevirt", "n: {count: 6, SIZE}", 40))).toEqual([
-      expect.stringMatching(/^6 clusters.c.hosts: n-01, n-03, n-05 carry the control plane/),
-      expect.stringMatching(/^7 clusters.c.instances.vm: 10 of 40 find no room/),
+      expect.stringMatching(/^6 clusters.c.hosts: The kubevirt control plane takes c\/n-01, n-03 and n-05,/),
+      expect.stringMatching(/^7 clusters.c.instances.vm: No host has capacity for 10 of 40 instances of vm/),
     ]);
   });
 
@@ -45,7 +45,7 @@ describe("room", () => {
   test("vSphere starts more than there is memory for, and 28 VMs and vCenter of 21 GB have 1.5 times as much", () => {
     const warnings = warningsIn(site("vsphere", "n: {count: 2, SIZE}", 28));
     expect(warnings).toEqual([
-      expect.stringMatching(/^7 clusters.c.instances: they have 1.5 times the memory/),
+      expect.stringMatching(/^7 clusters.c.instances: The instances of c request 1.5 times the memory/),
     ]);
   });
 
@@ -75,8 +75,8 @@ describe("no effect", () => {
   test("a domain that nothing is in or needs", () => {
     const idle = warningsIn(site("plain", hosts, 1, "rack: {count: 2}, ups: {}, feed: {count: 2}"));
     expect(idle).toEqual([
-      expect.stringMatching(/^2 domains.ups: nothing is in it/),
-      expect.stringMatching(/^2 domains.feed: nothing is in it/),
+      expect.stringMatching(/^2 domains.ups: Nothing is in ups/),
+      expect.stringMatching(/^2 domains.feed: Nothing is in feed/),
     ]);
     expect(warningsIn(site("plain", hosts, 1, "rack: {needs: 1 of feed + ups}, ups: {}, feed: {}"))).toEqual(
       [],
@@ -85,7 +85,7 @@ describe("no effect", () => {
 
   test("a link that is only made to fail", () => {
     const text = `${site("plain", hosts, 1, "rack: {count: 2}, link: {}")}script: [{at: 1d, fail: link, for: 20m}]`;
-    expect(warningsIn(text)).toEqual([expect.stringMatching(/^2 domains.link: nothing is in it/)]);
+    expect(warningsIn(text)).toEqual([expect.stringMatching(/^2 domains.link: Nothing is in link/)]);
   });
 
   test("a failure whose cause is over before it comes", () => {
@@ -96,7 +96,7 @@ describe("no effect", () => {
         1,
         `rack: {}, batch: {failures: {bug: {mtbf: 10y, repair: ${repair}}}}`,
       );
-    expect(warningsIn(text("1s"))).toEqual([expect.stringMatching(/^6 .*disk.when: batch is back before/)]);
+    expect(warningsIn(text("1s"))).toEqual([expect.stringMatching(/^6 .*disk.when: batch recovers before/)]);
     expect(warningsIn(text("1d"))).toEqual([]);
   });
 });
@@ -112,9 +112,11 @@ test("four racks that may each use any of four feeds, or need them all", () => {
       ),
     ).filter((warning) => !warning.includes("ups"));
   expect(pairs("1 of feed + ups", 4)).toEqual([
-    expect.stringMatching(/^2 domains.rack.needs: each rack needs any of the 4; .* feed: {per: rack}/),
+    expect.stringMatching(
+      /^2 domains.rack.needs: Each rack can use any of the 4 members .* feed: {per: rack}/,
+    ),
   ]);
-  expect(pairs("feed", 2)).toEqual([expect.stringMatching(/each rack needs all 2/)]);
+  expect(pairs("feed", 2)).toEqual([expect.stringMatching(/Each rack depends on all 2/)]);
   expect(pairs("1 of feed", 2)).toEqual([]);
 });
 
@@ -137,7 +139,7 @@ test("two voters, which are a majority only together", () => {
     warningsIn(
       site("plain", "n: {count: 3, SIZE}", count).replace("{needs: all of vm}", "{quorum: {postgres: vm}}"),
     );
-  expect(voting(2)).toEqual([expect.stringMatching(/^8 services.s.quorum: two voters/)]);
+  expect(voting(2)).toEqual([expect.stringMatching(/^8 services.s.quorum: The quorum of s has two members/)]);
   expect([...voting(1), ...voting(3)]).toEqual([]);
 });
 
@@ -148,9 +150,9 @@ test("copies of a stretched cluster that are apart by host only", () => {
         "    hosts:",
         `    storage: {vsan: {${storage}}}\n    hosts:`,
       ),
-    ).filter((warning) => !warning.includes("changes nothing"));
+    ).filter((warning) => !warning.includes("does not affect the results"));
   expect(stretched("witness: office")).toEqual([
-    expect.stringMatching(/^6 clusters.c.storage: .*in one site; .* apart: site$/),
+    expect.stringMatching(/^6 clusters.c.storage: .*in one site\. .* apart: site\.$/),
   ]);
   const one = "{count: 1, SIZE";
   for (const clear of [
@@ -171,9 +173,11 @@ test("how many are needed, where that can be read in two ways", () => {
         .replace("instances: {", "instances: {other: {count: 2, cpu: 1, memory: 1GB}, ")
         .replace("{needs: all of vm}", `{needs: ${needs}}`),
     );
-  expect(needing("vm")).toEqual([expect.stringMatching(/all 4 are needed.* 3 of vm, else all of vm/)]);
+  expect(needing("vm")).toEqual([
+    expect.stringMatching(/requires all 4 members.* 3 of vm; otherwise write all of vm/),
+  ]);
   expect(needing("1 of vm + other")).toEqual([
-    expect.stringMatching(/any 1 of these 6 is enough.*other-works: {needs: 80% of other}.*any of vm/),
+    expect.stringMatching(/any 1 of the 6 members.*other-works: {needs: 80% of other}.*any of vm/),
   ]);
   for (const clear of ["all of vm", "any of vm + other", "3 of vm + other", "50% of vm + other"])
     expect(needing(clear)).toEqual([]);
@@ -195,7 +199,7 @@ test("what wears out in years, of which few do in the first", () => {
     );
   const weibull = "{weibull: {shape: 2, mean: 3y}}";
   // 1 - exp(-(gamma(1.5) / 3)^2) = 8 % fail in the first year, 33 % in a late one.
-  expect(worn(weibull)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: all are new/)]);
+  expect(worn(weibull)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: n starts new/)]);
   expect(worn(weibull, "horizon: 10y")).toEqual([]);
   expect(worn(weibull, "horizon: 2y\nwarmUp: 1y")).toEqual([]);
   expect(worn("{exponential: 3y}")).toEqual([]);

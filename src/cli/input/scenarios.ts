@@ -14,9 +14,8 @@ export interface ReadScenario {
   readonly scenario: RunScenario;
   /** Names of the variants in its file. */
   readonly variants: readonly string[];
-  /** How often things fail of which it says nothing. */
+  /** These two repeat fields of `scenario` in the form that running/answer.ts reads. */
   readonly unsaid: readonly UnsaidRate[];
-  /** What is right in it and perhaps not meant. */
   readonly warnings: readonly Problem[];
 }
 
@@ -52,22 +51,21 @@ export async function readScenarios(
   return read;
 }
 
-/** ScenarioError if it cannot be. */
-export async function compiled(file: string, resolved: Resolved): Promise<ReadScenario> {
-  const { compile, unsaidRates } = await import("../../scenario/index.ts");
+/** May throw a ScenarioError. `originalFile` is the file name under which a stored copy was first run. */
+export async function compiled(
+  file: string,
+  resolved: Resolved,
+  originalFile?: string,
+): Promise<ReadScenario> {
+  const { compile } = await import("../../scenario/index.ts");
   const { runScenario } = await import("../../experiment/run/scenario.ts");
-  const { warningsOn } = await import("../../warnings/warnings.ts");
   const model = compile(resolved);
   const label = resolved.variant === undefined ? file : `${file} (${resolved.variant})`;
-  const { variants } = resolved;
-  return {
-    label,
-    model,
-    scenario: runScenario(resolved, model),
-    variants,
-    unsaid: unsaidRates(resolved),
-    warnings: warningsOn(resolved, model),
-  };
+  const scenario = runScenario(resolved, model, originalFile);
+  const warnings = scenario
+    .warnings()
+    .flatMap(({ location, message }) => (location ? { ...location, message } : []));
+  return { label, model, scenario, variants: resolved.variants, unsaid: scenario.defaultRates, warnings };
 }
 
 /** Scenarios beside each other go by their names, on screen and as folders; a UsageError names two that cannot. */
@@ -78,8 +76,8 @@ export function checkNames(scenarios: readonly ReadScenario[]): void {
     if (other === undefined) continue;
     throw new UsageError(
       other.model.name === model.name
-        ? `${other.label} and ${label} are both named ${JSON.stringify(model.name)}; scenarios beside each other need names of their own`
-        : `${other.label} and ${label} would both be written to ${fileName(model.name)}; give them names that differ more`,
+        ? `${other.label} and ${label} are both named ${JSON.stringify(model.name)}; rename one of them`
+        : `${other.label} and ${label} would both be written to the folder ${fileName(model.name)}; rename one of them`,
     );
   }
 }

@@ -31,9 +31,16 @@ const SWEEP = z.object({
   select: z.object({ indifference: z.number().positive().optional() }).optional(),
 });
 
+const REQUESTED_SCENARIO = SCENARIO.extend({
+  /** The original file name, for the locations of warnings. Releases before 0.3.0 did not store it. */
+  file: z.string().optional(),
+  text: z.string(),
+  files: z.record(z.string(), z.string()),
+});
+
 const REQUEST = PROVENANCE.extend({
   command: z.enum(["run", "compare", "sweep"]),
-  scenarios: z.array(SCENARIO.extend({ text: z.string(), files: z.record(z.string(), z.string()) })).min(1),
+  scenarios: z.array(REQUESTED_SCENARIO).min(1),
   sweep: SWEEP.optional(),
   seed: z.string().max(200),
   method: z.enum(["forced", "plain"]),
@@ -54,7 +61,9 @@ export function requestHead(
   return {
     ...currentProvenance(version),
     command,
-    scenarios: scenarios.map(({ values: _values, ...scenario }) => scenario),
+    scenarios: scenarios.map(
+      ({ values: _values, defaultRates: _rates, warnings: _warnings, ...scenario }) => scenario,
+    ),
   };
 }
 

@@ -1,6 +1,8 @@
 /** run.json of a run and of a comparison: what ran and how, the same object whether written or read. */
 import { z } from "zod";
 import { currentProvenance, type Provenance } from "../../results/provenance.ts";
+import type { WarningCode } from "../../warnings/catalog.ts";
+import type { Warning } from "../../warnings/warning.ts";
 
 /** The `version` field of run.json and of `--json` output. It stays 1, because fields are only ever added. */
 export const JSON_VERSION = 1;
@@ -54,6 +56,15 @@ const COST = z.object({
   items: z.array(z.object({ name: z.string(), total: z.number(), optional: z.boolean() })),
 });
 
+const WARNING: z.ZodType<Warning> = z.object({
+  /** Any code is accepted, because a later release may add some. */
+  code: z.custom<WarningCode>((code) => typeof code === "string"),
+  parts: z.array(z.string()),
+  figures: z.record(z.string(), z.union([z.number(), z.string()])),
+  location: z.object({ file: z.string(), line: z.int(), column: z.int(), path: z.string() }).optional(),
+  message: z.string(),
+});
+
 export const RUN = z.object({
   version: z.number(),
   quorate: z.string(),
@@ -91,7 +102,7 @@ export const RUN = z.object({
   cost: COST.optional(),
   /** Inputs of which only a range is known. */
   unknowns: z.array(z.object({ name: z.string(), range: z.string(), middle: z.string() })).optional(),
-  /** What the loss of one part takes along, in sentences. */
+  /** The messages of the warnings about single points of failure. */
   shared_fates: z.array(z.string()).default([]),
   /** Only where nothing fails but by a script: the first outages of the first replication. */
   happened: z
@@ -99,8 +110,10 @@ export const RUN = z.object({
       z.object({ service: z.string(), start_s: z.number(), duration_s: z.number(), censored: z.boolean() }),
     )
     .optional(),
-  /** What to know before relying on the numbers. */
+  /** The messages of the statistical warnings. A scripted run has them only here, as in earlier releases. */
   warnings: z.array(z.string()),
+  /** All warnings, the most important first. */
+  diagnostics: z.array(WARNING),
   /** Rows by file, in the order in which they were written. */
   tables: z.record(z.string(), z.int().nonnegative()),
   /** What differs from run to run; nothing else does. */

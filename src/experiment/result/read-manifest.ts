@@ -7,9 +7,15 @@ import { PROVENANCE, readableProvenance } from "../../results/provenance.ts";
 import { ResultsError } from "../../results/results-error.ts";
 import { RUN_FILE } from "../../results/run-folder.ts";
 import { COMPARISON, type ComparisonManifest, JSON_VERSION, RUN, type RunManifest } from "./manifest.ts";
+import { diagnosticsFromStrings } from "./stored-warnings.ts";
 
 /** Read first, as all else depends on it. */
 const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
+
+/** Releases before 0.3.0 stored warnings only as strings. */
+const STORED_RUN = RUN.extend({ diagnostics: RUN.shape.diagnostics.optional() }).transform(
+  (run): RunManifest => ({ ...run, diagnostics: run.diagnostics ?? diagnosticsFromStrings(run) }),
+);
 
 /** What a folder holds: a run, a comparison of runs, or runs beside each other that nothing was written about. */
 export type Manifest =
@@ -25,7 +31,7 @@ export function readManifest(folder: string): Manifest {
   const { version, command, ...stored } = readJson(file, KIND);
   if (version > JSON_VERSION) {
     throw new ResultsError(
-      `${file} has version ${version}, and this version of quorate reads up to ${JSON_VERSION}; install a newer version`,
+      `${file} has version ${version}, but this release of quorate reads versions up to ${JSON_VERSION}; install a newer version`,
     );
   }
   const provenance = readableProvenance(stored, file);
@@ -38,12 +44,14 @@ export function readManifest(folder: string): Manifest {
         kind: "run",
         run: readJson(
           file,
-          migrated.transform((run) => RUN.parse(run)),
+          migrated.transform((run) => STORED_RUN.parse(run)),
         ),
       };
     case "compare":
       return { kind: "comparison", comparison: readJson(file, COMPARISON) };
     default:
-      throw new ResultsError(`${folder} is of quorate ${command}; a report is made of a run or a comparison`);
+      throw new ResultsError(
+        `${folder} holds the results of quorate ${command}; specify the folder of a run or a comparison`,
+      );
   }
 }

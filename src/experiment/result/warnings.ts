@@ -1,9 +1,15 @@
-/** What a reader must know before trusting the estimates of a run. */
+/** The warnings that follow from the results of a run: estimates that rest on little data or on a default. */
+
+import { grouped } from "../../format/grouped.ts";
+import type { UnsaidRate } from "../../scenario/index.ts";
 import { effectiveNumber, replicationsHolding } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
+import { type Finding, toWarning } from "../../warnings/catalog.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import { episodeDowntimes } from "../record/episodes.ts";
 import type { ExperimentRecord } from "../record/record.ts";
 import type { ServiceRecord } from "../record/service-record.ts";
+import type { ServiceResult } from "./result.ts";
 import { setsOf } from "./sets.ts";
 
 /** Fewest replications with outages that an estimate should rest on. */
@@ -14,53 +20,72 @@ const HALF_OF_DOWNTIME_IN = 10;
 const LARGEST_SHARE_MAX = 0.05;
 const EPISODES_MIN = 100;
 
-/** "service: claim (figures)"; of services alike, once for all it is true of: "set (18 of 20): claim". */
-export function warningsOf({ model, services }: ExperimentRecord): string[] {
+type SampleFinding = Finding<
+  "no-outages" | "few-outages" | "long-outages-dominate" | "forced-failures-dominate"
+>;
+
+/** Warns about services whose estimates rest on few outages. Identical services share a warning. */
+export function warningsOf({ model, services }: ExperimentRecord): Warning[] {
   const sets = setsOf(model.services);
-  const warnings = services.map(warningOf);
-  const texts = warnings.flatMap((warning, service) => {
-    if (warning === undefined) return [];
-    const { claim, figures } = warning;
+  const found = services.flatMap((record, service) => {
+    const finding = findingOf(record, model.services[service].name);
     const set = sets.find(({ members }) => members.includes(service));
-    if (set === undefined) return [`${model.services[service].name}: ${claim} (${figures})`];
-    const alike = set.members.filter((member) => warnings[member]?.claim === claim);
-    return [`${set.name} (${alike.length} of ${set.members.length}): ${claim}`];
+    return finding === undefined ? [] : [{ finding, set }];
   });
-  return [...new Set(texts)];
+  return grouped(found, ({ finding, set }) =>
+    set === undefined ? finding : `${finding.code} ${set.name}`,
+  ).map(([, same]) => {
+    const [{ finding, set }] = same;
+    if (set === undefined) return toWarning(finding);
+    return toWarning({
+      code: finding.code,
+      parts: same.flatMap((member) => member.finding.parts),
+      figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
+    });
+  });
 }
 
-interface Warning {
-  readonly claim: string;
-  readonly figures: string;
-}
-
-function warningOf(record: ServiceRecord): Warning | undefined {
+function findingOf(record: ServiceRecord, service: string): SampleFinding | undefined {
   const { replications, outageCounts, downtimeShares, hasBranches } = record;
-  const some = countNonZero(outageCounts.values());
-  const all = `${replications.toLocaleString("en-US")} replication${replications === 1 ? "" : "s"}`;
-  if (some === 0) return { claim: "only bounds can be given", figures: `no outage in ${all}` };
-  const of = `of ${all}`;
-  if (some < REPLICATIONS_WITH_OUTAGES_MIN) {
-    return { claim: "run more before relying on these estimates", figures: `${some} ${of} had an outage` };
-  }
-  if (hasBranches) return warningOfBranches(record);
+  const parts = [service];
+  const withOutages = countNonZero(outageCounts.values());
+  if (withOutages === 0) return { code: "no-outages", parts, figures: { replications } };
+  if (withOutages < REPLICATIONS_WITH_OUTAGES_MIN)
+    return { code: "few-outages", parts, figures: { replications, with_outages: withOutages } };
+  if (hasBranches) return forcedFailureFinding(record, service);
   const half = replicationsHolding(downtimeShares.values(), 0.5);
   if (half >= HALF_OF_DOWNTIME_IN) return undefined;
-  return {
-    claim: "a few long outages decide the estimate",
-    figures: `half of its downtime is from ${half} ${of}`,
-  };
+  return { code: "long-outages-dominate", parts, figures: { replications, with_half_of_downtime: half } };
 }
 
-/** Few branches that find much, each for many that were not followed, are as bad as few long outages. */
-function warningOfBranches({ outages }: ServiceRecord): Warning | undefined {
+/** With importance sampling, a few heavily weighted samples are as unreliable as a few long outages. */
+function forcedFailureFinding(
+  { replications, outages }: ServiceRecord,
+  service: string,
+): SampleFinding | undefined {
   const downtimes = episodeDowntimes(outages);
   const total = downtimes.reduce((sum, downtime) => sum + downtime, 0);
   const largest = downtimes.reduce((most, downtime) => Math.max(most, downtime), 0) / total;
-  const worth = effectiveNumber(downtimes);
-  if (largest < LARGEST_SHARE_MAX && worth >= EPISODES_MIN) return undefined;
+  const sampleSize = effectiveNumber(downtimes);
+  if (largest < LARGEST_SHARE_MAX && sampleSize >= EPISODES_MIN) return undefined;
   return {
-    claim: "a few of the failures that were followed decide the estimate",
-    figures: `one makes up ${(100 * largest).toFixed(0)} % of its downtime, all tell as much as ${worth.toFixed(0)} alike`,
+    code: "forced-failures-dominate",
+    parts: [service],
+    figures: { replications, largest_share: largest, effective_sample_size: sampleSize },
   };
+}
+
+/** Warns about each default failure rate that belongs to the largest root cause of some service. */
+export function defaultWarnings(
+  defaults: readonly UnsaidRate[],
+  services: readonly ServiceResult[],
+): Warning[] {
+  const topCauses = new Set(services.map(({ shares }) => shares.downtime_share[0]?.of));
+  return defaults
+    .filter(({ cause }) => topCauses.has(cause))
+    .map(({ cause, rate }) => {
+      // A cause is named after the failing part and its failure, as in "array outage".
+      const [part] = cause.split(" ");
+      return toWarning({ code: "depends-on-default", parts: [part], figures: { cause, rate } });
+    });
 }

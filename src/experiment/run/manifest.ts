@@ -2,17 +2,21 @@
 import type { Cost } from "../../model/cost.ts";
 import type { Model } from "../../model/model.ts";
 import { isScriptAlone } from "../../model/without-random-faults.ts";
-import { sharedFates } from "../../warnings/shared-fates.ts";
+import { toWarning } from "../../warnings/catalog.ts";
+import { singlePointWarnings } from "../../warnings/shared-fates.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import { costTotals } from "../metrics/cost.ts";
 import type { ExperimentRecord } from "../record/record.ts";
 import { manifestHead, type RunManifest } from "../result/manifest.ts";
 import type { Estimates } from "../result/result.ts";
+import { defaultWarnings } from "../result/warnings.ts";
 import type { RunOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
 import { type RunScenario, scenarioOf } from "./scenario.ts";
 
 /** What came of it besides the estimates. */
-interface Finished extends Pick<RunManifest, "replications" | "warnings" | "tables" | "timing"> {
+interface Finished extends Pick<RunManifest, "replications" | "tables" | "timing"> {
+  readonly statisticalWarnings: readonly Warning[];
   readonly record: ExperimentRecord;
   readonly isForced: boolean;
   readonly plainBecause: string | undefined;
@@ -26,9 +30,12 @@ export function runManifest(
   model: Model,
   { seed, version, confidence, signal }: RunOptions,
   { services }: Estimates,
-  { isForced, plainBecause, plan, replications, warnings, tables, timing, record }: Finished,
+  { isForced, plainBecause, plan, replications, statisticalWarnings, tables, timing, record }: Finished,
 ): RunManifest {
   const { horizon, warmUp, cost, unknowns } = model;
+  const interrupted = signal?.aborted ?? false;
+  const isScripted = isScriptAlone(model);
+  const singlePoints = singlePointWarnings(model);
   return {
     ...manifestHead(version),
     command: "run",
@@ -41,7 +48,7 @@ export function runManifest(
     method: plan?.goal === undefined ? { kind: "fixed" } : methodOf(plan.goal, plan, services),
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
-    interrupted: signal?.aborted ?? false,
+    interrupted,
     objectives: services.flatMap(({ name: service, thresholds }) =>
       thresholds.map(({ availability, longest, years, verdict }) => ({
         service,
@@ -53,9 +60,16 @@ export function runManifest(
     ),
     ...(cost !== undefined && { cost: costOf(cost) }),
     ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),
-    shared_fates: sharedFates(model),
-    ...(isScriptAlone(model) && { happened: firstOutages(record) }),
-    warnings,
+    shared_fates: singlePoints.map(({ message }) => message),
+    ...(isScripted && { happened: firstOutages(record) }),
+    warnings: statisticalWarnings.map(({ message }) => message),
+    diagnostics: [
+      ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),
+      ...scenario.warnings(),
+      ...(isScripted ? [] : statisticalWarnings),
+      ...singlePoints,
+      ...(isScripted ? [] : defaultWarnings(scenario.defaultRates, services)),
+    ],
     tables,
     timing,
   };

@@ -1,5 +1,7 @@
 /** How well the downtime of each service is to be known, how many replications that takes, and what was reached. */
 import type { Estimate } from "../../format/format.ts";
+import { toWarning } from "../../warnings/catalog.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import type { ServiceEstimates } from "../result/result.ts";
 
 /** What decides how many replications are run. Precision: half the width of the interval of the mean downtime over it. */
@@ -63,22 +65,18 @@ export function precisionOf({ estimate, lower, upper }: Estimate): number | unde
   return Number.isFinite(reached) ? reached : undefined;
 }
 
-/** Of the services that were to be known better by the wish of a person: "service: claim (figures)". */
+/** Warns about each service that did not reach a precision which the user requested. */
 export function precisionWarnings(
-  { goal, services }: Plan,
+  { goal, services, replications }: Plan,
   estimates: readonly ServiceEstimates[],
-): string[] {
+): Warning[] {
   if (goal?.events !== undefined) return [];
   return services.flatMap(({ service: name, precision }) => {
     const service = estimates.find((one) => one.name === name);
     const reached = service && precisionReached(service);
     if (reached !== undefined && reached <= precision) return [];
-    const figures =
-      reached === undefined
-        ? `asked for ${formatPrecision(precision)}`
-        : `${formatPrecision(reached)}, asked for ${formatPrecision(precision)}`;
-    const claim = "the precision asked for takes more replications than allowed; ran the most";
-    return [`${name}: ${claim} (${figures})`];
+    const figures = { precision, reached, maximum: goal?.maximum ?? replications };
+    return [toWarning({ code: "precision-not-reached", parts: [name], figures })];
   });
 }
 

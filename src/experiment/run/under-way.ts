@@ -115,7 +115,7 @@ export class RunUnderWay {
       plainBecause: simulated.plainBecause,
       plan,
       replications: { asked, finished },
-      warnings: [
+      statisticalWarnings: [
         ...(plan === undefined || finished < asked ? [] : precisionWarnings(plan, estimates.services)),
         ...(finished === 0 ? [] : warningsOf(record)),
       ],

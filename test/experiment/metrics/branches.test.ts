@@ -126,12 +126,29 @@ describe("warnings", () => {
   test("one that makes up much of the downtime is told", () => {
     // 0.4 of 4.39; (4.39)^2 / (0.16 + 0.0399) = 96.
     expect(warningsOf(recordOf(many(0.4)))).toEqual([
-      "api: a few of the failures that were followed decide the estimate (one makes up 9 % of its downtime, all tell as much as 96 alike)",
+      {
+        code: "forced-failures-dominate",
+        parts: ["api"],
+        figures: {
+          replications: expect.any(Number),
+          largest_share: expect.closeTo(0.4 / 4.39, 6),
+          effective_sample_size: expect.closeTo(96.4, 1),
+        },
+        message:
+          "api: A few forced failures dominate the estimate (the largest is 9 % of the downtime; effective sample size 96). Run more replications.",
+      },
     ]);
   });
 
   test("nothing found leaves bounds only", () => {
     const record = recordOf(Array.from({ length: 50 }, () => []));
-    expect(warningsOf(record)).toEqual(["api: only bounds can be given (no outage in 50 replications)"]);
+    expect(warningsOf(record)).toEqual([
+      {
+        code: "no-outages",
+        parts: ["api"],
+        figures: { replications: 50 },
+        message: "api: No outage occurred in 50 replications, so only bounds can be estimated.",
+      },
+    ]);
   });
 });

@@ -104,7 +104,8 @@ describe("three tenants on four hosts", () => {
       warm_up_s: 0,
       replications: { asked: COUNT, finished: COUNT },
       method: { kind: "fixed" },
-      warnings: warningsOf(record),
+      warnings: warningsOf(record).map(({ message }) => message),
+      diagnostics: warningsOf(record),
       shared_fates: [],
       tables: {},
       timing: { workers: 1, wall_s: 1, pilot_s: 0, events: 1, events_per_s: 1, simulated_years: 1 },
@@ -134,8 +135,14 @@ it("a warning that is true of several is told once, with how many", () => {
   );
   const few = some.slice(0, TENANTS).filter((count) => count > 0 && count < 10).length;
   expect(few).toBeGreaterThan(1);
-  const claim = "run more before relying on these estimates";
-  expect(warningsOf(record).filter((text) => text.startsWith("tenant ("))).toContain(
-    `tenant (${few} of 3): ${claim}`,
-  );
+  expect(
+    warningsOf(record).filter(({ code, figures }) => code === "few-outages" && "set" in figures),
+  ).toEqual([
+    {
+      code: "few-outages",
+      parts: Array(few).fill(expect.stringMatching(/^tenant-\d$/)),
+      figures: { replications: COUNT, set: "tenant", set_size: 3 },
+      message: `tenant (${few} of 3 services): Too few replications had an outage for reliable estimates. Run more replications.`,
+    },
+  ]);
 });

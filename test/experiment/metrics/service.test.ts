@@ -126,7 +126,13 @@ describe("estimates of a service", () => {
 
   test("warns that it rests on few replications", () => {
     expect(warningsOf(recordOf(FOUR_YEARS))).toEqual([
-      "api: run more before relying on these estimates (3 of 4 replications had an outage)",
+      {
+        code: "few-outages",
+        parts: ["api"],
+        figures: { replications: 4, with_outages: 3 },
+        message:
+          "api: Too few replications had an outage for reliable estimates (3 of 4). Run more replications.",
+      },
     ]);
   });
 });
@@ -147,7 +153,7 @@ describe("when no outage was seen", () => {
   test("what is infinite is null in JSON", () => {
     const nines = rowsOf(record).find(({ metric }) => metric === "nines");
     expect(JSON.parse(JSON.stringify(nines))).toMatchObject({ estimate: null, upper: null });
-    expect(warningsOf(record)[0]).toContain("no outage in 50 replications");
+    expect(warningsOf(record)[0].message).toContain("No outage occurred in 50 replications");
   });
 });
 

@@ -139,16 +139,24 @@ describe("precisionWarnings", () => {
   test("tell what was reached beside what was asked, and nothing when it was", () => {
     expect(precisionWarnings(plan(0, 0.2, 64), services)).toEqual([]);
     expect(precisionWarnings(plan(0, 0.05, 64), services)).toEqual([
-      "service 0: the precision asked for takes more replications than allowed; ran the most (±10 %, asked for ±5 %)",
+      {
+        code: "precision-not-reached",
+        parts: ["service 0"],
+        figures: { precision: 0.05, reached: expect.closeTo(0.1, 2), maximum: 64 },
+        message:
+          "service 0: The requested precision of ±5 % needs more than the maximum of 64 replications. The run reached ±10 %.",
+      },
     ]);
   });
 
   test("tell of services that would take more than allowed, or never fail", () => {
-    expect(precisionWarnings(plan(1, 0.05), services)[0]).toMatch(
-      /^service 1: .* takes more replications than allowed; .* \(±\d+ %, asked/,
+    expect(precisionWarnings(plan(1, 0.05), services)[0].message).toMatch(
+      /^service 1: .* needs more than the maximum of 64 replications. The run reached ±\d+ %/,
     );
-    expect(precisionWarnings(plan(2, 0.05), services)).toEqual([
-      "service 2: the precision asked for takes more replications than allowed; ran the most (asked for ±5 %)",
+    expect(precisionWarnings(plan(2, 0.05), services)).toMatchObject([
+      {
+        message: "service 2: The requested precision of ±5 % needs more than the maximum of 64 replications.",
+      },
     ]);
   });
 });

@@ -54,5 +54,5 @@ test("none goes beyond the most that are allowed, and says that they were too fe
     replications: { asked: 100, finished: 100 },
     method: { unreachable: ["up"] },
   });
-  expect(result.run.warnings[0]).toContain("more replications than allowed");
+  expect(result.run.warnings[0]).toContain("more than the maximum of 100 replications");
 });

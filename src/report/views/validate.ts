@@ -1,0 +1,85 @@
+/** What `quorate validate` prints for a valid scenario: its size, capacity, defaults and warnings. */
+import { formatCount } from "../../format/format.ts";
+import type { UnsaidRate } from "../../scenario/index.ts";
+import type { Capacity, Loss } from "../../warnings/capacity.ts";
+import { type Warning, warningLine } from "../../warnings/warning.ts";
+import { type Document, numeric, type Table, table, text, warn } from "../document/document.ts";
+
+/** `without` describes the loss of the largest host. */
+type Cluster = Capacity & { readonly without?: Loss };
+
+export interface ValidScenario {
+  readonly file: string;
+  readonly domains: number;
+  readonly hosts: number;
+  readonly instances: number;
+  readonly services: number;
+  readonly variants: readonly string[];
+  readonly clusters: readonly Cluster[];
+  /** The failure rates that the scenario does not set. */
+  readonly defaults: readonly UnsaidRate[];
+  /** Sentences about other defaults that affect the results. */
+  readonly notes: readonly string[];
+  readonly diagnostics: readonly Warning[];
+}
+
+export function validateView(scenario: ValidScenario): Document {
+  const { file, variants, clusters, defaults, notes, diagnostics } = scenario;
+  const counts = [
+    counted(scenario.domains, "failure domain"),
+    counted(scenario.hosts, "host"),
+    counted(scenario.instances, "instance"),
+    counted(scenario.services, "service"),
+    ...(variants.length > 0 ? [counted(variants.length, "variant")] : []),
+  ];
+  const rates = defaults.map(({ cause, rate }) => `${cause} ${rate}`).join(", ");
+  return {
+    title: `${file} is valid.`,
+    blocks: [
+      text(`It has ${counts.join(", ")}.`),
+      capacityTable(clusters),
+      text(...clusters.map(hostLossSentence), rates !== "" && `Default failure rates: ${rates}.`, ...notes),
+      text(...diagnostics.map(warningLine).map(warn)),
+    ],
+  };
+}
+
+function capacityTable(clusters: readonly Cluster[]): Table | undefined {
+  const [available, requested] = ["available to instances", "requested"];
+  return table("Capacity", clusters, [
+    ["cluster (platform)", ({ name, platform }) => `${name} (${platform})`],
+    [numeric("hosts", available), ({ hosts }) => formatCount(hosts)],
+    [numeric("cores", available), ({ cores }) => rounded(cores)],
+    [
+      numeric("memory", available),
+      ({ memory_bytes: bytes }) => ({
+        estimate: gigabytes(bytes),
+        interval: `${rounded(bytes / 2 ** 30)} GiB`,
+      }),
+    ],
+    [numeric("vCPUs", requested), ({ asked_vcpus: vcpus }) => vcpus > 0 && rounded(vcpus)],
+    [numeric("memory", requested), ({ asked_memory_bytes: bytes }) => bytes > 0 && gigabytes(bytes)],
+  ]);
+}
+
+function hostLossSentence({ name, memory_bytes, asked_memory_bytes, without }: Cluster): string | undefined {
+  if (without === undefined) return undefined;
+  const start = `N-1: if ${name} loses its largest host (${without.host}),`;
+  if (without.homeless > 0)
+    return `${start} there is no capacity for ${counted(without.homeless, "instance")}.`;
+  // Some platforms start instances even when their memory does not fit.
+  const isOvercommitted = asked_memory_bytes > memory_bytes - without.memory_bytes;
+  return `${start} ${isOvercommitted ? "memory is overcommitted" : "all instances still fit"}.`;
+}
+
+function gigabytes(bytes: number): string {
+  return `${rounded(bytes / 1e9)} GB`;
+}
+
+function rounded(value: number): string {
+  return Number(value.toPrecision(4)).toLocaleString("en-US");
+}
+
+function counted(count: number, noun: string): string {
+  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+}
