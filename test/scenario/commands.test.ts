@@ -29,17 +29,33 @@ async function quorate(...words: string[]) {
   return { ...printed, code: process.exitCode ?? 0 };
 }
 
-test("validate prints counts, and what instances can have", async () => {
+test("validate prints the size, capacity, defaults and warnings of a scenario", async () => {
   const { out, error, code } = await quorate("validate", REFERENCE);
   expect(out).toBe(
-    `${REFERENCE}: 11 domains, 20 hosts, 70 instances, 3 services: valid\n  prod (vsphere): 20 hosts with 640 cores and 11000 GB (10240 GiB) for\n    instances; these have 532 vCPUs and 2085 GB; all fit without host-01\n  by default fails: feed outage every 5y, rack outage every 25y, tor outage 5%\n    a year, array outage every 10y, host crash every 10y, host hardware 8% a\n    year\n! rack-1 holds 3 of 3 voters of etcd and 15 of 60 instances for worker-capacity.\n! rack-2 … -4 each hold 15 of 60 instances for worker-capacity.\n! Nothing stands in for array.\n`,
+    `${REFERENCE} is valid.
+It has 11 failure domains, 20 hosts, 70 instances, 3 services.
+
+cluster            available to instances                    requested
+(platform)         hosts      cores  memory                  vCPUs      memory
+prod (vsphere)     20         640    11,000 GB (10,240 GiB)  532        2,085 GB
+
+N-1: if prod loses its largest host (host-01), all instances still fit.
+Default failure rates: feed outage every 5y, rack outage every 25y, tor outage
+  5% a year, array outage every 10y, host crash every 10y, host hardware 8% a
+  year.
+
+! rack-1 is a single point of failure: it holds 3 of 3 quorum members of etcd.
+! rack-1 to rack-4 are single points of failure: each holds 15 of 60 instances
+  of worker-capacity, and 48 must be up.
+! array is a single point of failure for the disks of etcd and worker-capacity.
+`,
   );
   expect([error, code]).toEqual(["", 0]);
 });
 
 test("validate takes off what the platform keeps: three nodes of 64 GB leave 168 GB for Harvester's guests", async () => {
   const { out } = await quorate("validate", "scenarios/harvester-three-nodes.yaml");
-  expect(out).toContain("3 hosts with 42 cores and 168 GB");
+  expect(out).toMatch(/^site \(harvester\) +3 +42 +168 GB/m);
 });
 
 test("validate --json is one object, also when a file is wrong", async () => {
