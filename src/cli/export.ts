@@ -21,22 +21,26 @@ interface ExportArguments {
 export function register(program: Command): void {
   program
     .command("export")
-    .description("write the tables of a run as CSV, Parquet or JSON")
-    .argument("<run>", "folder of a run, a comparison or a sweep")
+    .description("export result tables as CSV, Parquet or JSON")
+    .argument("<run>", "results folder of a run, comparison or sweep")
     .addOption(
-      new Option("-f, --format <format>", "what to write").choices([...EXPORT_FORMATS]).makeOptionMandatory(),
+      new Option("-f, --format <format>", "output format").choices([...EXPORT_FORMATS]).makeOptionMandatory(),
     )
-    .option("-o, --out <folder>", "where the files go (default: <run>/<format>)")
-    .option("--tables <names>", "only these, as in metrics,outages (default: all)", parseNames)
-    .option("-q, --quiet", "no progress")
+    .option("-o, --out <folder>", "output folder (default: <run>/<format>)")
+    .option(
+      "--tables <names>",
+      "comma-separated tables to export, such as metrics,outages (default: all)",
+      parseNames,
+    )
+    .option("-q, --quiet", "do not show progress")
     .addHelpText("after", HELP)
     .action(exportRun);
 }
 
 const HELP = `
-Files of the same name are replaced. A new run into the folder removes what
-was exported from the old one. What readers make of the files, and how to open
-the Arrow tables themselves: docs/guides/analyze.md.`;
+Existing files with the same names are replaced. A new run into the results
+folder deletes the exports in the default output folder. For format details and
+for reading the Arrow tables directly, see docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
   const { tablesOfRun } = await import("../results/export/tables-of-run.ts");
@@ -55,21 +59,22 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
   } catch (error) {
     progress?.clear();
     if (!interrupt.signal.aborted) throw error;
-    process.stderr.write("Stopped; nothing was written.\n");
+    process.stderr.write("Export interrupted. No files were written.\n");
     process.exitCode = interrupt.exitCode;
   }
 }
 
 function parseNames(text: string): string[] {
   const names = text.split(",").map((name) => name.trim());
-  if (names.includes("")) throw new InvalidArgumentError("Names of tables with commas between them.");
+  if (names.includes(""))
+    throw new InvalidArgumentError("Expected comma-separated table names, such as metrics,outages.");
   return names;
 }
 
 function defaultFolder(run: string, format: ExportFormat): string {
   const folder = join(run, format);
   if (!existsSync(join(folder, RUN_FILE))) return folder;
-  throw new UsageError(`${folder} is the folder of a variant; name another one with --out`);
+  throw new UsageError(`${folder} contains the results of a variant; specify another folder with --out`);
 }
 
 /** One line that is painted over, on a terminal. */

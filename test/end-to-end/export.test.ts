@@ -107,7 +107,7 @@ test("tables name their run, as Arrow and as Parquet", async () => {
   }
 });
 
-test("the tables asked for, of runs beside each other, where they are told to go", async () => {
+test("exports the selected tables of side-by-side runs to the --out folder", async () => {
   const both = inFolder("both");
   for (const name of ["one", "two"]) copyRun(join(both, name));
   const args = ["export", "both", "-f", "csv", "-o", "deep/out", "--tables", "metrics, outages"];
@@ -124,7 +124,7 @@ test("the tables asked for, of runs beside each other, where they are told to go
   expect(existsSync(join(both, "csv"))).toBe(false);
 });
 
-test("what is wrong is said, and nothing is written", async () => {
+test("reports invalid input and writes nothing", async () => {
   const run = copyRun(inFolder("run"));
   mkdirSync(inFolder("empty"));
   mkdirSync(join(run, "csv"));
@@ -138,10 +138,10 @@ test("what is wrong is said, and nothing is written", async () => {
     ],
     [["run"], /option '-f, --format <format>' not specified/],
     [["run", "-f", "xlsx"], /xlsx.*Allowed choices are csv, parquet, json/],
-    [["run", "-f", "csv", "--tables", "metrics,"], /with commas between/],
+    [["run", "-f", "csv", "--tables", "metrics,"], /Expected comma-separated table names/],
     [
       ["run", "-f", "json", "--tables", "metric"],
-      /^there is no table "metric"; there are: activity, .*metrics/,
+      /^unknown table "metric"; available tables: activity, .*metrics/,
     ],
     [["run", "-f", "json"], /^run.violations\.arrow is damaged: it was changed, or is of another run;/],
     [
@@ -150,7 +150,7 @@ test("what is wrong is said, and nothing is written", async () => {
     ],
     [
       ["run", "-f", "csv", "--tables", "metrics"],
-      /^run.csv is the folder of a variant; name another one with --out\n$/,
+      /^run.csv contains the results of a variant; specify another folder with --out\n$/,
     ],
   ];
   const before = readdirSync(inFolder(), { recursive: true });

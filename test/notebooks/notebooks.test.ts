@@ -160,8 +160,8 @@ describe("what the notebooks tell is what the tables of the comparison say", () 
       expect(less + more + same).toBe(replications[row]);
       const words =
         differences.names.verdict[verdict[row]] === "undecided"
-          ? `No difference is shown between **${variant}** and ${than}`
-          : `**${variant}** is down ${difference.replace("−", "")} a year ${estimate[row] < 0 ? "less" : "more"} than ${than}`;
+          ? `There is no significant difference between **${variant}** and ${than}`
+          : `**${variant}** has ${difference.replace("−", "")} ${estimate[row] < 0 ? "less" : "more"} downtime per year than ${than}`;
       expect(told).toContain(words);
     }
   });
@@ -178,7 +178,7 @@ describe("what the notebooks tell is what the tables of the comparison say", () 
       expectRounded(secondsOf(longest), estimateOf("outage_duration_p95"));
       const [, cause, share, seconds] =
         new RegExp(
-          `\\*\\*${variant}\\*\\* is down mostly because of (.*): (\\d+) % of its downtime, (.*) a year`,
+          `The main root cause for \\*\\*${variant}\\*\\* is (.*): (\\d+) % of its downtime, (.*) per year`,
         ).exec(told) ?? [];
       expect(Number(share) / 100).toBeCloseTo(estimateOf(`downtime_share/${cause}`), 2);
       expectRounded(

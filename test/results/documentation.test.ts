@@ -1,10 +1,10 @@
 /**
- * docs/reference/results.md has a table of all files, below the heading of each file its columns, as the schemas have them, and all
- * metrics, as their definitions have them. UPDATE_DOCS=1 writes them anew and leaves the text around them alone.
+ * Checks that docs/reference/results.md matches the table schemas, the metric definitions and the schema of
+ * run.json. UPDATE_DOCS=1 regenerates its column and metric tables and keeps the text that follows them.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { deprecatedColumns } from "../../src/compat/results/old-columns.ts";
+import { COMPONENT, deprecatedColumns } from "../../src/compat/results/old-columns.ts";
 import { COST_ITEMS, DOWNTIME_COST, PAID } from "../../src/experiment/metrics/cost.ts";
 import type { Catalogue, Family } from "../../src/experiment/metrics/metric.ts";
 import { PLATFORM_METRICS } from "../../src/experiment/metrics/platform.ts";
@@ -12,64 +12,101 @@ import { RULE_METRICS } from "../../src/experiment/metrics/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../src/experiment/metrics/service/index.ts";
 import { DOWNTIME_SHARES } from "../../src/experiment/metrics/service/shares.ts";
 import { SET_METRICS } from "../../src/experiment/metrics/service-set.ts";
+import { RUN } from "../../src/experiment/result/manifest.ts";
 import type { Column, Table } from "../../src/results/table.ts";
+import * as shared from "../../src/results/tables/columns.ts";
 import { DOWNTIME_PER_YEAR } from "../../src/results/tables/outages.ts";
-import { OUTAGES, TABLES, TIMELINE } from "../../src/results/tables.ts";
+import { ACTIVITY, OUTAGES, TABLES, TIMELINE } from "../../src/results/tables.ts";
 
 const FILE = "docs/reference/results.md";
 const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
 
-/** By the heading it is under. */
+/** These columns are described once. The section of each table only names them. */
+const COMMON: readonly Column[] = [
+  shared.VARIANT,
+  shared.REPLICATION,
+  shared.BRANCH,
+  shared.WEIGHT,
+  shared.SERVICE,
+  shared.OUTAGE,
+  shared.INCIDENT,
+  shared.CAUSE,
+  shared.PART,
+  COMPONENT,
+  shared.UNIT,
+  shared.METHOD,
+];
+
+/** The generated content of each section, by heading. */
 const generated = new Map([
-  ["## Files", filesTable(DOCUMENTED)],
-  ...DOCUMENTED.map((table) => [`## ${table.file}`, columnsTable(table)] as const),
+  ["## Common columns", columnsTable(COMMON)],
+  ...DOCUMENTED.map((table) => [`## ${table.file}`, tableSection(table)] as const),
   ["### Metrics of a service", metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARES, ...SERVICE_FAMILIES })],
-  ["### Metrics of services alike", metricsTable(SET_METRICS)],
-  ["### Metrics of the platform", metricsTable(PLATFORM_METRICS)],
+  ["### Metrics of a service set", metricsTable(SET_METRICS)],
+  ["### Metrics of the platform", platformTable()],
   ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],
   ["### Metrics of costs", metricsTable({ ...PAID, ...DOWNTIME_COST }, COST_ITEMS)],
 ]);
 
-function filesTable(tables: readonly Table[]): string {
-  const rows = tables.map(({ file, description }) => `| [${file}](#${anchor(file)}) | ${description} |`);
-  return ["| file | a row is |", "|---|---|", ...rows].join("\n");
-}
-
-function columnsTable(table: Table): string {
-  const { description } = table;
-  const columns = [
-    ...table.columns,
+function tableSection(table: Table): string {
+  const common = [
+    ...table.columns.filter((column) => COMMON.includes(column)),
     ...deprecatedColumns(table).map(({ column }) => column),
+  ];
+  const specific = [
+    ...table.columns.filter((column) => !COMMON.includes(column)),
     ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
   ];
-  const row = ({ name, type, nullable, unit, description }: Column) =>
-    `| ${name} | ${type}${nullable ? ", may be null" : ""} | ${unit ?? ""} | ${description} |`;
-  const head = ["| column | type | unit | meaning |", "|---|---|---|---|"];
-  return [description, "", ...head, ...columns.map(row)].join("\n");
+  return `${table.description}\n\nCommon columns: ${nameList(common)}.\n\n${columnsTable(specific)}`;
 }
 
-/** `each` is what there is one of every metric for. */
+/** The two bounds of an interval share the row of the estimate that precedes them. */
+function columnsTable(columns: readonly Column[]): string {
+  const rows = columns.flatMap((column, i) => {
+    if (isBound(column)) return [];
+    const { type, nullable, unit, description } = column;
+    const bounds = columns[i + 1] !== undefined && isBound(columns[i + 1]) ? columns.slice(i + 1, i + 3) : [];
+    const typeAndUnit = `${type}${nullable ? "?" : ""}${unit === undefined ? "" : `, ${unit}`}`;
+    return `| ${nameList([column, ...bounds])} | ${typeAndUnit} | ${description} |`;
+  });
+  return ["| Column | Type | Description |", "|---|---|---|", ...rows].join("\n");
+}
+
+function isBound({ missing }: Column): boolean {
+  return missing === Number.NEGATIVE_INFINITY || missing === Number.POSITIVE_INFINITY;
+}
+
+function nameList(items: readonly { readonly name: string }[]): string {
+  return items.map(({ name }) => `\`${name}\``).join(", ");
+}
+
+/** `suffix` is appended to the name of every metric in the catalog. */
 function metricsTable(
-  catalogue: Catalogue<never>,
+  catalog: Catalogue<never>,
   families: Readonly<Record<string, Family<never>>> = {},
-  each = "",
+  suffix = "",
 ): string {
   const row = (name: string, { unit, description }: { unit: string; description: string }) =>
-    `| ${name} | ${unit} | ${description} |`;
+    `| \`${name}\` | ${unit} | ${description} |`;
   return [
-    "| metric | unit | what it is |",
+    "| Metric | Unit | Description |",
     "|---|---|---|",
-    ...Object.entries(catalogue).map(([name, metric]) => row(`${name}${each}`, metric)),
+    ...Object.entries(catalog).map(([name, metric]) => row(`${name}${suffix}`, metric)),
     ...Object.entries(families).map(([name, family]) => row(`${name}/${family.each}`, family)),
   ].join("\n");
 }
 
-/** As GitHub makes it of a heading. */
-function anchor(heading: string): string {
-  return heading.replaceAll(".", "");
+/** Annual rates of the counters in activity.arrow share one row, because that table describes each counter. */
+function platformTable(): string {
+  const isRate = (metric: string) => ACTIVITY.columns.some(({ name }) => metric === `${name}_per_year`);
+  const rates = Object.keys(PLATFORM_METRICS).filter(isRate);
+  const others = Object.entries(PLATFORM_METRICS).filter(([name]) => !isRate(name));
+  const description = "Annual rate of the corresponding column of [activity.arrow](#activityarrow).";
+  const names = nameList(rates.map((name) => ({ name })));
+  return `${metricsTable(Object.fromEntries(others))}\n| ${names} | 1/year | ${description} |`;
 }
 
-/** Puts content in place of all from a heading to the end of the first table of its section, which may not be there yet. */
+/** Replaces everything from a heading to the end of the first table in its section, which may not exist yet. */
 function updated(text: string, heading: string, content: string): string {
   const sections = text.split(/^(?=###? )/m);
   const index = sections.findIndex((section) => section.startsWith(`${heading}\n`));
@@ -78,12 +115,23 @@ function updated(text: string, heading: string, content: string): string {
   return sections.with(index, `${heading}\n\n${content}\n${prose}`).join("");
 }
 
-test(`${FILE} has the files and columns of all tables`, () => {
-  const text = readFileSync(FILE, "utf8");
+const text = readFileSync(FILE, "utf8");
+
+test(`${FILE} describes every column and metric`, () => {
   const whole = [...generated].reduce(
     (before, [heading, content]) => updated(before, heading, content),
     text,
   );
   if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, whole);
   else expect(text).toBe(whole);
+});
+
+test(`${FILE} links to the section of every table`, () => {
+  const files = DOCUMENTED.map(({ file }) => file);
+  expect(files.filter((file) => !text.includes(`](#${file.replace(".", "")})`))).toEqual([]);
+});
+
+test(`${FILE} describes every field of run.json`, () => {
+  const [section] = /^## run\.json\n[\s\S]*?^## /m.exec(text) ?? [""];
+  expect(Object.keys(RUN.shape).filter((field) => !section.includes(`\`${field}\``))).toEqual([]);
 });
