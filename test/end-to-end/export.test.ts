@@ -131,10 +131,10 @@ test("reports invalid input and writes nothing", async () => {
   writeFileSync(join(run, "csv", "run.json"), "{}");
   truncateSync(join(run, "violations.arrow"), 500);
   const wrong: [string[], RegExp][] = [
-    [["none", "-f", "csv"], /^none is not a folder; name the folder of a run/],
+    [["none", "-f", "csv"], /^none is not a folder; specify the results folder of a run/],
     [
       ["empty", "-f", "csv"],
-      /^empty holds no run \(no run.json\); name the folder that quorate run wrote\n$/,
+      /^empty contains no run \(run.json is missing\); specify a folder written by quorate run\n$/,
     ],
     [["run"], /option '-f, --format <format>' not specified/],
     [["run", "-f", "xlsx"], /xlsx.*Allowed choices are csv, parquet, json/],
@@ -143,7 +143,10 @@ test("reports invalid input and writes nothing", async () => {
       ["run", "-f", "json", "--tables", "metric"],
       /^unknown table "metric"; available tables: activity, .*metrics/,
     ],
-    [["run", "-f", "json"], /^run.violations\.arrow is damaged: it was changed, or is of another run;/],
+    [
+      ["run", "-f", "json"],
+      /^run.violations\.arrow is damaged: its checksum does not match SHA256SUMS \(it was modified, or belongs to another run\);/,
+    ],
     [
       ["run", "-f", "json", "--tables", "metrics", "-o", "run/run.json/below"],
       /run\.json is a file, not a folder/,
