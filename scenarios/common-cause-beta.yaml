@@ -1,16 +1,22 @@
 # yaml-language-server: $schema=schema.json
 #
-# What redundancy is worth when failures have a common cause, by the beta factor. Each machine fails about once in
-# 1,000 h and is repaired in 10 h on average; a share beta of its failures takes all three at once. IEC 61508-6, annex D,
-# finds 1 to 10 % for redundant hardware. How often each machine fails is the same throughout.
+# Redundant machines with common-cause failures, in the beta-factor model. Each machine has an MTBF of 1,000 h
+# and an MTTR of 10 h. A fraction beta of its failures takes down all three machines at once, so the failure
+# rate of each machine is the same for every beta. IEC 61508-6, annex D, gives a beta of 1 to 10 % for
+# redundant hardware.
 #
-# Exact, from all states of the single failures and of the common one, which has one repair: of three machines two are available
-# for 99.97079 % of the time with beta 0 %, for 99.92413 % with 5 % and 99.87733 % with 10 %; one for 99.99990 %, 99.95041 % and
-# 99.90092 %; a single machine has 99.00990 %.
+# Question: How much of the benefit of redundancy remains when failures have a common cause?
 #
-# So with 5 % a two of three is down longer by the common cause than by all failures that meet by chance, and of the six
-# nines of one of three a little more than three are left. More machines of the same kind do not help: one of eight has 99.95050 %. What
-# helps is to have less in common.
+# Exact availability, from enumerating the states of the independent failures and of the common-cause failure,
+# which has a single repair (one machine has 99.00990 %):
+#     beta   2 of 3       1 of 3
+#     0 %    99.97079 %   99.99990 %
+#     5 %    99.92413 %   99.95041 %
+#     10 %   99.87733 %   99.90092 %
+#
+# Result: With a beta of 5 %, the common cause accounts for more of the 2-of-3 downtime than all coinciding
+# independent failures, and the 1-of-3 system drops from six nines to just over three. More identical machines
+# do not help: 1 of 8 reaches 99.95050 %. Only a lower beta does.
 #
 # Answer (95 % intervals of quorate run):
 #   single-machine: available 99.014 % (99.007 to 99.021 %)

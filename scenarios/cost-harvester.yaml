@@ -1,30 +1,34 @@
 # yaml-language-server: $schema=schema.json
 #
-# Twenty hosts over three years on SUSE Harvester: what they cost, after the table "Total Cost of Ownership (3-Year, 20
-# Hosts)" in "Module 5.1: Private Cloud Platforms", beside how often they are down. No licences; one and a half
-# engineers, and support if wanted. What an hour without the Kubernetes API costs (10 kUSD) is an assumption.
+# Twenty hosts run SUSE Harvester for three years, with no license fees, 1.5 engineers and optional support.
+# Costs are from the table "Total Cost of Ownership (3-Year, 20 Hosts)" in "Module 5.1: Private Cloud
+# Platforms". The downtime cost of the Kubernetes API, 10 kUSD per hour, is an assumption.
 #
-# 585 kUSD, or 657 kUSD with support: the cheapest, and no worse than cost-vsphere in downtime. There it is the array and
-# lost switches; here it is Longhorn's own software, after whose outages people reset one VM after the other.
+# Question: What does the platform cost, and what availability does it provide?
+#
+# Result: The platform costs 585 kUSD, or 657 kUSD with support. It is the least expensive of the three
+# cost-*.yaml scenarios, and has no more downtime than cost-vsphere.yaml. On vSphere, downtime comes from the
+# storage array and from switch failures. Here it comes from outages of the Longhorn software, after which
+# operators reset the VMs one at a time.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99695 % (99.99683 to 99.99707 %)
 #   worker-capacity: available 99.99608 % (99.99596 to 99.99619 %)
 #   management-plane: available 99.9999880 % (99.9999871 to 99.9999888 %)
-title: Three years of twenty hosts on SUSE Harvester
+title: Three-year cost of 20 hosts on SUSE Harvester
 horizon: 3y
 domains:
   feed: {count: 2}
   rack: {count: 4, needs: [1 of feed, tor]}
   tor: {kind: switch, count: 4, in: rack}
-  # Longhorn itself, its software, is taken to fail as often as the array of the other platforms; assumption.
+  # Assumption: the Longhorn software fails as often as the storage array of the other platforms.
   longhorn: {kind: array}
 people:
   engineers: {count: 2}
 clusters:
   prod:
     platform: harvester
-    # Each group is spread over the racks.
+    # Each host group is distributed across the racks.
     hosts:
       controller: {count: 3, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}
       compute: {count: 17, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}

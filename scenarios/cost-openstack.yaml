@@ -1,11 +1,13 @@
 # yaml-language-server: $schema=schema.json
 #
-# Twenty hosts over three years on OpenStack: what they cost, after the table "Total Cost of Ownership (3-Year, 20
-# Hosts)" in "Module 5.1: Private Cloud Platforms", beside how often they are down. No licences; four engineers and
-# their training. Its three controllers are three more machines, which that table leaves out. What an hour without the
-# Kubernetes API costs (10 kUSD) is an assumption.
+# Twenty hosts run OpenStack for three years, with no license fees, four engineers and their training. Costs
+# are from the table "Total Cost of Ownership (3-Year, 20 Hosts)" in "Module 5.1: Private Cloud Platforms".
+# The three controllers are additional machines, which that table does not include. The downtime cost of the
+# Kubernetes API, 10 kUSD per hour, is an assumption.
 #
-# 1,610 kUSD, nearly all of it staff.
+# Question: What does the platform cost, and what availability does it provide?
+#
+# Result: The platform costs 1,610 kUSD, nearly all of it for staff.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99705 % (99.99698 to 99.99712 %)
@@ -15,7 +17,7 @@
 #   neutron: available 99.9999167 % (99.9999144 to 99.9999189 %)
 #   cinder: available 99.9999167 % (99.9999144 to 99.9999189 %)
 #   management-plane: available 99.9999167 % (99.9999144 to 99.9999189 %)
-title: Three years of twenty hosts on OpenStack
+title: Three-year cost of 20 hosts on OpenStack
 horizon: 3y
 domains:
   feed: {count: 2}

@@ -1,16 +1,19 @@
 # yaml-language-server: $schema=schema.json
 #
-# Twenty hosts over three years on VMware vSphere: what they cost, after the table "Total Cost of Ownership (3-Year, 20
-# Hosts)" in "Module 5.1: Private Cloud Platforms", beside how often they are down. Licences, one and a half
-# administrators, support. What an hour without the Kubernetes API costs (10 kUSD) is an assumption.
+# Twenty hosts run VMware vSphere for three years, with licenses, 1.5 administrators and support. Costs are
+# from the table "Total Cost of Ownership (3-Year, 20 Hosts)" in "Module 5.1: Private Cloud Platforms". The
+# downtime cost of the Kubernetes API, 10 kUSD per hour, is an assumption.
 #
-# 1,233 kUSD, most of it staff and licences; what the downtime costs is small beside them.
+# Question: What does the platform cost, and what availability does it provide?
+#
+# Result: The platform costs 1,233 kUSD, mostly for staff and licenses. The expected downtime cost is small in
+# comparison.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99638 % (99.99626 to 99.99651 %)
 #   worker-capacity: available 99.99274 % (99.99260 to 99.99288 %)
 #   management-plane: available 99.99558 % (99.99545 to 99.99571 %)
-title: Three years of twenty hosts on VMware vSphere
+title: Three-year cost of 20 hosts on VMware vSphere
 horizon: 3y
 domains:
   feed: {count: 2}

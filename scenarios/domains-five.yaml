@@ -1,10 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# Five voters over five failure domains, one each, beside three voters and three copies of the data in three of them: what
-# five domains add to domains-three.yaml. Of five voters it takes three down at once, whatever the reason, where 2 + 2 + 1 is
-# lost with one hall and one machine in another.
+# A five-member quorum has one member in each of five failure domains (halls). For comparison, a three-member
+# quorum and three replicas of the data use three of the halls.
 #
-# Exact downtime a year (elections, seconds a year, are left out for its sake):
+# Question: What do five failure domains add to the three of domains-three.yaml?
+#
+# Result: The five-member quorum is lost only after three simultaneous failures, of halls or of machines. With
+# a 2 + 2 + 1 layout in three halls, two failures are enough: one hall, and one machine in another hall.
+#
+# Exact expected downtime per year (leader elections, which would add seconds, are not modeled):
 #   three-members: 5.61 s
 #   five-members: 4.55 ms
 #   storage: 15.2 ms
@@ -13,13 +17,15 @@
 #   three-members: available 99.9999822 % (99.9999816 to 99.9999828 %)
 #   five-members: available 99.9999999856 % (99.9999999848 to 99.9999999863 %)
 #   storage: available 99.9999999530 % (99.9999999512 to 99.9999999547 %)
-title: Majorities over five failure domains
+title: Quorums across five failure domains
 horizon: 50y
 domains:
-  # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
+  # Each hall includes its power and network. The failure rate is an assumption, as in
+  # openshift-foundation.yaml.
   hall: {kind: room, count: 5, failures: {outage: {mtbf: 20y, repair: {median: 1h, p95: 8h}}}}
 clusters:
-  # Machines that vote: crashes of a few minutes, and hardware that is replaced in a day.
+  # The quorum members are machines with two failure modes: crashes that last a few minutes, and hardware
+  # failures that take about a day to repair.
   three-members:
     platform: plain
     hosts:
@@ -34,8 +40,9 @@ clusters:
       third: {in: hall-3, failures: hypervisor-host-default}
       fourth: {in: hall-4, failures: hypervisor-host-default}
       fifth: {in: hall-5, failures: hypervisor-host-default}
-  # A machine in each place that fails only with it, so that the places show. I/O goes on at once without a lost piece, and a
-  # piece that is back is current at once if another is.
+  # The storage hosts fail only when their failure domain does, which isolates the effect of the layout. I/O
+  # continues without a pause when a replica or witness is lost. A replica that returns is up to date
+  # immediately if another up-to-date replica is available.
   storage:
     platform: plain
     storage: {replicated: {copies: 3, rebuild: 1d}}

@@ -1,10 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# The voters and the storage of domains-two.yaml over three failure domains of one kind: three voters as 1 + 1 + 1, five as
-# 2 + 2 + 1, and a copy of the data in each hall. No hall takes a majority with it any more. What is left takes two failures at
-# once, and of three voters these are of machines rather than halls: five voters are worth more than better halls.
+# The quorums and storage of domains-two.yaml are placed in three identical failure domains (halls): three
+# members as 1 + 1 + 1, five members as 2 + 2 + 1, and one replica of the data in each hall.
 #
-# Exact downtime a year (elections, seconds a year, are left out for its sake):
+# Question: How much downtime remains when no hall holds a majority?
+#
+# Result: An outage now requires two simultaneous failures. With three members, these are more often failures
+# of machines than of halls, so five members improve availability more than more reliable halls would.
+#
+# Exact expected downtime per year (leader elections, which would add seconds, are not modeled):
 #   three-members: 5.61 s
 #   five-members: 573 ms
 #   storage: 15.2 ms
@@ -13,13 +17,15 @@
 #   three-members: available 99.99998199 % (99.99998173 to 99.99998229 %)
 #   five-members: available 99.999998217 % (99.999998173 to 99.999998260 %)
 #   storage: available 99.9999999524 % (99.9999999507 to 99.9999999542 %)
-title: Majorities over three failure domains
+title: Quorums across three failure domains
 horizon: 50y
 domains:
-  # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
+  # Each hall includes its power and network. The failure rate is an assumption, as in
+  # openshift-foundation.yaml.
   hall: {kind: room, count: 3, failures: {outage: {mtbf: 20y, repair: {median: 1h, p95: 8h}}}}
 clusters:
-  # Machines that vote: crashes of a few minutes, and hardware that is replaced in a day.
+  # The quorum members are machines with two failure modes: crashes that last a few minutes, and hardware
+  # failures that take about a day to repair.
   three-members:
     platform: plain
     hosts:
@@ -32,8 +38,9 @@ clusters:
       first: {count: 2, in: hall-1, failures: hypervisor-host-default}
       second: {count: 2, in: hall-2, failures: hypervisor-host-default}
       third: {in: hall-3, failures: hypervisor-host-default}
-  # A machine in each place that fails only with it, so that the places show. I/O goes on at once without a lost piece, and a
-  # piece that is back is current at once if another is.
+  # The storage hosts fail only when their failure domain does, which isolates the effect of the layout. I/O
+  # continues without a pause when a replica or witness is lost. A replica that returns is up to date
+  # immediately if another up-to-date replica is available.
   storage:
     platform: plain
     storage: {replicated: {copies: 3, rebuild: 1d}}

@@ -1,14 +1,20 @@
 # yaml-language-server: $schema=schema.json
 #
-# What a third place for one voter is worth: two halls as in domains-two.yaml, and a small site with nothing but a voter (an
-# arbiter, a witness host), which is down ten times as often as a hall. Three voters are 1 + 1 + 1, five 2 + 2 + 1, and the
-# third piece of the storage, which only votes, is at the small site. It matters little how good the third place is, and
-# much that it is another one: minutes a year become seconds, as in domains-three.yaml.
+# The two halls of domains-two.yaml are joined by a small site that holds only a witness (arbiter) and fails
+# ten times as often as a hall. Three quorum members are placed as 1 + 1 + 1, and five as 2 + 2 + 1. The
+# storage witness, which votes but holds no data, is also at the small site.
 #
-# Voter i is down for 1 - (1-u_i) (1-v) of the time; given which places are up the voters are independent. The storage is a
-# Markov chain, because a hall that comes back last may have to wait for the data of the other.
+# Question: How much does a witness in a third failure domain help?
 #
-# Exact downtime a year (elections, seconds a year, are left out for its sake):
+# Result: Expected downtime falls from minutes to seconds per year, as in domains-three.yaml. The witness site
+# must be independent of the halls, but its own reliability matters little.
+#
+# Exact solution: Member i has the unavailability 1 - (1-u_i) (1-v), where u_i is the unavailability of its
+# failure domain and v that of a machine. Given the states of the failure domains, the members are
+# independent. The storage is solved as a Markov chain, because a hall that returns may have to wait for newer
+# data in the other hall.
+#
+# Exact expected downtime per year (leader elections, which would add seconds, are not modeled):
 #   three-members: 7.36 s
 #   five-members: 666 ms
 #   storage: 112 ms
@@ -17,15 +23,17 @@
 #   three-members: available 99.9999766 % (99.9999760 to 99.9999772 %)
 #   five-members: available 99.999997869 % (99.999997834 to 99.999997908 %)
 #   storage: available 99.9999996447 % (99.9999996410 to 99.9999996488 %)
-title: Majorities over two failure domains and a witness
+title: Quorums across two failure domains and a witness site
 horizon: 50y
 domains:
-  # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
+  # Each hall includes its power and network. The failure rate is an assumption, as in
+  # openshift-foundation.yaml.
   hall: {kind: room, count: 2, failures: {outage: {mtbf: 20y, repair: {median: 1h, p95: 8h}}}}
-  # A rented rack, a branch office. Assumption.
+  # A rented rack or a branch office. The failure rate is an assumption.
   small-site: {failures: {outage: {mtbf: 2y, repair: {median: 1h, p95: 8h}}}}
 clusters:
-  # Machines that vote: crashes of a few minutes, and hardware that is replaced in a day.
+  # The quorum members are machines with two failure modes: crashes that last a few minutes, and hardware
+  # failures that take about a day to repair.
   three-members:
     platform: plain
     hosts:
@@ -38,8 +46,9 @@ clusters:
       first: {count: 2, in: hall-1, failures: hypervisor-host-default}
       second: {count: 2, in: hall-2, failures: hypervisor-host-default}
       arbiter: {in: small-site, failures: hypervisor-host-default}
-  # A machine in each place that fails only with it, so that the places show. I/O goes on at once without a lost piece, and a
-  # piece that is back is current at once if another is.
+  # The storage hosts fail only when their failure domain does, which isolates the effect of the layout. I/O
+  # continues without a pause when a replica or witness is lost. A replica that returns is up to date
+  # immediately if another up-to-date replica is available.
   storage:
     platform: plain
     storage: {replicated: {copies: 2, witness: small-site, rebuild: 1d}}

@@ -1,16 +1,22 @@
 # yaml-language-server: $schema=schema.json
 #
-# What two failure domains cost: three voters as 2 + 1, five as 3 + 2, and data in two halls with the third piece, which only
-# votes, in one of the halls. Whatever is counted by majority goes with the hall that has the majority: two halls are no
-# better than one, and nearly all of the downtime is the outages of hall-1. The other files that begin with domains- have
-# the same voters and storage over more places:
+# Quorums and storage are placed in two failure domains (halls): three members as 2 + 1, five members as
+# 3 + 2, and one replica of the data in each hall, with the storage witness in hall-1. The other
+# domains-*.yaml scenarios use more failure domains. To see them side by side, run:
 #
 #     quorate run scenarios/domains-*.yaml
 #
-# With u of a hall and v of a machine as shares of the time: u + (1-u) (u (1 - (1-v)^2) + (1-u) (3 v^2 - 2 v^3)) for the three
-# voters, and u for the storage, which is down while hall-1 is.
+# Question: Do two failure domains protect a quorum?
 #
-# Exact downtime a year (elections, seconds a year, are left out for its sake):
+# Result: No. The hall that holds the majority is a single point of failure, so two halls are no better than
+# one. Outages of hall-1 cause nearly all of the downtime.
+#
+# Exact solution: Let u be the unavailability of a hall and v that of a machine. The storage is down whenever
+# hall-1 is, so its unavailability is u. The unavailability of the three-member quorum is:
+#
+#     u + (1-u) (u (1 - (1-v)^2) + (1-u) (3 v^2 - 2 v^3))
+#
+# Exact expected downtime per year (leader elections, which would add seconds, are not modeled):
 #   three-members: 6.76 min
 #   five-members: 6.67 min
 #   storage: 6.67 min
@@ -19,13 +25,15 @@
 #   three-members: available 99.9987152 % (99.9987121 to 99.9987181 %)
 #   five-members: available 99.9987302 % (99.9987280 to 99.9987323 %)
 #   storage: available 99.9987311 % (99.9987290 to 99.9987332 %)
-title: Majorities over two failure domains
+title: Quorums across two failure domains
 horizon: 50y
 domains:
-  # A hall with its power and network. Assumption, as in openshift-foundation.yaml.
+  # Each hall includes its power and network. The failure rate is an assumption, as in
+  # openshift-foundation.yaml.
   hall: {kind: room, count: 2, failures: {outage: {mtbf: 20y, repair: {median: 1h, p95: 8h}}}}
 clusters:
-  # Machines that vote: crashes of a few minutes, and hardware that is replaced in a day.
+  # The quorum members are machines with two failure modes: crashes that last a few minutes, and hardware
+  # failures that take about a day to repair.
   three-members:
     platform: plain
     hosts:
@@ -36,8 +44,9 @@ clusters:
     hosts:
       first: {count: 3, in: hall-1, failures: hypervisor-host-default}
       second: {count: 2, in: hall-2, failures: hypervisor-host-default}
-  # A machine in each place that fails only with it, so that the places show. I/O goes on at once without a lost piece, and a
-  # piece that is back is current at once if another is.
+  # The storage hosts fail only when their failure domain does, which isolates the effect of the layout. I/O
+  # continues without a pause when a replica or witness is lost. A replica that returns is up to date
+  # immediately if another up-to-date replica is available.
   storage:
     platform: plain
     storage: {replicated: {copies: 2, witness: arbiter, rebuild: 1d}}

@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# A firmware update of every ESXi host each quarter, one host after the other, after the question in "Module 5.1:
-# Private Cloud Platforms" what happens to the Kubernetes nodes on a host that has to be rebooted. The VMs are on disks
-# in their hosts (VMFS on local disks): nothing can be moved, so the VMs are powered off with their host and started
-# when it is back, as the document says of a vSphere without shared storage. Nothing fails, so that the update alone is
-# seen. Compare firmware-update-shared-storage with firmware-update-local-storage.
+# Every ESXi host receives a firmware update each quarter, one host at a time. The VMs are on local VMFS disks
+# and cannot migrate, so they are powered off with their host and started when it returns. There are no random
+# failures, which isolates the effect of the update. Compare with firmware-update-shared-storage.yaml.
 #
-# Every node is off for as long as its host, some 45 min each quarter, which is no better than bare metal. The API
-# stays up, as control planes go off one at a time.
+# Question: What happens to the Kubernetes nodes on a host that must be rebooted? Both the question and the
+# behavior of vSphere without shared storage are from "Module 5.1: Private Cloud Platforms".
+#
+# Result: Each node is down for as long as its host, about 45 min per quarter, which is no better than bare
+# metal. The API stays available, because only one control plane node is down at a time.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available, no outage seen (98.5 to 100.0 %)
@@ -15,7 +16,6 @@
 #   worker-capacity: available, no outage seen (99.79 to 100.00 %)
 title: Firmware update without shared storage
 clusters:
-  # Firmware takes longer than a patch: several reboots.
   prod:
     platform: vsphere
     management: none
@@ -24,6 +24,7 @@ clusters:
       control-plane: {count: 3, cpu: 8, memory: 16GB, priority: high, storage: local, apart: host}
       worker: {count: 18, cpu: 8, memory: 32GB, storage: local}
 changes:
+  # A firmware update takes longer than a patch, because it requires several reboots.
   patches: {to: prod, every: 90d, takes: 30m..60m, blocked: power-off}
 services:
   kubernetes-api: {quorum: {etcd: control-plane}}

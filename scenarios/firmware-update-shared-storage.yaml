@@ -1,11 +1,13 @@
 # yaml-language-server: $schema=schema.json
 #
-# A firmware update of every ESXi host each quarter, one host after the other, after the question in "Module 5.1:
-# Private Cloud Platforms" what happens to the Kubernetes nodes on a host that has to be rebooted. Every VM is on
-# storage all hosts reach, so that vMotion empties each host first. Nothing fails, so that the update alone is seen.
-# Compare firmware-update-shared-storage with firmware-update-local-storage.
+# Every ESXi host receives a firmware update each quarter, one host at a time. The VMs are on shared storage,
+# so vMotion drains each host first. There are no random failures, which isolates the effect of the update.
+# Compare with firmware-update-local-storage.yaml.
 #
-# Nobody notices the update.
+# Question (from "Module 5.1: Private Cloud Platforms"): What happens to the Kubernetes nodes on a host that
+# must be rebooted?
+#
+# Result: The nodes keep running, and the update causes no noticeable downtime.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99999994 % (99.99999959 to 100.00000000 %)
@@ -13,7 +15,6 @@
 #   worker-capacity: available, no outage seen (98.5 to 100.0 %)
 title: Firmware update with shared storage
 clusters:
-  # Firmware takes longer than a patch: several reboots.
   prod:
     platform: vsphere
     management: none
@@ -22,6 +23,7 @@ clusters:
       control-plane: {count: 3, cpu: 8, memory: 16GB, priority: high, apart: host}
       worker: {count: 18, cpu: 8, memory: 32GB}
 changes:
+  # A firmware update takes longer than a patch, because it requires several reboots.
   patches: {to: prod, every: 90d, takes: 30m..60m}
 services:
   kubernetes-api: {quorum: {etcd: control-plane}}

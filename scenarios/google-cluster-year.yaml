@@ -1,13 +1,16 @@
 # yaml-language-server: $schema=schema.json
 #
-# The first year of a new cluster of about 2,000 machines, as J. Dean counted it at Google (LADIS 2009): 1,000 machine
-# failures, 20 racks that disappear and 5 that go wonky, a failure of power distribution, a rack move, 4 losses of
-# connectivity by maintenance, 12 router reloads and 3 router failures, and every other year the whole cluster too hot. All
-# rates come from the field data google-cluster-year: print it with quorate field-data google-cluster-year.
+# The first year of a new cluster of about 2,000 machines, as reported for Google by J. Dean (LADIS 2009):
+# 1,000 machine failures, 20 rack failures, 5 unstable racks, one power distribution failure, one rack move, 4
+# losses of connectivity during network maintenance, 12 router reloads and 3 router failures. The whole
+# cluster also overheats every other year. `quorate field-data google-cluster-year` prints all of the rates.
 #
-# Without nine in ten machines it is for some 35 h a year: half of that is heat, a day and a half every other year; a third
-# are the two events that take a third of the machines for 6 h each; the rest is the network. The two thirds that those two
-# events leave are lost for some 23 h. Racks and single machines matter to neither.
+# Question: For how long are fewer than 90 %, or fewer than 60 %, of the machines available?
+#
+# Result: Fewer than 90 % are available for about 35 h per year. Overheating causes half of that time (1.5
+# days every other year). A third comes from the two events that each take down a third of the machines for
+# 6 h, and the rest comes from the network. A service that requires 60 % survives those two events, and is
+# down for about 23 h per year. Failures of racks and of single machines affect neither service.
 #
 # Answer (95 % intervals of quorate run):
 #   nine-in-ten: available 99.608 % (99.597 to 99.618 %)

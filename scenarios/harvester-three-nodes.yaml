@@ -1,9 +1,13 @@
 # yaml-language-server: $schema=schema.json
 #
-# Harvester on three servers of 64 GB, after the question in "Module 5.1: Private Cloud Platforms" how many Kubernetes
-# clusters fit: 8 GB of each server are the platform's, 168 GB are left for VMs, and the three clusters named there take
-# 68 GB. That document does not name processors or network; 16 cores and 10 Gb/s are taken here. With three replicas on
-# three servers each crash makes all volumes hang for eight seconds, long enough for etcd to lose its leader.
+# Harvester runs three Kubernetes clusters on three servers with 64 GB of memory each.
+#
+# Question (from "Module 5.1: Private Cloud Platforms"): How many Kubernetes clusters fit on these servers?
+# That document does not specify CPUs or the network, so 16 cores and 10 Gb/s are assumed.
+#
+# Result: The platform reserves 8 GB per server, which leaves 168 GB for VMs. The three clusters from the
+# document use 68 GB. With three replicas on three servers, every host crash stalls all volumes for 8 s, which
+# is long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
 #   production-api: available 99.99997901 % (99.99997890 to 99.99997911 %)
@@ -11,13 +15,13 @@
 #   staging-api: available 99.999743 % (99.999732 to 99.999752 %)
 #   dev-api: available 99.999744 % (99.999734 to 99.999753 %)
 #   management-plane: available 99.99999368 % (99.99999358 to 99.99999379 %)
-title: Harvester on three servers of 64 GB
+title: Harvester on three 64 GB servers
 people:
   engineers: {}
 clusters:
   site:
     platform: harvester
-    # One in ten hardware failures takes the disks along; assumption.
+    # Assumption: 10 % of hardware failures also destroy the host's disks.
     hosts:
       host:
         count: 3
@@ -25,7 +29,8 @@ clusters:
         memory: 64GB
         network: 10Gbps
         failures: {crash: {}, hardware: {effect: {90%: down, 10%: destroyed}}}
-    # Production: three control-plane VMs of 4 GB and three workers of 8 GB; staging: one and two; development: one and one.
+    # Control plane VMs have 4 GB and workers have 8 GB. Production has three of each, staging has one control
+    # plane VM and two workers, and development has one of each.
     instances:
       production-control: {count: 3, cpu: 4, memory: 4GB, priority: high, apart: host}
       production-worker: {count: 3, cpu: 4, memory: 8GB, spread: host}

@@ -1,11 +1,16 @@
 # yaml-language-server: $schema=schema.json
 #
-# The mistake that "Module 5.1: Private Cloud Platforms" warns of: Harvester on fewer than three nodes. The clusters are
-# those of harvester-three-nodes on two servers of 64 GB. Longhorn can place two replicas only. Harvester makes the second
-# node a management node only when a third joins, so etcd has one member: while the first server is down nothing is noticed
-# and nothing is restarted. Two of the three production control planes share a server.
+# The Kubernetes clusters of harvester-three-nodes.yaml run on only two 64 GB servers. "Module 5.1: Private
+# Cloud Platforms" warns against running Harvester on fewer than three nodes.
 #
-# Production API and management are down for some two and some three hours a year; on three servers it is seconds.
+# Longhorn can place only two replicas. Harvester promotes the second node to a management node only when a
+# third node joins, so the platform's etcd has one member. While the first server is down, no failure is
+# detected and no VM is restarted. Two of the three production control plane VMs share a server.
+#
+# Question: How much downtime does the missing third server cause?
+#
+# Result: The production API is down for about 2 h per year, and the management plane for about 3 h. On three
+# servers, both are down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
 #   production-api: available 99.97939 % (99.97918 to 99.97981 %)
@@ -13,13 +18,13 @@
 #   staging-api: available 99.97701 % (99.97683 to 99.97745 %)
 #   dev-api: available 99.97988 % (99.97969 to 99.98029 %)
 #   management-plane: available 99.9624 % (99.9618 to 99.9632 %)
-title: Harvester on two servers, the documented mistake
+title: Harvester on two servers, a known design mistake
 people:
   engineers: {}
 clusters:
   site:
     platform: harvester
-    # One in ten hardware failures takes the disks along; assumption.
+    # Assumption: 10 % of hardware failures also destroy the host's disks.
     hosts:
       management:
         cpu: 16
@@ -31,7 +36,8 @@ clusters:
         memory: 64GB
         network: 10Gbps
         failures: {crash: {}, hardware: {effect: {90%: down, 10%: destroyed}}}
-    # Production: three control-plane VMs of 4 GB and three workers of 8 GB; staging: one and two; development: one and one.
+    # Control plane VMs have 4 GB and workers have 8 GB. Production has three of each, staging has one control
+    # plane VM and two workers, and development has one of each.
     instances:
       production-control: {count: 3, cpu: 4, memory: 4GB, priority: high, spread: host}
       production-worker: {count: 3, cpu: 4, memory: 8GB, spread: host}

@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# Keystone and everything else of the control plane on one controller, after the common mistake "Skipping HA for
-# vCenter/Keystone" in "Module 5.1: Private Cloud Platforms". VMs run on without Keystone, but no request is answered:
-# Masakari cannot evacuate what a lost compute ran, either. Compare keystone-without-ha with keystone-with-ha.
+# Keystone and the rest of the OpenStack control plane run on a single controller. VMs keep running without
+# Keystone, but all API requests fail, and Masakari cannot evacuate the instances of a failed compute host.
+# The scenario illustrates the common mistake "Skipping HA for vCenter/Keystone" in "Module 5.1: Private Cloud
+# Platforms".
 #
-# The control plane is away for a couple of hours a year instead of some twenty seconds. The Kubernetes API does not
-# notice; evacuations wait only when a compute dies meanwhile, which is rare.
+# Question: How much downtime does a single controller cause, compared with keystone-with-ha.yaml?
+#
+# Result: The control plane is down for about 2 h per year instead of about 20 s. The Kubernetes API is not
+# affected. Evacuations are delayed only if a compute host fails during a controller outage, which is rare.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.99999896 % (99.99999880 to 99.99999899 %)
@@ -42,7 +45,7 @@ changes:
 services:
   kubernetes-api: {quorum: {etcd: control-plane}, objective: 99.95%}
   worker-capacity: {needs: 80% of worker}
-  # For a pipeline that needs all nodes at once the wait for an evacuation is an outage.
+  # A pipeline that requires all nodes is down while any node waits for evacuation.
   every-worker: {needs: all of worker}
   keystone: {needs: controllers}
   nova: {needs: keystone}

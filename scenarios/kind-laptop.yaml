@@ -1,7 +1,10 @@
 # yaml-language-server: $schema=schema.json
 #
-# A Kind cluster on a developer's machine, as "Reference Architecture: Hypervisor" keeps it for local testing: one
-# control-plane and two worker containers. Try a scenario on it; it is not a platform to be available.
+# A Kind cluster on a developer's machine, with one control plane container and two worker containers.
+# "Reference Architecture: Hypervisor" uses Kind for local testing.
+#
+# The scenario is a small example to experiment with. Kind is not designed for high availability: the machine
+# is a single point of failure.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.964362 % (99.964355 to 99.964369 %)

@@ -1,22 +1,25 @@
 # yaml-language-server: $schema=schema.json
 #
-# A small highly available installation after "High-Availability Deployment" of Kubermatic Virtualization: three
-# control-plane nodes in three racks and the least number of workers, two, of the size recommended for production (16
-# cores, 32 GB), with 10 Gb/s and a dedicated migration network. etcd and the two databases of Kube-OVN each need two of the
-# three control-plane nodes. Storage is external, read-write-many and redundant. Two workers can carry the VMs of one, so
-# a worker may fail or be patched; the second may not.
+# A minimal installation that follows "High-Availability Deployment" in the Kubermatic Virtualization
+# documentation. It has three control plane nodes in three racks and the minimum of two workers, at the size
+# recommended for production (16 cores, 32 GB), with 10 Gb/s links and a dedicated migration network. etcd and
+# the two Kube-OVN databases each require two of the three control plane nodes. Storage is external, redundant
+# and ReadWriteMany. One worker can run all VMs, so one worker at a time may fail or be patched.
 #
-# VMs are spread over both workers at first. The first round of patches empties one after the other, and nothing moves VMs
-# back: from then on all are on one worker, and half of them are lost as often as all.
+# There is no fencing, as in a default installation. The VMs of a failed worker restart on the other one only
+# after an operator marks the node as out of service. With `recovery: fence-agent`, recovery takes minutes.
 #
-# As installed, without fencing: what a dead worker ran starts on the other when people have marked it as out of service. With
-# `recovery: fence-agent` that takes minutes.
+# Question: Do two workers keep at least half of the VMs running?
+#
+# Result: The VMs start out spread across both workers. The first patch rollout drains each worker in turn,
+# and nothing moves the VMs back. From then on they all share one worker, so `half-the-vms` is down about as
+# often as `all-vms`.
 #
 # Answer (95 % intervals of quorate run):
 #   half-the-vms: available 99.99624 % (99.99619 to 99.99629 %)
 #   all-vms: available 99.99581 % (99.99576 to 99.99588 %)
 #   management-plane: available 99.99998790 % (99.99998764 to 99.99998811 %)
-title: Kubermatic Virtualization, the least highly available installation
+title: Kubermatic Virtualization, minimal high-availability installation
 domains:
   rack: {count: 3}
   array: {}

@@ -1,28 +1,33 @@
 # yaml-language-server: $schema=schema.json
 #
-# Magnum on OpenStack: one service on three controllers makes and mends Kubernetes clusters in VMs, here two of three masters
-# and six workers each, their APIs behind a load balancer that is two VMs (Octavia). Magnum needs Heat, Heat needs Nova, all of
-# them the database and the messages on the same three controllers: a failure domain of its own, larger than any cluster.
+# Magnum runs on three controllers, and creates and repairs Kubernetes clusters in VMs. There are two such
+# clusters, each with three control plane nodes, six workers and an Octavia load balancer of two VMs in front
+# of its API. Magnum depends on Heat, and Heat on Nova. All three depend on the database and message queue on
+# the same controllers, which makes the controllers a failure domain that spans every cluster.
 #
-# Running clusters do without it: their control planes and pods go on, and Kubernetes in them puts pods of a lost node on
-# others. What waits for it is `magnum` (making, scaling, healing of nodes), and with it the VMs of a lost server, which
-# Masakari restarts through Nova. So a cluster suffers from the controllers only where a server dies meanwhile.
+# Question: What does an outage of the controllers do to the Kubernetes clusters?
+#
+# Result: Running clusters are not affected. Their control planes and pods keep running, and Kubernetes still
+# reschedules the pods of a failed node. Creating and scaling clusters and replacing nodes must wait (the
+# service `magnum`), and so must the VMs of a failed server, which Masakari restarts through Nova. A cluster
+# is therefore affected only if a server fails during the outage.
 #
 # Answer (95 % intervals of quorate run):
 #   nova: available 99.97458 % (99.97415 to 99.97504 %)
-#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999218 %)
+#     infrastructure only 99.9999204 % (99.9999189 to 99.9999218 %)
 #   magnum: available 99.97458 % (99.97415 to 99.97504 %)
-#     infrastructure alone 99.9999204 % (99.9999189 to 99.9999218 %)
+#     infrastructure only 99.9999204 % (99.9999189 to 99.9999218 %)
 #   a-etcd: available 99.9999582 % (99.9999564 to 99.9999599 %)
 #   b-etcd: available 99.9999577 % (99.9999556 to 99.9999594 %)
 #   a-api: available 99.9999571 % (99.9999554 to 99.9999588 %)
 #   b-api: available 99.9999535 % (99.9999515 to 99.9999553 %)
 #   a-workload: available 99.999787 % (99.999777 to 99.999796 %)
 #   all-apis: available 99.9999498 % (99.9999475 to 99.9999516 %)
-title: Magnum over Kubernetes clusters on OpenStack
+title: Kubernetes clusters managed by Magnum on OpenStack
 domains:
   rack: {count: 3}
-  # Releases, certificates, full disks of what runs on all controllers; assumption.
+  # Software failures that affect all controllers, such as bad releases, expired certificates and full disks.
+  # The rate is an assumption.
   control-software: {}
 people:
   engineers: {count: 2}
@@ -56,7 +61,7 @@ clusters:
   kube-a:
     platform: kubevirt
     management: a-etcd
-    # Pods of a node that has not answered for 300 s are replaced on others.
+    # Kubernetes reschedules the pods of a node that has been unreachable for 300 s.
     recovery: reschedule
     hosts:
       master: {instances: cloud/a-master, reserved: {cpu: 1, memory: 2GB}}
@@ -74,7 +79,7 @@ changes:
   patches: {to: cloud, every: 30d}
 services:
   nova: {quorum: {galera: controllers, rabbitmq: controllers}}
-  # Heat and Magnum run on the same controllers and ask for the same.
+  # Heat and Magnum run on the same controllers as Nova and have the same dependencies.
   magnum: {needs: [nova, 1 of controllers], objective: 99.9%}
   a-etcd: {quorum: {a-etcd: kube-a/master}}
   b-etcd: {quorum: {b-etcd: kube-b/master}}

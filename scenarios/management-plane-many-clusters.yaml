@@ -1,26 +1,32 @@
 # yaml-language-server: $schema=schema.json
 #
-# One vCenter, with the Supervisor for Kubernetes, over three vSphere clusters: a failure domain of its own with services of
-# its own. vCenter is a VM in one of the clusters it manages, the Supervisor three VMs beside it; vSphere HA, which
-# needs neither, restarts all of them. So there is no circle: without vCenter VMs run on and are restarted when hosts die,
-# but nothing is migrated, balanced or patched anywhere, and no Kubernetes cluster is made, scaled or mended
-# (`provisioning`). A guest cluster has a control plane of its own and does without both (`guest-api`, `guest-workload`).
+# One vCenter and its Kubernetes Supervisor manage three vSphere clusters. vCenter is a VM in one of these
+# clusters, and the Supervisor is three more VMs there. vSphere HA restarts them and depends on neither, so
+# there is no circular dependency.
 #
-# Every failure of the one host that vCenter is on takes all three clusters' management with it: the domain is
-# larger than any of its clusters, and its availability is that of one VM.
+# While vCenter is down, VMs keep running and are restarted after host failures. Migration, rebalancing and
+# patching stop in all clusters, and no Kubernetes cluster can be created, scaled or repaired
+# (`provisioning`). A guest cluster has its own control plane, and depends on neither vCenter nor the
+# Supervisor (`guest-api`, `guest-workload`).
+#
+# Question: What is the blast radius of a shared management plane?
+#
+# Result: Any failure of the host that runs vCenter interrupts the management of all three clusters. The
+# management plane is a failure domain that spans every cluster, yet it has the availability of a single VM.
 #
 # Answer (95 % intervals of quorate run):
 #   vcenter: available 99.9717 % (99.9704 to 99.9730 %)
-#     infrastructure alone 99.9964 % (99.9951 to 99.9967 %)
+#     infrastructure only 99.9964 % (99.9951 to 99.9967 %)
 #   provisioning: available 99.9717 % (99.9704 to 99.9730 %)
-#     infrastructure alone 99.9964 % (99.9951 to 99.9967 %)
+#     infrastructure only 99.9964 % (99.9951 to 99.9967 %)
 #   guest-api: available 99.99701 % (99.99691 to 99.99713 %)
 #   guest-workload: available 99.99683 % (99.99671 to 99.99694 %)
 #   work-b-vms: available 99.99590 % (99.99578 to 99.99603 %)
-title: vCenter and Supervisor over three clusters, in one of them
+title: One vCenter and Supervisor that manage three clusters
 domains:
   array: {count: 3}
-  # What vCenter and the Supervisor are made of can fail without their hosts: an upgrade, a full disk, a certificate; assumption.
+  # The software of vCenter and the Supervisor can fail on healthy hosts, for example because of an upgrade, a
+  # full disk or an expired certificate. The rate is an assumption.
   vcenter-software: {}
 people:
   engineers: {count: 2}
@@ -32,7 +38,7 @@ clusters:
     instances:
       vcenter: {cpu: 8, memory: 30GiB, priority: highest, start: 5m..15m}
       supervisor: {count: 3, cpu: 4, memory: 16GiB, priority: high, apart: host}
-  # What vCenter is as a machine: its VM, and the software on it.
+  # vCenter is available when both its VM and its software are.
   vcenter: {platform: plain, hosts: {host: {instances: management/vcenter, needs: vcenter-software}}}
   work-a:
     platform: vsphere
@@ -46,11 +52,11 @@ clusters:
     management: vcenter
     hosts: {host: {count: 12, cpu: 32, memory: 256GiB, network: 25Gbps, in: array-3}}
     instances: {vm: {count: 60, cpu: 8, memory: 32GiB}}
-  # A Kubernetes cluster made by the Supervisor, in VMs of work-a.
+  # A Kubernetes cluster that the Supervisor created in VMs of work-a.
   guest:
     platform: kubevirt
     management: guest-api
-    # Pods of a node that has not answered for 300 s are replaced on others.
+    # Kubernetes reschedules the pods of a node that has been unreachable for 300 s.
     recovery: reschedule
     hosts:
       control: {instances: work-a/guest-control, reserved: {cpu: 1, memory: 2GB}}

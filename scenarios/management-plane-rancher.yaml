@@ -1,14 +1,18 @@
 # yaml-language-server: $schema=schema.json
 #
-# Rancher on Harvester: Rancher runs as pods in an RKE2 cluster whose nodes are VMs on Harvester, and manages, besides
-# Harvester itself, the guest clusters in VMs beside it: a management plane nested in what it manages. Harvester does not
-# need Rancher to restart VMs, only its own control plane on three of the servers, so there is no circle either: Rancher
-# comes back by itself, and while it is away guest clusters run on and mend themselves (`guest-api`, `guest-workload`).
-# What cannot be done meanwhile is `rancher`: make, scale, upgrade clusters; log in through it.
+# Rancher runs as pods in an RKE2 cluster whose nodes are VMs on Harvester. It manages both Harvester and the
+# guest clusters in other VMs, so the management plane runs inside the platform that it manages. There is no
+# circular dependency, because Harvester restarts VMs with its own control plane on three of the servers.
 #
-# Rancher is above three layers, each with clocks of its own: Harvester gives a server up after 4 min and starts the VMs
-# anew, Kubernetes in them would replace pods after 5.5 min. So a dead server with one of Rancher's pods costs nothing
-# as long as one of three pods and two of three nodes are left.
+# Question: What fails while Rancher is down, and does Rancher survive a server failure?
+#
+# Result: Rancher recovers automatically. While it is down, guest clusters keep running and recover from their
+# own failures (`guest-api`, `guest-workload`), but users cannot create, scale or upgrade clusters, or log in
+# through Rancher (`rancher`).
+#
+# Rancher depends on three layers, each with its own timeouts. Harvester declares a server failed after 4 min
+# and restarts its VMs, before Kubernetes inside them would reschedule pods at 5.5 min. A server failure does
+# not take Rancher down as long as one of its three pods and two of its three nodes remain.
 #
 # Answer (95 % intervals of quorate run):
 #   harvester-control-plane: available 99.99999040 % (99.99999005 to 99.99999073 %)
@@ -16,7 +20,7 @@
 #   rancher: available 99.9999755 % (99.9999745 to 99.9999760 %)
 #   guest-api: available 99.9999806 % (99.9999794 to 99.9999813 %)
 #   guest-workload: available 99.999329 % (99.999321 to 99.999339 %)
-title: Rancher in VMs on Harvester, which it manages
+title: Rancher in VMs on the Harvester cluster that it manages
 domains:
   rack: {count: 3}
 people:
@@ -35,7 +39,7 @@ clusters:
   rancher:
     platform: kubevirt
     management: rancher-etcd
-    # Pods of a node that has not answered for 300 s are replaced on others.
+    # Kubernetes reschedules the pods of a node that has been unreachable for 300 s.
     recovery: reschedule
     hosts: {host: {instances: harvester/rancher-node, reserved: {cpu: 1, memory: 2GB}}}
     instances: {rancher: {count: 3, cpu: 1, memory: 4GiB, start: 30s..90s, spread: host}}

@@ -1,23 +1,27 @@
 # yaml-language-server: $schema=schema.json
 #
-# Three clusters, one inside the other: servers with vSphere, VMs on them that are the nodes of an OpenShift cluster with
-# virtualization (nested virtualization, as in laboratories and on hosted private clouds), VMs in that which are the nodes
-# of a tenant's Kubernetes cluster, and the pods of an application on those. A host of an inner cluster is an instance of
-# the outer one; every layer keeps its members apart, notices and restarts with the clocks of its own platform.
+# Three clusters are nested, as in labs and hosted private clouds. Servers run vSphere, whose VMs are the
+# nodes of an OpenShift Virtualization cluster. The VMs of that cluster are the nodes of a tenant's Kubernetes
+# cluster, which runs the pods of an application. Each host of an inner cluster is an instance of the outer
+# cluster. Every layer has its own anti-affinity rules, and detects failures and restarts instances with the
+# timeouts of its own platform.
 #
-# What a layer adds is seen from below: each quorum is one layer further up, and each loses its majority when two of three
-# of its nodes are gone, wherever below it that began. Both do as well as the array they all share. A dead server costs its
-# VM one to three minutes (vSphere HA and the start of the VM), less than the 5.5 min after which either Kubernetes above
-# would act, so that mostly neither does: VMs and pods start again on the nodes they were on, once those are back. Each
-# layer adds its start time: an outage of the application, which wants seven of its eight pods, takes about three minutes
-# where the layer below was back after two.
+# Question: How much downtime does each layer add?
+#
+# Result: Each of the two etcd clusters loses its quorum when two of its three nodes are down, whichever layer
+# below caused that. Both are about as available as the storage array that they share.
+#
+# After a server failure, vSphere HA has a VM running again in 1 to 3 min. The two Kubernetes layers would act
+# only after 5.5 min, so usually neither does, and VMs and pods restart on their original nodes when those
+# return. Each layer adds its startup time: an outage of the application, which requires seven of its eight
+# pods, lasts about 3 min when the layer below recovers in 2 min.
 #
 # Answer (95 % intervals of quorate run):
 #   servers: available 99.99999484 % (99.99999473 to 99.99999494 %)
 #   platform-etcd: available 99.99691 % (99.99677 to 99.99706 %)
 #   tenant-etcd: available 99.99683 % (99.99668 to 99.99698 %)
 #   application: available 99.99637 % (99.99622 to 99.99653 %)
-title: Pods on VMs on VMs on servers
+title: Three nested clusters, from servers to pods
 domains:
   rack: {count: 3}
   array: {}
@@ -44,7 +48,7 @@ clusters:
   tenant:
     platform: kubevirt
     management: tenant-etcd
-    # Pods of a node that has not answered for 300 s are replaced on others.
+    # Kubernetes reschedules the pods of a node that has been unreachable for 300 s.
     recovery: reschedule
     hosts:
       control-plane: {instances: platform/control-plane, reserved: {cpu: 1, memory: 2GB}}

@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=schema.json
 #
-# Databases and logs on one datastore, after the common mistake "No storage tiering" in "Module 5.1: Private Cloud
-# Platforms". When the logs take all there is of a datastore, whatever else is on it hangs too. Compare no-storage-
-# tiering with storage-tiering.
+# Databases and logs share one datastore. When the logs exhaust its capacity or its I/O queues, every VM on it
+# stalls. The scenario illustrates the common mistake "No storage tiering" in "Module 5.1: Private Cloud
+# Platforms".
 #
-# The databases hang whenever the logs have taken all there is: hours a year.
+# Question: How much database downtime does the shared datastore cause, compared with storage-tiering.yaml?
+#
+# Result: The databases stall during every log flood, which adds up to hours per year.
 #
 # Answer (95 % intervals of quorate run):
 #   database: available 99.8844 % (99.8827 to 99.8857 %)
@@ -17,7 +19,8 @@ domains:
     failures:
       from: none
       fault: {mtbf: 10y, repair: {median: 30m, p95: 3h}}
-      # Logs fill the datastore or its queues until somebody makes room; four times a year is an assumption.
+      # Logs fill the datastore or its queues until an operator intervenes. The rate of four times per year is
+      # an assumption.
       log-flood: {mtbf: 90d, repair: {median: 20m, p95: 2h}}
 people:
   engineers: {count: 2}

@@ -1,24 +1,29 @@
 # yaml-language-server: $schema=schema.json
 #
-# The two-level design of "Red Hat OpenShift Virtualization High-Level Design": a foundation cluster over three failure
-# domains carries the hosted control planes of the workload clusters, whose servers are in two of the domains only. Control
-# planes are kept off the arrays the workloads use. Here: one foundation cluster, one workload cluster with VMs in pairs.
+# The two-level design from "Red Hat OpenShift Virtualization High-Level Design". A foundation cluster spans
+# three failure domains (halls) and hosts the control planes of the workload clusters, whose servers are in
+# only two of the halls. The control planes do not use the workloads' storage arrays. This scenario has one
+# foundation cluster and one workload cluster, which runs a pair of database VMs and an application.
 #
-# The document gives no numbers: two servers of the foundation cluster and six of the workload cluster in each of their
-# domains; a domain fails once in 20 years. Pods of a hosted control plane are stateless but for etcd and are started
-# elsewhere five minutes after their node is not ready, without fencing, so the recovery of the foundation cluster is
-# set to that of pods.
+# Assumptions: The document gives no sizes or rates. The foundation cluster has two compute servers per hall,
+# the workload cluster has six servers in each of its halls, and a hall fails once in 20 years. Apart from
+# etcd, the pods of a hosted control plane are stateless. They are rescheduled without fencing 5 min after
+# their node becomes NotReady, so the foundation cluster uses `recovery: reschedule`.
+#
+# Question: How available are the control plane and the workloads when the workloads span only two halls?
+#
+# Result: No hall is a single point of failure, and every service is down for at most seconds per year.
 #
 # Answer (95 % intervals of quorate run):
 #   foundation-management: available 99.9999911 % (99.9999903 to 99.9999918 %)
 #   hosted-control-plane: available 99.9999918 % (99.9999910 to 99.9999925 %)
 #   database: available 99.999999930 % (99.999999921 to 99.999999937 %)
 #   application-capacity: available 99.9999983 % (99.9999974 to 99.9999988 %)
-title: OpenShift Virtualization, foundation cluster and workloads over two domains
-# What a single point of failure is in that document: a hall with its power and network. Assumption.
+title: OpenShift Virtualization with a foundation cluster and a workload cluster
 domains:
+  # The document's unit of failure is a hall with its power and network. The failure rate is an assumption.
   hall: {kind: room, count: 3, failures: {outage: {mtbf: 20y, repair: {median: 1h, p95: 8h}}}}
-  # Mirrored arrays, one in each of the halls with workloads.
+  # Mirrored storage arrays, one for each hall that runs workloads.
   array-1: {}
   array-2: {}
 people:
@@ -31,14 +36,14 @@ clusters:
     hosts:
       controller: {count: 3, cpu: 32, memory: 256GiB, network: 25Gbps, in: hall}
       compute: {count: 6, cpu: 32, memory: 256GiB, network: 25Gbps, in: hall}
-    # etcd keeps its data on the disks of its node: it waits for the node.
     instances:
+      # etcd stores its data on local disks, so a member must wait for its node to return.
       hosted-etcd: {count: 3, cpu: 2, memory: 8GB, start: 10s..30s, storage: local, apart: hall, in: compute}
       hosted-api: {count: 3, cpu: 4, memory: 16GB, start: 20s..60s, storage: empty, spread: hall, in: compute}
   workloads:
     platform: openshift
     management: hosted-control-plane
-    # The node health check and self node remediation of the Workload Availability operators.
+    # Node health check and self node remediation, from the Workload Availability operators.
     recovery: self-remediation
     hosts:
       hall-1: {count: 6, cpu: 32, memory: 512GiB, network: 25Gbps, in: hall-1, needs: 1 of array-1 + array-2}

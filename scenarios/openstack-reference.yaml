@@ -1,16 +1,21 @@
 # yaml-language-server: $schema=schema.json
 #
-# Kubernetes on OpenStack as in "Reference Architecture: Hypervisor" of openCenter: CPU overcommitted 1.5 times, memory
-# not at all, huge pages of 2 MB, NUMA exposed, the flavors oc.cp.* and oc.worker.* with their dedicated CPUs and huge
-# pages, and a server group with anti-affinity for the control plane.
+# Kubernetes on OpenStack that follows openCenter's "Reference Architecture: Hypervisor":
+# - A CPU overcommit ratio of 1.5, and no memory overcommit.
+# - Huge pages of 2 MB, and NUMA topology exposed to guests.
+# - The flavors oc.cp.* and oc.worker.*, with their dedicated CPUs and huge pages.
+# - A server group with anti-affinity for the control plane.
 #
-# The document does not say how many computes there are or where they stand; taken here: 20 computes in 4 racks, two
-# power feeds of which a host needs one, a top-of-rack switch per rack, three controllers, and Ceph on the computes.
-# Nor does it say who restarts what a lost compute ran; by default people who are paged do.
+# Assumptions: The document does not specify the number or location of the compute hosts. This scenario has 20
+# in 4 racks, two redundant power feeds, one top-of-rack switch per rack, three controllers, and Ceph on the
+# compute hosts. Every VM is assumed to have data on every Ceph host. The document also does not say how the
+# instances of a failed host are restarted, so the default applies: on-call engineers evacuate them.
 #
-# Ceph on the computes pauses I/O for 20 to 25 s whenever one of its 20 hosts is lost (the model takes every VM to
-# touch what was on it), some four times a year; that, and instances that are off until somebody starts them elsewhere,
-# most of them after the loss of a rack, is the downtime of the APIs. The control plane itself is away for seconds.
+# Question: How available are the Kubernetes APIs, and what causes their downtime?
+#
+# Result: There are two main causes. Ceph pauses I/O for 20 to 25 s whenever one of its 20 hosts fails, about
+# four times per year. Instances also stay down until an engineer evacuates them, mostly after a rack failure.
+# The OpenStack control plane is down for only seconds per year.
 #
 # Answer (95 % intervals of quorate run):
 #   small-api: available 99.99846 % (99.99840 to 99.99853 %)
@@ -34,8 +39,6 @@ clusters:
     platform: openstack
     management: management-plane
     storage: {ceph: {apart: rack}}
-    # Three quarters of the memory in pages of 2 MB; the flavor oc.worker.compute uses the rest.
-    # One in ten hardware failures takes the disks along; assumption.
     hosts:
       host:
         count: 20
@@ -44,7 +47,9 @@ clusters:
         network: 25Gbps
         in: rack
         numa: 2
+        # Three quarters of the memory is in 2 MB huge pages. The flavor oc.worker.compute uses the rest.
         hugePages: 384GiB
+        # Assumption: 10 % of hardware failures also destroy the host's disks.
         failures: {crash: {}, hardware: {effect: {90%: down, 10%: destroyed}}}
     instances:
       oc-cp-small: {count: 3, cpu: 4, memory: 8GB, pinned: true, hugePages: true, apart: host}

@@ -1,23 +1,32 @@
 # yaml-language-server: $schema=schema.json
 #
-# Software that ages, and three ways to restart a hypervisor before it fails (Machida, Kim and Trivedi, "Modeling and analysis of
-# software rejuvenation in a server virtualized system with live VM migration", Performance Evaluation 70, 2013): its guest is shut
-# down (cold), suspended (warm), or migrated. `quorate compare scenarios/rejuvenation.yaml` puts them beside other schedules.
+# Software aging in a hypervisor and its guest, with three ways to restart the hypervisor before it fails:
+# shut the guest down (cold, the baseline), suspend it (`warm`), or live-migrate it (`migrate`). The model is
+# from Machida, Kim and Trivedi, "Modeling and analysis of software rejuvenation in a server virtualized
+# system with live VM migration", Performance Evaluation 70, 2013.
 #
-# The times are those of Nguyen, Kim and Park (The Scientific World Journal 2014, table 3), who assume them: in the field machines
-# fail a hundred times less often. Hardware and storage are left out, and restarts go by the calendar.
+# Assumptions: The times are those assumed by Nguyen, Kim and Park (The Scientific World Journal, 2014, table
+# 3). Real machines fail about a hundredth as often. Hardware and storage failures are not modeled, and
+# restarts follow a fixed schedule.
+#
+# Question: Which method and schedule of rejuvenation gives the least downtime?
+#
+#     quorate compare scenarios/rejuvenation.yaml
+#
+# Result: Live migration has the highest estimated availability. Restarting the guest every 6 h
+# (`guests-too-often`) is worse than no rejuvenation at all (`never`).
 #
 # Answer (95 % intervals of quorate run):
 #   guest: available 99.722 % (99.710 to 99.734 %)
-#     infrastructure alone 99.857 % (99.846 to 99.867 %)
+#     infrastructure only 99.857 % (99.846 to 99.867 %)
 #   warm/guest: available 99.722 % (99.708 to 99.734 %)
-#     infrastructure alone 99.862 % (99.850 to 99.872 %)
+#     infrastructure only 99.862 % (99.850 to 99.872 %)
 #   migrate/guest: available 99.745 % (99.733 to 99.757 %)
-#     infrastructure alone 99.882 % (99.870 to 99.892 %)
+#     infrastructure only 99.882 % (99.870 to 99.892 %)
 #   guests-too-often/guest: available 99.534 % (99.513 to 99.552 %)
-#     infrastructure alone 99.851 % (99.833 to 99.867 %)
+#     infrastructure only 99.851 % (99.833 to 99.867 %)
 #   never/guest: available 99.587 % (99.568 to 99.603 %)
-#     infrastructure alone 99.831 % (99.816 to 99.843 %)
+#     infrastructure only 99.831 % (99.816 to 99.843 %)
 title: Rejuvenation of a hypervisor and its guest
 clusters:
   prod:
@@ -47,7 +56,7 @@ changes:
 services:
   guest: {needs: vm}
 variants:
-  # It is back at once, and as old as it was.
+  # A suspended guest resumes almost immediately, but its age is not reset.
   warm:
     clusters.prod.instances.vm.start: 1s
     clusters.prod.instances.vm.failures.ageing.renewed: guests

@@ -1,18 +1,21 @@
 # yaml-language-server: $schema=schema.json
 #
-# Whether a third room is still worth its money when people help themselves: the same vSphere cluster with its etcd over two
-# rooms and over three. Rooms fail every five years, mostly for two hours, and once in twenty years for ten days: a fire, a flood. The disks
-# of the voters are in their hosts, so nobody can restart them elsewhere.
+# Two vSphere clusters of the same size run etcd, one across two rooms and one across three. A room has an
+# outage every 5 years, with a median duration of 2 h, and a ten-day disaster such as a fire or flood every 20
+# years. The etcd members use local disks, so they cannot restart on other hosts.
 #
-# With two rooms the one with two voters takes the majority along. People wait for it, since they do not know how long it will be
-# away; after one to four hours they give it up and rebuild etcd on the voter that is left. So the ten days cost hours, and most downtime is that
-# of the ordinary outages, for which nobody would rebuild anything. With three rooms no room takes the majority: that decision stays as
-# the tutorial has it.
+# Question: Is a third room still worth its cost if operators can rebuild a lost quorum?
+#
+# Result: With two rooms, the quorum is lost whenever the room with two members fails. Operators do not know
+# how long the outage will last, so they wait for 1 to 4 h and then rebuild etcd from the remaining member. A
+# ten-day disaster therefore causes only hours of downtime, and most downtime comes from ordinary outages that
+# are too short for a rebuild. With three rooms, no room holds a majority. Manual recovery does not change the
+# conclusion of docs/tutorial.md.
 #
 # Answer (95 % intervals of quorate run):
 #   api-in-two-rooms: available 99.99210 % (99.99197 to 99.99223 %)
 #   api-in-three-rooms: available 99.9998840 % (99.9998801 to 99.9998877 %)
-title: A Kubernetes API over two rooms and over three, with people who rebuild a quorum
+title: A Kubernetes API in two rooms or three, with manual quorum recovery
 domains:
   room:
     count: 3

@@ -1,85 +1,92 @@
 # yaml-language-server: $schema=schema.json
 #
-# One workload on every platform: twelve servers in three racks, a Kubernetes cluster of three control-plane and 24 worker
-# nodes, patches every month. `quorate compare scenarios/same-workload.yaml` puts the platforms side by side. What a variant
-# changes besides its platform is what really differs there; it is said above it.
+# The same workload runs on every platform: twelve servers in three racks, a Kubernetes cluster with three
+# control plane nodes and 24 workers, and monthly patches. Each variant changes the platform and whatever else
+# really differs on that platform, as described in the comment above it.
 #
-# Changes and software cost the same on all, and more than anything else. What is said below is of infrastructure alone.
+# Question: How much does the choice of platform affect availability?
 #
-# As written it is vSphere with HA and DRS at their defaults: one host's worth of reservations kept free, HA restarts without
-# vCenter, DRS balances every minute while vCenter is there. vCenter is a VM on the same cluster, restarted first. A dead host
-# costs a minute or two. Most downtime is that of the array, for past three minutes people have to reset each guest, and of lost
-# top-of-rack switches, as isolated hosts leave their VMs on by default and nobody restarts them elsewhere.
+#     quorate compare scenarios/same-workload.yaml
+#
+# Result: Changes and software failures cause the same downtime on every platform, and more than any other
+# cause. The comments in this file therefore describe infrastructure-only downtime.
+#
+# The baseline is vSphere with the default settings of HA and DRS. Admission control keeps one host's worth of
+# reservations free. HA restarts VMs without vCenter, and DRS rebalances every minute while vCenter is
+# available. vCenter is a VM in the same cluster and is restarted first. A host failure causes 1 to 2 min of
+# downtime for its VMs. Most downtime has two other causes. After an array outage of more than 3 min,
+# operators must reset each guest. After a top-of-rack switch failure, the isolated hosts leave their VMs
+# running by default, so the VMs are not restarted elsewhere.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.9533 % (99.9520 to 99.9547 %)
-#     infrastructure alone 99.99736 % (99.99729 to 99.99744 %)
+#     infrastructure only 99.99736 % (99.99729 to 99.99744 %)
 #   worker-capacity: available 99.9496 % (99.9479 to 99.9513 %)
-#     infrastructure alone 99.99512 % (99.99506 to 99.99518 %)
+#     infrastructure only 99.99512 % (99.99506 to 99.99518 %)
 #   management-plane: available 99.99693 % (99.99686 to 99.99700 %)
 #   openstack/kubernetes-api: available 99.9536 % (99.9520 to 99.9551 %)
-#     infrastructure alone 99.99763 % (99.99754 to 99.99772 %)
+#     infrastructure only 99.99763 % (99.99754 to 99.99772 %)
 #   openstack/worker-capacity: available 99.9497 % (99.9478 to 99.9515 %)
-#     infrastructure alone 99.99506 % (99.99493 to 99.99519 %)
+#     infrastructure only 99.99506 % (99.99493 to 99.99519 %)
 #   openstack/keystone: available 99.9999860 % (99.9999854 to 99.9999865 %)
 #   openstack/nova: available 99.9999746 % (99.9999737 to 99.9999754 %)
 #   openstack/neutron: available 99.9999746 % (99.9999737 to 99.9999754 %)
 #   openstack/cinder: available 99.9999746 % (99.9999737 to 99.9999754 %)
 #   openstack/management-plane: available 99.9999746 % (99.9999737 to 99.9999754 %)
 #   openstack-masakari/kubernetes-api: available 99.9555 % (99.9539 to 99.9570 %)
-#     infrastructure alone 99.998890 % (99.998874 to 99.998908 %)
+#     infrastructure only 99.998890 % (99.998874 to 99.998908 %)
 #   openstack-masakari/worker-capacity: available 99.9534 % (99.9522 to 99.9547 %)
-#     infrastructure alone 99.998697 % (99.998681 to 99.998715 %)
+#     infrastructure only 99.998697 % (99.998681 to 99.998715 %)
 #   openstack-masakari/keystone: available 99.99998597 % (99.99998546 to 99.99998643 %)
 #   openstack-masakari/nova: available 99.9999748 % (99.9999738 to 99.9999757 %)
 #   openstack-masakari/neutron: available 99.9999748 % (99.9999738 to 99.9999757 %)
 #   openstack-masakari/cinder: available 99.9999748 % (99.9999738 to 99.9999757 %)
 #   openstack-masakari/management-plane: available 99.9999748 % (99.9999738 to 99.9999757 %)
 #   kubevirt/kubernetes-api: available 99.9531 % (99.9511 to 99.9550 %)
-#     infrastructure alone 99.99780 % (99.99775 to 99.99786 %)
+#     infrastructure only 99.99780 % (99.99775 to 99.99786 %)
 #   kubevirt/worker-capacity: available 99.9498 % (99.9476 to 99.9519 %)
-#     infrastructure alone 99.99522 % (99.99517 to 99.99528 %)
+#     infrastructure only 99.99522 % (99.99517 to 99.99528 %)
 #   kubevirt/management-plane: available 99.99998840 % (99.99998794 to 99.99998884 %)
 #   kubevirt-fenced/kubernetes-api: available 99.9547 % (99.9527 to 99.9566 %)
-#     infrastructure alone 99.99873 % (99.99864 to 99.99882 %)
+#     infrastructure only 99.99873 % (99.99864 to 99.99882 %)
 #   kubevirt-fenced/worker-capacity: available 99.9539 % (99.9519 to 99.9558 %)
-#     infrastructure alone 99.99841 % (99.99831 to 99.99850 %)
+#     infrastructure only 99.99841 % (99.99831 to 99.99850 %)
 #   kubevirt-fenced/management-plane: available 99.99998825 % (99.99998796 to 99.99998852 %)
 #   harvester/kubernetes-api: available 99.9536 % (99.9514 to 99.9557 %)
-#     infrastructure alone 99.99807 % (99.99794 to 99.99819 %)
+#     infrastructure only 99.99807 % (99.99794 to 99.99819 %)
 #   harvester/worker-capacity: available 99.9525 % (99.9502 to 99.9547 %)
-#     infrastructure alone 99.99765 % (99.99752 to 99.99778 %)
+#     infrastructure only 99.99765 % (99.99752 to 99.99778 %)
 #   harvester/management-plane: available 99.99998866 % (99.99998815 to 99.99998913 %)
 #   kubermatic/kubernetes-api: available 99.9526 % (99.9505 to 99.9546 %)
-#     infrastructure alone 99.99774 % (99.99767 to 99.99781 %)
+#     infrastructure only 99.99774 % (99.99767 to 99.99781 %)
 #   kubermatic/worker-capacity: available 99.9510 % (99.9492 to 99.9528 %)
-#     infrastructure alone 99.99516 % (99.99509 to 99.99523 %)
+#     infrastructure only 99.99516 % (99.99509 to 99.99523 %)
 #   kubermatic/management-plane: available 99.99998617 % (99.99998578 to 99.99998653 %)
 #   openshift/kubernetes-api: available 99.9528 % (99.9509 to 99.9547 %)
-#     infrastructure alone 99.997788 % (99.997738 to 99.997838 %)
+#     infrastructure only 99.997788 % (99.997738 to 99.997838 %)
 #   openshift/worker-capacity: available 99.9518 % (99.9502 to 99.9535 %)
-#     infrastructure alone 99.99517 % (99.99512 to 99.99523 %)
+#     infrastructure only 99.99517 % (99.99512 to 99.99523 %)
 #   openshift/management-plane: available 99.99998833 % (99.99998798 to 99.99998866 %)
 #   bare-metal/kubernetes-api: available 99.9554 % (99.9547 to 99.9560 %)
-#     infrastructure alone 99.999646 % (99.999625 to 99.999666 %)
+#     infrastructure only 99.999646 % (99.999625 to 99.999666 %)
 #   bare-metal/worker-capacity: available 99.9470 % (99.9463 to 99.9477 %)
-#     infrastructure alone 99.992117 % (99.992094 to 99.992140 %)
+#     infrastructure only 99.992117 % (99.992094 to 99.992140 %)
 #   bare-metal/management-plane: available 99.999645 % (99.999624 to 99.999664 %)
-#     infrastructure alone 99.999646 % (99.999625 to 99.999666 %)
+#     infrastructure only 99.999646 % (99.999625 to 99.999666 %)
 #   proxmox/kubernetes-api: available 99.9540 % (99.9532 to 99.9550 %)
-#     infrastructure alone 99.998893 % (99.998886 to 99.998900 %)
+#     infrastructure only 99.998893 % (99.998886 to 99.998900 %)
 #   proxmox/worker-capacity: available 99.9538 % (99.9529 to 99.9547 %)
-#     infrastructure alone 99.998786 % (99.998779 to 99.998792 %)
+#     infrastructure only 99.998786 % (99.998779 to 99.998792 %)
 #   proxmox/management-plane: available 99.999998202 % (99.999998162 to 99.999998237 %)
 #   nutanix/kubernetes-api: available 99.9463 % (99.9448 to 99.9480 %)
-#     infrastructure alone 99.99070 % (99.99052 to 99.99088 %)
+#     infrastructure only 99.99070 % (99.99052 to 99.99088 %)
 #   nutanix/worker-capacity: available 99.9454 % (99.9436 to 99.9471 %)
-#     infrastructure alone 99.99069 % (99.99051 to 99.99087 %)
+#     infrastructure only 99.99069 % (99.99051 to 99.99087 %)
 #   nutanix/management-plane: available 99.99999820 % (99.99999814 to 99.99999827 %)
 #   kind/kubernetes-api: available 99.8842 % (99.8832 to 99.8852 %)
-#     infrastructure alone 99.9285 % (99.9278 to 99.9291 %)
+#     infrastructure only 99.9285 % (99.9278 to 99.9291 %)
 #   kind/worker-capacity: available 99.8834 % (99.8824 to 99.8844 %)
-#     infrastructure alone 99.9280 % (99.9274 to 99.9287 %)
+#     infrastructure only 99.9280 % (99.9274 to 99.9287 %)
 #   kind/management-plane: available 99.9285 % (99.9278 to 99.9291 %)
 title: The same workload on VMware vSphere
 domains:
@@ -88,7 +95,8 @@ domains:
   tor: {kind: switch, count: 3, in: rack}
   array: {}
 people:
-  # Half an hour by night is what Google agrees with those on call for less urgent systems; the tails are an assumption.
+  # The on-call median of 30 min is the response time that Google agrees with its on-call engineers for less
+  # urgent systems. The p95 values are assumptions.
   engineers:
     count: 2
     hours: Mon..Fri 08:00..18:00
@@ -104,16 +112,18 @@ clusters:
       worker: {count: 24, cpu: 8, memory: 32GB, failures: software-default}
 changes:
   patches: {to: prod, every: 30d, hours: Mon..Fri 22:00..04:00}
-  # What is known of software is known of whole platforms with a change a week (quorate field-data software-default); here the API
-  # and the workers have half each. "only: infrastructure" takes all of it away.
+  # The software failure rates describe a whole platform with one change per week (see
+  # `quorate field-data software-default`), so the API and the workers each get half. `only: infrastructure`
+  # excludes these failures.
   api-change: {to: kubernetes-api, every: 14d, first: 1d, hours: Tue 10:00..16:00, failures: software-default}
   node-change: {to: worker-capacity, every: 14d, first: 8d, hours: Tue 10:00..16:00, failures: software-default}
 services:
   kubernetes-api: {quorum: {etcd: control-plane}, objective: 99.9%, failures: 0.5x software-default}
   worker-capacity: {needs: 80% of worker, failures: 0.5x software-default}
 variants:
-  # Its control plane is on three machines of their own, one in each rack: Galera, RabbitMQ and the APIs, away for seconds a
-  # year. Nova restarts nothing by itself: people who are paged evacuate what ran on a lost compute.
+  # The control plane (Galera, RabbitMQ and the APIs) runs on three dedicated machines, one per rack, and is
+  # down for seconds per year. Nova does not restart instances automatically, so on-call engineers evacuate a
+  # failed compute host.
   openstack:
     title: The same workload on OpenStack
     clusters.prod.platform: openstack
@@ -122,14 +132,15 @@ variants:
       platform: plain
       management: none
       hosts: {host: {count: 3, cpu: 32, memory: 128GiB, in: rack, start: 10m, failures: hypervisor-host-default}}
-    # Every API asks Keystone, which needs the database; Nova, Neutron and Cinder need the messages too.
+    # Every API depends on Keystone, which depends on the database. Nova, Neutron and Cinder also depend on
+    # the message queue.
     services.keystone: &keystone {quorum: {galera: controllers}}
     services.nova: &nova {needs: keystone, quorum: {rabbitmq: controllers}}
     services.neutron: &neutron {needs: [keystone, rabbitmq]}
     services.cinder: &cinder {needs: [keystone, rabbitmq]}
     services.management-plane: &openstack {needs: [keystone, nova, neutron, cinder]}
-  # What ran on a lost compute is evacuated some four to six minutes after its death, three instances at a time, as long as
-  # most computes are there. A compute behind a lost switch is fenced first.
+  # Masakari evacuates a compute host about 4 to 6 min after it fails, three instances at a time, provided
+  # that most compute hosts are healthy. A host behind a failed switch is fenced first.
   openstack-masakari:
     title: The same workload on OpenStack with Masakari
     clusters.prod.platform: openstack
@@ -141,10 +152,10 @@ variants:
     services.neutron: *neutron
     services.cinder: *cinder
     services.management-plane: *openstack
-  # Three of the servers carry the control plane and no VMs, the other nine the VMs, which ask for live migration, as the user
-  # guide advises (the default is to restart them at a drain). There is no fencing, which is the default: people who are paged
-  # mark a dead server as out of service, and only then what it ran starts elsewhere. The API does well all the same, for two of
-  # three control planes seldom go together.
+  # Three servers run only the control plane, and the other nine run the VMs. The VMs are live-migrated during
+  # a drain, as the user guide advises (by default they are restarted). There is no fencing by default, so the
+  # VMs of a failed server restart only after an on-call engineer marks it as out of service. The API still
+  # does well, because two of its three control plane nodes rarely fail together.
   kubevirt:
     title: The same workload on KubeVirt
     clusters.prod.platform: kubevirt
@@ -155,8 +166,9 @@ variants:
     clusters.prod.instances.control-plane.in: compute
     clusters.prod.instances.worker.in: compute
     services.management-plane: &etcd {quorum: {platform-etcd: prod/controller}}
-  # With a node health check and self node remediation (medik8s): a server that is not ready for five minutes is reset, and
-  # what it ran is restarted elsewhere some ten minutes after its death, as long as most servers are healthy.
+  # This variant adds node health check and self node remediation (medik8s). A server that is NotReady for
+  # 5 min is reset, and its VMs restart elsewhere about 10 min after the failure, provided that most servers
+  # are healthy.
   kubevirt-fenced:
     title: The same workload on KubeVirt with self remediation
     clusters.prod.platform: kubevirt
@@ -166,10 +178,11 @@ variants:
     clusters.prod.instances.control-plane.in: compute
     clusters.prod.instances.worker.in: compute
     services.management-plane: *etcd
-  # All twelve servers run VMs and hold Longhorn replicas, three of each volume; three of them carry the control plane. Rebuilds
-  # and migrations share the 25 Gb/s link. There is no array; Longhorn's own software is taken to fail as often; assumption.
-  # Every loss of a server costs the VMs with a replica on it eight seconds, until Longhorn goes on without it: many short outages.
-  # Most downtime is that of Longhorn's software, as each VM that was without its volume for 16 s needs a reset.
+  # All twelve servers run VMs and store Longhorn replicas, three per volume. Three servers also run the
+  # control plane. Rebuilds and migrations share the 25 Gb/s link. There is no array, and the Longhorn
+  # software is assumed to fail as often as an array would. A server failure stalls every VM with a replica on
+  # that server for 8 s, which causes many short outages. Most downtime comes from failures of the Longhorn
+  # software, because a VM must be reset after 16 s without its volume.
   harvester:
     title: The same workload on SUSE Harvester
     domains.array: null
@@ -180,9 +193,10 @@ variants:
       controller: {count: 3, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}
       compute: {count: 9, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}
     services.management-plane: *etcd
-  # After "High-Availability Deployment": three control-plane nodes over the racks, which also hold the two databases of the
-  # Kube-OVN network, each a Raft group. New and migrated VMs need the network, so management counts as lost when any of the
-  # three majorities is. All are on the same servers and go together: only the elections come on top of what KubeVirt gives.
+  # This variant follows "High-Availability Deployment". Three control plane nodes, one per rack, also run the
+  # two Kube-OVN databases, each of which is a Raft group. Creating or migrating a VM requires the network, so
+  # the management plane is down when any of the three quorums is lost. The quorums share servers and fail
+  # together, so only their leader elections add to the downtime of KubeVirt.
   kubermatic:
     title: The same workload on Kubermatic Virtualization
     clusters.prod.platform: kubermatic
@@ -191,9 +205,10 @@ variants:
     clusters.prod.instances.worker.in: compute
     services.management-plane:
       quorum: {platform-etcd: prod/controller, ovn-northbound: prod/controller, ovn-southbound: prod/controller}
-  # As installed: three control-plane nodes, nine nodes for VMs, live migration at a drain. Fencing is an add-on: without it
-  # people mark a dead server as out of service. It finds one ten seconds sooner than plain KubeVirt, which matters little to
-  # them. The platform is that of "Red Hat OpenShift Virtualization High-Level Design".
+  # A default installation of the platform in "Red Hat OpenShift Virtualization High-Level Design": three
+  # control plane nodes, nine nodes for VMs, and live migration during a drain. Fencing is an add-on, so an
+  # operator must mark a failed server as out of service. OpenShift detects the failure 10 s sooner than
+  # upstream KubeVirt, which is negligible compared with the operator's response time.
   openshift:
     title: The same workload on OpenShift Virtualization
     clusters.prod.platform: openshift
@@ -201,11 +216,11 @@ variants:
     clusters.prod.instances.control-plane.in: compute
     clusters.prod.instances.worker.in: compute
     services.management-plane: *etcd
-  # A server is a node, and nothing moves. The three control-plane nodes and eight workers are as large as their servers, so that
-  # eight workers stand for the 24 of the other platforms; the twelfth server is a spare that an operator provisions in place
-  # of a lost one. A node on the spare begins empty: an etcd member there joins anew. The platform is that of "Module 5.1:
-  # Private Cloud Platforms", bare metal with Talos or MAAS. Without an array to lose the API is hardly ever away; the
-  # workers do somewhat worse than on KubeVirt without fencing.
+  # Bare metal with Talos or MAAS, as in "Module 5.1: Private Cloud Platforms". Each node is a whole server
+  # and cannot migrate, so eight workers replace the 24 of the other platforms. Three servers are control
+  # plane nodes, and the twelfth is a spare that an operator provisions to replace a failed server. A node on
+  # the spare starts without data, so an etcd member there must join again. With no array to fail, the API is
+  # rarely down. The workers have somewhat more downtime than on KubeVirt without fencing.
   bare-metal:
     title: The same workload on bare metal
     domains.array: null
@@ -219,17 +234,19 @@ variants:
       control-plane: {count: 3, cpu: 32, memory: 512GiB, priority: high, apart: host, failures: software-default}
       worker: {count: 8, cpu: 32, memory: 512GiB, failures: software-default}
     services.management-plane: {needs: etcd}
-  # All guests are given to the HA manager. The management plane is the corosync majority of the twelve hosts; a host that is
-  # out of it for 60 s is reset by its watchdog. A dead host costs some three minutes, and so does a lost switch, as hosts
-  # that are cut off reset themselves and the others start their guests.
+  # The HA manager protects all guests. The management plane is the corosync quorum of the twelve hosts, and a
+  # watchdog resets any host that is outside the quorum for 60 s. A host failure causes about 3 min of
+  # downtime for its guests. So does a switch failure, because the isolated hosts reset themselves and the
+  # other hosts restart their guests.
   proxmox:
     title: The same workload on Proxmox VE
     clusters.prod.platform: proxmox
-  # At its defaults: restarts as far as there is room (best effort), VMs go back when their host does, the dynamic scheduler looks
-  # every 15 min. Disks are on the hosts, two copies of everything on different hosts; there is no array, and the storage
-  # software (AOS) is taken to fail as often as one; assumption. A rack holds four hosts, so that losing one makes both copies of
-  # some data unreachable, which is most of the downtime; `apart: rack` avoids that. Losing any host pauses the disks of all VMs
-  # for some seconds.
+  # With the default settings, restarts are best effort and depend on free capacity, VMs move back when their
+  # host returns, and the dynamic scheduler runs every 15 min. All data has two replicas on different hosts.
+  # There is no array, and the storage software (AOS) is assumed to fail as often as an array would. A rack
+  # holds four hosts, so a rack failure makes both replicas of some data unreachable. That causes most of the
+  # downtime, and `apart: rack` in the storage settings prevents it. Any host failure pauses the disks of all
+  # VMs for a few seconds.
   nutanix:
     title: The same workload on Nutanix AHV
     domains.array: null
@@ -237,8 +254,9 @@ variants:
     clusters.prod.platform: nutanix
     clusters.prod.storage: {aos: {}}
     clusters.prod.hosts.host.needs: aos
-  # All 27 nodes are containers on one of the twelve servers, as in "Reference Architecture: Hypervisor", which keeps Kind for
-  # development. Three etcd members are no better than one, and a patch of the server is an outage of everything.
+  # All 27 nodes are containers on one server. "Reference Architecture: Hypervisor" uses Kind only for
+  # development. Three etcd members are no better than one here, and patching the server takes everything
+  # down.
   kind:
     title: The same workload on Kind
     domains.array: null

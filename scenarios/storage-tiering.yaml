@@ -1,17 +1,20 @@
 # yaml-language-server: $schema=schema.json
 #
-# Databases and logs on two datastores, one fast and one for bulk, after the common mistake "No storage tiering" in
-# "Module 5.1: Private Cloud Platforms". When the logs take all there is of a datastore, whatever else is on it hangs
-# too. Compare no-storage-tiering with storage-tiering.
+# Databases use a fast datastore, and logs use a separate bulk datastore. When the logs exhaust the capacity
+# or I/O queues of their datastore, every VM on it stalls. This design avoids the common mistake "No storage
+# tiering" in "Module 5.1: Private Cloud Platforms".
 #
-# The databases are away for minutes a year, nearly forty times less; the logs as long as before.
+# Question: How much database downtime does tiering prevent, compared with no-storage-tiering.yaml?
+#
+# Result: The databases are down for minutes per year, a reduction by a factor of nearly 40. The downtime of
+# the logging service is about the same.
 #
 # Answer (95 % intervals of quorate run):
 #   database: available 99.99699 % (99.99694 to 99.99704 %)
 #   worker-capacity: available 99.996748 % (99.996706 to 99.996799 %)
 #   logging: available 99.8863 % (99.8847 to 99.8880 %)
 title: Storage tiering
-# NVMe for the databases, bulk disks for the logs. Logs still fill their own datastore.
+# The databases are on NVMe and the logs are on bulk disks. The logs can still fill their own datastore.
 domains:
   fast-array: {failures: {from: none, fault: {mtbf: 10y, repair: {median: 30m, p95: 3h}}}}
   bulk-array:

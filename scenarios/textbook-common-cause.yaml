@@ -1,12 +1,15 @@
 # yaml-language-server: $schema=schema.json
 #
-# Two of three machines are needed and a shock strikes all three at once: a Markov chain on the number of machines down
-# with an extra transition to three. Each machine fails by itself about every 1,000 h and is repaired in 10 h on average;
-# the shock comes about once in 20,000 h (a beta factor of about 5 %) and gives the machines independent repairs.
+# A textbook 2-of-3 system with a common-cause shock. Each machine fails independently with an MTBF of 1,000 h
+# and an MTTR of 10 h. A shock takes down all three machines about once in 20,000 h, which corresponds to a
+# beta factor of about 5 %. After a shock, the machines are repaired independently.
+#
+# Exact solution: The number of failed machines is a Markov chain, in which the shock adds a transition to the
+# state with three failed machines.
 #
 # Answer (95 % intervals of quorate run):
 #   two-of-three: available 99.9285 % (99.9277 to 99.9293 %)
-title: Two of three with a common cause
+title: Two of three machines with a common-cause failure
 horizon: 10y
 warmUp: 1000h
 clusters:

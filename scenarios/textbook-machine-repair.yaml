@@ -1,8 +1,12 @@
 # yaml-language-server: $schema=schema.json
 #
-# The machine-repair problem: six machines of which four are needed, and two repairers. The number of machines down is
-# a birth-death process: p(i) is proportional to the product over j < i of (6 - j) l / (min(j + 1, 2) m) with failure
-# rate l = 1 / 500 h and repair rate m = 1 / 20 h; the service is unavailable while three or more are down.
+# The textbook machine-repair problem: a service requires four of six machines, and there are two repairers.
+#
+# Exact solution: The number of failed machines is a birth-death process, with the failure rate l = 1 / 500 h
+# and the repair rate m = 1 / 20 h. The service is down while three or more machines have failed. The
+# probability of i failed machines is proportional to the product, over all j < i, of:
+#
+#     (6 - j) l / (min(j + 1, 2) m)
 #
 # Answer (95 % intervals of quorate run):
 #   four-of-six: available 99.835 % (99.827 to 99.842 %)

@@ -1,12 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# Two of three machines are needed; each fails and is repaired on its own. With u = MTTR / (MTBF + MTTR) the service is
-# unavailable for the share 3 u^2 - 2 u^3 of the time: here u = 10 / 1010, so 2.922e-4 in the long run. Warm-up is far
-# longer than the repair time, so that what is measured is the steady state.
+# A textbook 2-of-3 system, in which each machine fails and is repaired independently. The warm-up is much
+# longer than the repair time, so the simulation measures the steady state.
+#
+# Exact solution: With u = MTTR / (MTBF + MTTR), the steady-state unavailability is 3 u^2 - 2 u^3. Here
+# u = 10 / 1010, which gives 2.922e-4.
 #
 # Answer (95 % intervals of quorate run):
 #   two-of-three: available 99.97073 % (99.97032 to 99.97101 %)
-title: Two of three, independent repair
+title: Two of three machines with independent repairs
 horizon: 10y
 warmUp: 1000h
 clusters:

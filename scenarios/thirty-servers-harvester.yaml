@@ -1,13 +1,16 @@
 # yaml-language-server: $schema=schema.json
 #
-# Thirty servers and five Kubernetes clusters (development, staging, production, machine learning, data), after the
-# question in "Module 5.1: Private Cloud Platforms" which platform suits them. That document gives the first three 3, 5
-# and 9 nodes; the sizes of the others are taken here. Harvester on all thirty servers, volumes by Longhorn; three of
-# them carry the control plane.
+# Thirty servers host five Kubernetes clusters: development, staging, production, machine learning and data.
+# All servers run Harvester with Longhorn volumes, and three of them also run its control plane.
 #
-# Some twenty minutes of downtime a year, no more than with vSphere and without its licences. It is that of Longhorn's own
-# software, after whose outages each VM needs a reset. There are more and shorter outages, too, as a lost server pauses the
-# volumes with a replica on it for 8 s.
+# Question (from "Module 5.1: Private Cloud Platforms"): Which platform suits this site? That document gives
+# the first three clusters 3, 5 and 9 nodes, and the sizes of the other two are assumptions. The other
+# thirty-servers-*.yaml scenarios model the alternatives.
+#
+# Result: Each API is down for about 20 min per year, which is no more than on vSphere, and there are no
+# license fees. The downtime comes from outages of the Longhorn software, after which every VM must be reset.
+# There are also more frequent, short outages, because a server failure pauses every volume with a replica on
+# that server for 8 s.
 #
 # Answer (95 % intervals of quorate run):
 #   dev-api: available 99.99616 % (99.99594 to 99.99630 %)
@@ -19,19 +22,19 @@
 #   ml-workers: available 99.99582 % (99.99557 to 99.99594 %)
 #   data-workers: available 99.99607 % (99.99587 to 99.99619 %)
 #   management-plane: available 99.99998848 % (99.99998819 to 99.99998877 %)
-title: Thirty servers, five clusters, on Harvester
+title: Five clusters on 30 servers with Harvester
 domains:
   feed: {count: 2}
   rack: {count: 3, needs: [1 of feed, tor]}
   tor: {kind: switch, count: 3, in: rack}
-  # Longhorn itself, its software, is taken to fail as often as the array of the other platforms; assumption.
+  # Assumption: the Longhorn software fails as often as the storage array of the other platforms.
   longhorn: {kind: array}
 people:
   engineers: {count: 2}
 clusters:
   site:
     platform: harvester
-    # Each group is spread over the racks.
+    # Each host group is distributed across the racks.
     hosts:
       controller: {count: 3, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}
       compute: {count: 27, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack, needs: longhorn}

@@ -1,12 +1,16 @@
 # yaml-language-server: $schema=schema.json
 #
-# Thirty servers and five Kubernetes clusters (development, staging, production, machine learning, data), after the
-# question in "Module 5.1: Private Cloud Platforms" which platform suits them. That document gives the first three 3, 5
-# and 9 nodes; the sizes of the others are taken here. OpenStack with three controllers of their own beside the thirty
-# servers, and what Nova restarts by itself: nothing.
+# Thirty servers host five Kubernetes clusters: development, staging, production, machine learning and data.
+# The servers run OpenStack, with three additional controllers. Nova does not restart the instances of a
+# failed host automatically.
 #
-# Control planes of three survive a lost compute, but the single one of development is off until people who are paged
-# start it elsewhere. That takes about an hour, and is rare: some half an hour a year.
+# Question (from "Module 5.1: Private Cloud Platforms"): Which platform suits this site? That document gives
+# the first three clusters 3, 5 and 9 nodes, and the sizes of the other two are assumptions. The other
+# thirty-servers-*.yaml scenarios model the alternatives.
+#
+# Result: Control planes with three nodes survive the failure of a compute host. The single control plane node
+# of the development cluster stays down until an on-call engineer evacuates it. That takes about an hour but
+# is rare, and adds about 30 min of downtime per year.
 #
 # Answer (95 % intervals of quorate run):
 #   dev-api: available 99.99219 % (99.99189 to 99.99248 %)
@@ -22,7 +26,7 @@
 #   neutron: available 99.9999187 % (99.9999166 to 99.9999206 %)
 #   cinder: available 99.9999187 % (99.9999166 to 99.9999206 %)
 #   management-plane: available 99.9999187 % (99.9999166 to 99.9999206 %)
-title: Thirty servers, five clusters, on OpenStack
+title: Five clusters on 30 servers with OpenStack
 domains:
   feed: {count: 2}
   rack: {count: 3, needs: [1 of feed, tor]}

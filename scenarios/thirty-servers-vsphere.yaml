@@ -1,12 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# Thirty servers and five Kubernetes clusters (development, staging, production, machine learning, data), after the
-# question in "Module 5.1: Private Cloud Platforms" which platform suits them. That document gives the first three 3, 5
-# and 9 nodes; the sizes of the others are taken here. vSphere with a Tanzu Supervisor: it manages the clusters, and
-# needs vCenter.
+# Thirty servers host five Kubernetes clusters: development, staging, production, machine learning and data.
+# The servers run vSphere. A Tanzu Supervisor manages the clusters and depends on vCenter.
 #
-# All five APIs are away for some twenty minutes a year, mostly with their array, else behind a lost switch; patching
-# and balancing go on by themselves.
+# Question (from "Module 5.1: Private Cloud Platforms"): Which platform suits this site? That document gives
+# the first three clusters 3, 5 and 9 nodes, and the sizes of the other two are assumptions. The other
+# thirty-servers-*.yaml scenarios model the alternatives.
+#
+# Result: Each of the five APIs is down for about 20 min per year, mostly because of the storage array and
+# otherwise because of switch failures. Patching and rebalancing are automatic.
 #
 # Answer (95 % intervals of quorate run):
 #   dev-api: available 99.99537 % (99.99516 to 99.99551 %)
@@ -19,7 +21,7 @@
 #   data-workers: available 99.99396 % (99.99385 to 99.99407 %)
 #   supervisor: available 99.99501 % (99.99482 to 99.99516 %)
 #   management-plane: available 99.99550 % (99.99534 to 99.99563 %)
-title: Thirty servers, five clusters, on vSphere
+title: Five clusters on 30 servers with vSphere
 domains:
   feed: {count: 2}
   rack: {count: 3, needs: [1 of feed, tor]}
@@ -43,9 +45,9 @@ clusters:
       ml-worker: {count: 12, cpu: 16, memory: 128GB, priority: low}
       data-control: {count: 3, cpu: 4, memory: 8GB, apart: host}
       data-worker: {count: 12, cpu: 16, memory: 128GB}
-      # 7 min 40 s from the restart of its VM until vCenter is usable (VMware performance blog, March 2015). The Supervisor
-      # that manages the clusters is three VMs, kept apart.
+      # vCenter is usable 7 min 40 s after its VM restarts (VMware performance blog, March 2015).
       vcenter: {cpu: 4, memory: 21GB}
+      # The Supervisor consists of three VMs on separate hosts.
       supervisor: {count: 3, cpu: 4, memory: 16GB, priority: highest, apart: host}
 changes:
   patches: {to: site, every: 30d}

@@ -1,15 +1,17 @@
 # yaml-language-server: $schema=schema.json
 #
-# Two hundred servers, after the question in "Module 5.1: Private Cloud Platforms" why one would choose OpenStack over
-# Harvester for them. Eight Kubernetes clusters of 3 and 75 nodes, the same for both. Harvester's largest installations
-# are said to have 10 to 30 nodes, so the 200 servers are eight Harvester clusters of 25; no VM can go from one to
-# another.
+# Two hundred servers host eight Kubernetes clusters, each with 3 control plane nodes and 75 workers. The
+# largest Harvester installations reportedly have 10 to 30 nodes, so the servers form eight Harvester clusters
+# of 25. VMs cannot move between these clusters.
 #
-# Longhorn itself is taken never to fail, other than the Ceph of two-hundred-servers-openstack: each of the eight would
-# take one cluster of eight down with it, not all.
+# Assumption: The Longhorn software never fails, unlike Ceph in two-hundred-servers-openstack.yaml. Each of
+# the eight Longhorn installations would take down only one of the eight Kubernetes clusters.
 #
-# Each API is away for seconds at a time, mostly when volumes pause. There are eight control planes to look after; the
-# loss of one concerns 25 hosts, not 200.
+# Question (from "Module 5.1: Private Cloud Platforms"): Why would you choose OpenStack over Harvester for 200
+# servers? Compare with two-hundred-servers-openstack.yaml, which has the same workload.
+#
+# Result: API outages last seconds, and are mostly caused by volume pauses. There are eight Harvester control
+# planes to operate, but the loss of one affects 25 hosts rather than 200.
 #
 # Answer (95 % intervals of quorate run):
 #   h1-management: available 99.999996 % (99.999985 to 99.999998 %)
@@ -59,7 +61,7 @@ services:
   h6-management: {quorum: {h6-platform: h6/controller}}
   h7-management: {quorum: {h7-platform: h7/controller}}
   h8-management: {quorum: {h8-platform: h8/controller}}
-  # One of the eight Kubernetes clusters, and all of them.
+  # The API of one Kubernetes cluster. `every-kubernetes-api` requires the APIs of all eight.
   kubernetes-api: {quorum: {h1-etcd: h1/control}, objective: 99.95%}
   every-kubernetes-api:
     needs: h1-etcd

@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# Two hundred servers, after the question in "Module 5.1: Private Cloud Platforms" why one would choose OpenStack over
-# Harvester for them. Eight Kubernetes clusters of 3 and 75 nodes, the same for both. One OpenStack region with three
-# controllers and a Ceph cluster of its own beside the 200 computes, and Masakari, which evacuates what a lost compute
-# ran.
+# Two hundred servers host eight Kubernetes clusters, each with 3 control plane nodes and 75 workers. The
+# servers are the compute hosts of one OpenStack region, which also has three controllers and a separate Ceph
+# cluster. Masakari evacuates the instances of a failed host.
 #
-# One API or all eight are away for minutes a year, mostly with their storage; the region's control plane for seconds.
+# Question (from "Module 5.1: Private Cloud Platforms"): Why would you choose OpenStack over Harvester for 200
+# servers? Compare with two-hundred-servers-harvester.yaml, which has the same workload.
+#
+# Result: The APIs are down for minutes per year, whether one is counted or all eight, mostly because of their
+# shared storage. The region's control plane is down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.998915 % (99.998889 to 99.998940 %)
@@ -21,7 +24,7 @@ domains:
   feed: {count: 2}
   rack: {count: 10, needs: [1 of feed, tor]}
   tor: {kind: switch, count: 10, in: rack}
-  # As an array of "five nines"; assumption.
+  # Assumption: Ceph is as reliable as a storage array with five nines of availability.
   ceph: {kind: array}
 people:
   engineers: {count: 4}
@@ -30,7 +33,7 @@ clusters:
     platform: openstack
     storage: ceph
     management: management-plane
-    # One of the things four or five engineers look after.
+    # Masakari is one of the services that the team of four or five engineers operates.
     recovery: masakari
     hosts: {host: {count: 200, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack}}
     instances:
@@ -65,8 +68,8 @@ clusters:
           hardware: {afr: 8%, repair: {mean: 24h, p95: 3d}}
 changes:
   patches: {to: region, every: 30d, atOnce: 4}
-# One of the eight Kubernetes clusters, and all of them.
 services:
+  # The API of one Kubernetes cluster. `every-kubernetes-api` requires the APIs of all eight.
   kubernetes-api: {quorum: {k1-etcd: k1-control}, objective: 99.95%}
   every-kubernetes-api:
     needs: k1-etcd

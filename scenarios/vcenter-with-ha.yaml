@@ -1,11 +1,15 @@
 # yaml-language-server: $schema=schema.json
 #
-# vCenter in its own high availability, three nodes on three hosts, after the common mistake "Skipping HA for
-# vCenter/Keystone" in "Module 5.1: Private Cloud Platforms". VMs run on and HA restarts them without vCenter; what
-# stops is everything else: migration, balancing, patching, new VMs. Compare vcenter-without-ha with vcenter-with-ha;
-# in same-workload.yaml HA restarts a single vCenter.
+# vCenter runs with vCenter High Availability, as three nodes on three hosts. While vCenter is down, VMs keep
+# running and vSphere HA still restarts them, but migration, rebalancing, patching and the creation of VMs
+# stop.
 #
-# A failover costs some three minutes about every other year: nearly four hundred times less than without.
+# Question: How available is a redundant vCenter? Compare with vcenter-without-ha.yaml, which shows the common
+# mistake "Skipping HA for vCenter/Keystone" from "Module 5.1: Private Cloud Platforms". In
+# same-workload.yaml, vSphere HA restarts a single vCenter VM.
+#
+# Result: A failover causes about 3 min of downtime roughly every other year. That reduces downtime by a
+# factor of nearly 400, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.999999037 % (99.999999026 to 99.999999048 %)
@@ -22,13 +26,13 @@ clusters:
     instances:
       control-plane: {count: 3, cpu: 8, memory: 16GB, priority: high, apart: host}
       worker: {count: 24, cpu: 8, memory: 32GB}
-      # vCenter High Availability: active, passive and witness on three hosts.
+      # vCenter High Availability has an active, a passive and a witness node on separate hosts.
       vcenter: {count: 3, cpu: 4, memory: 21GB, priority: highest, start: 460s, apart: host}
 changes:
   patches: {to: prod, every: 30d}
-# A failover takes 2 min for the API and 4 min for the client (VMware performance blog, November 2016).
 services:
   kubernetes-api: {quorum: {etcd: control-plane}, objective: 99.95%}
   worker-capacity: {needs: 80% of worker}
-  # No VM is made, moved or patched, and no volume attached, while this is down.
+  # While this service is down, no VM can be created, migrated or patched, and no volume can be attached. A
+  # failover takes 2 min for the API and 4 min for the client (VMware performance blog, November 2016).
   management-plane: {quorum: {vcha: vcenter}}

@@ -1,12 +1,14 @@
 # yaml-language-server: $schema=schema.json
 #
-# vCenter without any high availability: one VM on the disks of one host, after the common mistake "Skipping HA for
-# vCenter/Keystone" in "Module 5.1: Private Cloud Platforms". VMs run on and HA restarts them without vCenter; what
-# stops is everything else: migration, balancing, patching, new VMs. Compare vcenter-without-ha with vcenter-with-ha;
-# in same-workload.yaml HA restarts a single vCenter.
+# vCenter is a single VM on the local disks of one host. While vCenter is down, VMs keep running and vSphere
+# HA still restarts them, but migration, rebalancing, patching and the creation of VMs stop. The scenario
+# illustrates the common mistake "Skipping HA for vCenter/Keystone" in "Module 5.1: Private Cloud Platforms".
 #
-# The VM goes off with its host, at every patch too; the clusters it manages do not notice, but for hours a year
-# nothing can be changed in them.
+# Question: How much downtime does an unprotected vCenter have, compared with vcenter-with-ha.yaml? In
+# same-workload.yaml, vSphere HA restarts a single vCenter VM.
+#
+# Result: vCenter is down whenever its host is, including during every patch. The clusters that it manages
+# keep running, but cannot be changed for hours per year.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.999999028 % (99.999999016 to 99.999999040 %)
@@ -22,11 +24,12 @@ clusters:
     instances:
       control-plane: {count: 3, cpu: 8, memory: 16GB, priority: high, apart: host}
       worker: {count: 24, cpu: 8, memory: 32GB}
-      # On the disks of one host: HA cannot restart it.
+      # The VM is on local disks, so vSphere HA cannot restart it on another host.
       vcenter: {cpu: 4, memory: 21GB, storage: local}
 changes:
   patches: {to: prod, every: 30d, blocked: power-off}
-# No VM is made, moved or patched, and no volume attached, while this is down.
+# The platform adds the service `management-plane`. While it is down, no VM can be created, migrated or
+# patched, and no volume can be attached.
 services:
   kubernetes-api: {quorum: {etcd: control-plane}, objective: 99.95%}
   worker-capacity: {needs: 80% of worker}

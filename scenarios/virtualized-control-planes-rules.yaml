@@ -1,24 +1,29 @@
 # yaml-language-server: $schema=schema.json
 #
-# Three ways to keep the control-plane VMs of a target cluster apart, side by side on one hosting cluster with OpenShift
-# Virtualization: required anti-affinity over racks (`required`), preferred (`preferred`), and a topology spread with
-# a skew of one at most (`spread`). Five nodes for VMs in three racks, as in "Understanding virtualized control planes": the
-# third rack has one. The workers of the targets are elsewhere, and storage that takes all targets at once is left out.
+# One OpenShift Virtualization hosting cluster runs the control plane VMs of three target clusters, each with
+# a different placement rule across racks: required anti-affinity (`required`), preferred anti-affinity
+# (`preferred`), and a topology spread constraint with a maximum skew of 1 (`spread`). The design follows
+# "Understanding virtualized control planes". Five nodes in three racks run the VMs, so the third rack has
+# only one. The workers of the target clusters and the shared storage are not modeled.
 #
-# Required: a member whose rack is gone waits for it, its two neighbours go on, and there is no redundancy until then.
-# Preferred: it goes to another rack and shares it with a second member, and when the rack is back nobody moves it
-# back (the descheduler repairs required rules only). One round of patches is enough: the only node of the third rack is
-# emptied into the others. So two members are in one rack for most of the year, as the report says ("share of the time in
-# which a placement rule is broken"), and that rack or node then takes the majority: some forty times the downtime of
-# required, which pays otherwise: its node in the third rack cannot be emptied and is left out of every round. A topology
-# spread with a skew of one is, for three members over three racks, the same as required.
+# Question: Which placement rule protects a control plane best?
+#
+# Result:
+# - With `required`, a member whose rack fails waits for the rack to return, and the other two continue
+#   without redundancy. The only node in the third rack cannot be drained, so every patch rollout skips it.
+# - With `preferred`, the member moves to a rack that already holds another member, and never moves back,
+#   because the descheduler enforces only required rules. The first patch rollout has the same effect when it
+#   drains the node in the third rack. Two members therefore share a rack for most of the year, as the
+#   report's placement rule metrics show. That rack or node is then a single point of failure, and the
+#   downtime is about 40 times that of `required`.
+# - With three members in three racks, `spread` is equivalent to `required`.
 #
 # Answer (95 % intervals of quorate run):
 #   required-api: available 99.999997854 % (99.999997835 to 99.999997872 %)
 #   preferred-api: available 99.999922 % (99.999914 to 99.999925 %)
 #   spread-api: available 99.999997851 % (99.999997833 to 99.999997869 %)
 #   hosting-management: available 99.99999073 % (99.99999061 to 99.99999086 %)
-title: Control-plane VMs kept apart as required, as preferred, as spread
+title: Required and preferred anti-affinity, and topology spread
 domains:
   rack: {count: 3}
 people:

@@ -1,12 +1,17 @@
 # yaml-language-server: $schema=schema.json
 #
-# Virtualized control planes after "Understanding virtualized control planes" (OpenShift): the control-plane VMs of four
-# target clusters on one hosting cluster with OpenShift Virtualization, three per target, on different nodes by required
-# anti-affinity. The workers of the targets are elsewhere and not part of this. What consolidation costs is in
-# `all-apis`: one incident of the hosting cluster can touch all four.
+# One OpenShift Virtualization hosting cluster runs the control plane VMs of four target clusters, as in
+# "Understanding virtualized control planes" (OpenShift). Each target has three VMs, with required
+# anti-affinity across nodes. The workers of the target clusters run elsewhere and are not modeled.
 #
-# The document gives no sizes: three control-plane nodes and five nodes for VMs in three racks. Anti-affinity over nodes
-# lets two control planes of one target share a rack: a rack outage is most of the downtime.
+# Assumptions: The document gives no sizes. The hosting cluster has three control plane nodes and five nodes
+# for VMs, in three racks.
+#
+# Question: What is the risk of consolidating control planes? One incident in the hosting cluster can affect
+# all four targets. The service `all-apis` requires all of them.
+#
+# Result: Anti-affinity across nodes allows two VMs of one target to share a rack, so rack outages cause most
+# of the downtime.
 #
 # Answer (95 % intervals of quorate run):
 #   api-a: available 99.998334 % (99.998311 to 99.998360 %)
@@ -15,7 +20,7 @@
 #   api-d: available 99.998326 % (99.998301 to 99.998352 %)
 #   all-apis: available 99.997657 % (99.997631 to 99.997686 %)
 #   hosting-management: available 99.99999045 % (99.99999023 to 99.99999066 %)
-title: Control-plane VMs of four clusters on one hosting cluster
+title: Control plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}
   array: {}

@@ -1,4 +1,5 @@
-# The site of docs/guides/ci.md: a voter in each rack, on the disks of its server.
+# The example scenario of docs/guides/ci.md. Each rack holds one etcd member, which uses the local disks of
+# its server.
 title: The Kubernetes API of our site
 domains:
   rack: {count: 3, needs: switch}

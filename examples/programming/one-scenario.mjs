@@ -1,4 +1,4 @@
-// How often is each service of a scenario down, and how sure is that?
+// Runs one scenario and prints the expected downtime per year of each service, with its confidence interval.
 //   node examples/programming/one-scenario.mjs
 import { fileURLToPath } from "node:url";
 import { loadScenario, run } from "quorate";

@@ -1,4 +1,4 @@
-// Which of two designs is better, and is the difference real?
+// Compares two designs and prints which is better, and whether the difference is statistically significant.
 //   node examples/programming/two-designs.mjs
 import { fileURLToPath } from "node:url";
 import { compare, loadScenario } from "quorate";

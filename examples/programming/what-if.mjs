@@ -1,4 +1,4 @@
-// What would faster repairs be worth? The same scenario with other values, on the same histories.
+// Estimates the benefit of faster repairs by comparing variants of one scenario with common random numbers.
 //   node examples/programming/what-if.mjs
 import { compare, parseScenario } from "quorate";
 

@@ -53,7 +53,7 @@ export function withAnswers(text: string, services: readonly ServiceEstimates[])
       `#   ${name}: available${inWords(availability)}`,
       ...(alone === undefined || alone.estimate === 1 || inWords(alone) === inWords(availability)
         ? []
-        : [`#     infrastructure alone${inWords(alone)}`]),
+        : [`#     infrastructure only${inWords(alone)}`]),
     ]),
   ];
   return [...lines.slice(0, start), ...answer, ...lines.slice(end)].join("\n");
