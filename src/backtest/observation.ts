@@ -56,9 +56,10 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
   );
   const unknown = outages.unknown.filter((name) => changeOf.get(name) === undefined);
   if (outages.byPart.size === 0) {
-    const remedy = "if all are hosts say --of hosts, else what each is: --name esx07=prod/esx-07";
+    const remedy =
+      "specify --of hosts if they are all hosts, or map each name, as in --name esx07=prod/esx-07";
     throw new UsageError(
-      `the scenario has nothing that the log names: ${someQuoted(outages.unknown)}; ${remedy}`,
+      `none of the names in the log matches the scenario: ${someQuoted(outages.unknown)}; ${remedy}`,
     );
   }
   const subjects = subjectsIn(told ?? all, outages, told !== undefined);
@@ -75,7 +76,7 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
   const isOfAll = told !== undefined || outages.watched !== undefined;
   if (!isOfAll && observed.every(({ length }) => length === 0))
     throw new UsageError(
-      "no outage of the log counts, by --from, --until and --shortest; if that is so, say what it is --of",
+      "--from, --until and --shortest exclude every outage in the log; to test a period without outages, use --of to specify what the log covers",
     );
   const isGiven = ({ start }: Span<string>) =>
     start + period.from < counted.from || start + period.from >= counted.until;
@@ -96,14 +97,15 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
       ...log.notes,
       ...outages.notes,
       ...(unknown.length > 0
-        ? [`Left out, as nothing of the scenario (--name): ${someQuoted(unknown)}.`]
+        ? [`Ignored names that are not in the scenario (map them with --name): ${someQuoted(unknown)}.`]
         : []),
       ...(counted.from > period.from || counted.until < period.until ? [BY_OUTAGES] : []),
     ],
   };
 }
 
-const BY_OUTAGES = "Quiet times before and after its outages are not known; say --from and --until.";
+const BY_OUTAGES =
+  "The observation period was inferred from the outages in the log. Specify --from and --until to include the time before the first outage and after the last.";
 
 /**
  * What finds the parts of a log. If the scenario knows none of its names, and it is said to be of one subject, they are dealt out to
@@ -121,14 +123,14 @@ function partOf(
   const { name: subject = "", parts = [] } = told?.length === 1 ? told[0] : {};
   if (!log.columns.some(({ role }) => role === "part") && parts.length !== 1)
     throw new UsageError(
-      "the log does not say what was down; name the column with --part, or one service with --of",
+      "the log has no component column; specify the column with --part, or a single service with --of",
     );
   if (parts.length === 0 || names.some((name) => find(name) !== undefined)) return find;
   const spellings = hostSpellings(names);
   const dealt = new Map([...new Set(spellings.values())].map((name, i) => [name, parts[i]]));
   if (dealt.size > parts.length)
     throw new UsageError(
-      `--of ${subject}: the log names ${dealt.size}, the scenario has only ${parts.length}`,
+      `--of ${subject}: the log names ${dealt.size} components, but the scenario has only ${parts.length}`,
     );
   return (name: string) => dealt.get(spellings.get(name) ?? name);
 }
@@ -146,7 +148,7 @@ function subjectsIn(
     .filter(({ kind }) => areTold || hasInstances || kind !== "instance")
     .map((subject) => ({ ...subject, parts: subject.parts.filter((part) => watched?.has(part) ?? true) }))
     .filter(({ parts }) => parts.length > 0);
-  if (left.length === 0) throw new UsageError("--of: the log has no samples of that");
+  if (left.length === 0) throw new UsageError("--of: the log has no samples for the specified components");
   return left;
 }
 
@@ -174,12 +176,12 @@ function periodOf(
     until: known.until ?? starts[starts.length - 1] - TOGETHER + 1,
   };
   if (!(counted.from < counted.until)) {
-    const has = `it is from ${formatMoment(log.first)} until ${formatMoment(log.last)}`;
-    throw new UsageError(`when was the log kept? Say --from and --until; ${has}`);
+    const has = `the log runs from ${formatMoment(log.first)} to ${formatMoment(log.last)}`;
+    throw new UsageError(`the observation period is empty or unknown (${has}); specify --from and --until`);
   }
   if (period.until - period.from > PERIOD_MAX)
     throw new UsageError(
-      `the period from ${formatMoment(period.from)} on is over 100 years long; say --from`,
+      `the observation period starts at ${formatMoment(period.from)} and is longer than 100 years; specify a later --from`,
     );
   return { period, counted };
 }

@@ -64,7 +64,9 @@ export function subjectsCalled(subjects: readonly Subject[], names: readonly str
   const wrong = names.find((name) => !subjects.some((subject) => isCalled(subject, name)));
   if (wrong !== undefined) {
     const known = subjects.map(({ name }) => name);
-    throw new UsageError(`--of: the scenario has no ${quoted(wrong)}; ${suggestion(wrong, known)}`);
+    throw new UsageError(
+      `--of: the scenario has nothing named ${quoted(wrong)}; ${suggestion(wrong, known)}`,
+    );
   }
   return subjects.filter((subject) => names.some((name) => isCalled(subject, name)));
 }

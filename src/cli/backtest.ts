@@ -30,34 +30,45 @@ interface BacktestArguments extends LogArguments {
 export function register(program: Command): void {
   const command = program
     .command("backtest")
-    .description("test a scenario against a log of what happened")
+    .description("test whether a scenario is consistent with an outage log")
     .argument("<file>", "scenario file")
-    .argument("<log>", "tickets as CSV, a range of Prometheus, a status page's incidents.json");
-  addLogOptions(command, "beginning of observation (default: first time in the log)")
-    .option("--cause <column>", "what each outage began with")
-    .option("--of <names>", "what the log is of: hosts,kubernetes-api (default: what it names)", parseNames)
-    .option("--name <theirs=ours>", "what the scenario calls otherwise; can be repeated", addName)
+    .argument(
+      "<log>",
+      "ticket export (CSV or JSON), Prometheus range query result, or status page incidents.json",
+    );
+  addLogOptions(command, "start of the observation period (default: first time in the log)")
+    .option("--cause <column>", "column with the root cause of each outage")
+    .option(
+      "--of <names>",
+      "what the log covers, such as hosts,kubernetes-api (default: what appears in it)",
+      parseNames,
+    )
+    .option("--name <theirs=ours>", "map a name in the log to a name in the scenario (repeatable)", addName)
     .addOption(
-      new Option("--shortest <duration>", "shorter outages do not count")
+      new Option("--shortest <duration>", "ignore outages shorter than this")
         .argParser(parseDuration)
         .default(60, "1min"),
     )
-    .option("--planned", "what is out for planned work is in the log (default of Prometheus)")
-    .option("--no-planned", "it is not (default of tickets)")
+    .option("--planned", "the log includes planned maintenance (default for Prometheus)")
+    .option("--no-planned", "the log excludes planned maintenance (default for tickets)")
     .option(...VARIANT_OPTION)
-    .option("-n, --replications <number>", "histories (default: 200 to 4,000, by size)", parseHistories)
-    .option("-s, --seed <text>", "another seed gives other histories", parseSeed, "1")
-    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
-    .option("--full", "all figures, not one screen")
+    .option(
+      "-n, --replications <number>",
+      "number of replications (default: 200 to 4,000, depending on model size)",
+      parseHistories,
+    )
+    .option("-s, --seed <text>", "random seed", parseSeed, "1")
+    .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
+    .option("--full", "print all statistics instead of a one-screen summary")
     .option("--json", "print the result as one JSON object")
-    .option("-q, --quiet", "no progress")
+    .option("-q, --quiet", "do not show progress")
     .addHelpText("after", HELP)
     .action(run);
 }
 
 const HELP = `
-The exit code is 99 if the model does not explain the log; of a model that is
-right that is said for at most one log in twenty. More: docs/guides/calibrate.md.`;
+The exit code is 99 if the log is inconsistent with the model. For a correct
+model, this happens with at most 5 % of logs. See docs/guides/calibrate.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
   const { backtest } = await import("../backtest/backtest.ts");
@@ -78,12 +89,10 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
     process.stdout.write(jsonText(backtestJson(model.name, logFile, seed, result)));
     return;
   }
-  const { backtestBrief, backtestTitle } = await import("../report/brief/backtest.ts");
-  const { briefText } = await import("../report/terminal/brief.ts");
-  const brief = backtestBrief(result, options.full ? { rows: Infinity, alarms: Infinity } : undefined);
-  process.stdout.write(
-    briefText(backtestTitle(model.name, logFile, result), brief, appearanceOf(process.stdout)),
-  );
+  const { backtestView } = await import("../report/views/backtest.ts");
+  const { renderTerminal } = await import("../report/document/terminal.ts");
+  const view = backtestView(model.name, logFile, result, options.full);
+  process.stdout.write(renderTerminal(view, appearanceOf(process.stdout)));
 }
 
 function parseNames(text: string): string[] {
@@ -92,6 +101,7 @@ function parseNames(text: string): string[] {
 
 function addName(text: string, names: Readonly<Record<string, string>> = {}): Record<string, string> {
   const at = text.lastIndexOf("=");
-  if (at < 1 || at === text.length - 1) throw new InvalidArgumentError("Write esx07=prod/esx-07.");
+  if (at < 1 || at === text.length - 1)
+    throw new InvalidArgumentError("Use LOG_NAME=SCENARIO_NAME, such as esx07=prod/esx-07.");
   return { ...names, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };
 }

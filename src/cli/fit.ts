@@ -33,31 +33,46 @@ interface FitArguments extends GivenColumns, LogArguments {
 export function register(program: Command): void {
   const command = program
     .command("fit")
-    .description("fit lifetime and repair-time distributions to a log of failures")
-    .argument("<file>", "tickets or durations as CSV, a range of Prometheus, a status page's incidents.json");
-  addLogOptions(command, "when all parts were put into operation")
-    .option("--scenario <file>", "only its hosts count; with --from, those that never failed too")
-    .option("--population <number>", "parts in all, with those that never failed", parsePopulation)
-    .option("--column <column>", "durations instead of a log of outages")
-    .option("-u, --unit <unit>", "unit of durations without one: s, min, h, d, y", parseUnitOfTime)
-    .option("--censored <column>", "durations: true, yes or 1 for what was still running")
-    .option("--count <column>", "durations: how often each was seen")
+    .description("fit lifetime and repair-time distributions to an outage log")
+    .argument(
+      "<file>",
+      "ticket export (CSV or JSON), CSV of durations, Prometheus range query result, or status page incidents.json",
+    );
+  addLogOptions(command, "time at which all components entered service")
+    .option(
+      "--scenario <file>",
+      "count only this scenario's hosts; with --from, include those that never failed",
+    )
+    .option(
+      "--population <number>",
+      "total number of components, including those that never failed",
+      parsePopulation,
+    )
+    .option("--column <column>", "read durations from this column instead of start and end times")
+    .option("-u, --unit <unit>", "unit of durations that have none: s, min, h, d or y", parseUnitOfTime)
+    .option("--censored <column>", "column that marks right-censored durations with true, yes or 1")
+    .option("--count <column>", "column with the number of times each duration was observed")
     .addOption(
-      new Option("--confidence <percentage>", "of the intervals")
+      new Option("--confidence <percentage>", "confidence level of the intervals")
         .argParser(parsePercentage)
         .default(0.95, "95%"),
     )
-    .option("-s, --seed <text>", "seed of the simulated samples", parseSeed, "1")
-    .option("--simulations <number>", "samples behind each p (default: 39 to 999, by size)", parseSimulations)
-    .option("--fragment <file>", "write the distributions to a file, to paste into a scenario")
-    .option("--json", "print JSON")
+    .option("-s, --seed <text>", "random seed for the bootstrap samples", parseSeed, "1")
+    .option(
+      "--simulations <number>",
+      "bootstrap samples per goodness-of-fit test (default: 39 to 999, depending on data size)",
+      parseSimulations,
+    )
+    .option("--fragment <file>", "write the fitted distributions to a file as a scenario snippet")
+    .option("--json", "print the result as one JSON object")
     .addHelpText("after", HELP)
     .action(fit);
 }
 
 const HELP = `
-Columns that are not named are found by usual names. What is read: docs/guides/calibrate.md.
-What is computed: docs/guides/calibrate.md.`;
+Exponential, Weibull, lognormal and gamma distributions are fitted by maximum
+likelihood and ranked by AIC. Columns that you do not specify are detected by
+name. See docs/guides/calibrate.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
   const { analyse } = await import("../fit/analysis.ts");
@@ -67,7 +82,10 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   const analyses = reading.observed
     .filter(({ ended, censored }) => ended.length + censored.length > 0)
     .map((observed) => analyse(observed, { confidence, seed, simulations }));
-  if (analyses.length === 0) throw new UsageError(`${file} has no time under observation`);
+  if (analyses.length === 0)
+    throw new UsageError(
+      `${file} has no durations to fit in the observation period; check --from and --until`,
+    );
   if (fragment !== undefined) {
     const { fragmentLines } = await import("../fit/fragment.ts");
     const head = `# Fitted by quorate fit to ${file}: ${reading.summary}.`;
@@ -80,10 +98,11 @@ async function fit(file: string, options: FitArguments): Promise<void> {
     process.stdout.write(jsonText(withLegacyFitFields(result, options)));
     return;
   }
-  const { fitReport } = await import("../report/terminal/fit/fit.ts");
-  process.stdout.write(
-    fitReport(reading, analyses, { file, confidence, seed, fragment }, appearanceOf(process.stdout)),
-  );
+  const { fitView } = await import("../report/views/fit/fit.ts");
+  const { renderTerminal } = await import("../report/document/terminal.ts");
+  const style = appearanceOf(process.stdout);
+  const view = fitView(reading, analyses, { file, confidence, seed, fragment, width: style.width });
+  process.stdout.write(renderTerminal(view, style));
 }
 
 /** From so many durations on the simulations take more than a few seconds. */
@@ -93,7 +112,7 @@ function tellIfLong({ observed }: Reading): void {
   const count = Math.max(...observed.map(({ ended, censored }) => ended.length + censored.length));
   if (count < LONG_FROM || !process.stderr.isTTY) return;
   process.stderr.write(
-    `Fitting ${formatCount(count)} durations; the simulated samples take up to a minute.\n`,
+    `Fitting ${formatCount(count)} durations. The goodness-of-fit tests may take a minute.\n`,
   );
 }
 
@@ -116,7 +135,7 @@ async function read(file: string, options: FitArguments): Promise<Reading> {
   const durationOption = DURATION_OPTIONS.find((name) => options[name] !== undefined);
   if (outageOption !== undefined && durationOption !== undefined) {
     throw new UsageError(
-      `--${outageOption} is for a log of outages, --${durationOption} for a column of durations; give one or the other`,
+      `--${outageOption} applies to an outage log and --${durationOption} to a column of durations; use only one of them`,
     );
   }
   const { readDurations } = await import("../fit/durations.ts");

@@ -6,27 +6,27 @@ import { parseDuration, parseReplications, parseSeed, parseWorkers } from "./opt
 export function register(program: Command): void {
   program
     .command("import")
-    .description("write a scenario of your estate from RVTools, kubectl, OpenStack and others")
-    .argument("<file...>", "exports, in any order")
-    .option("-o, --out <file>", "your scenario; estate.yaml goes beside it", "scenario.yaml")
-    .option("--anonymous", "numbers in place of all names")
+    .description("generate a scenario from RVTools, kubectl, OpenStack and other exports")
+    .argument("<file...>", "inventory exports, in any order")
+    .option("-o, --out <file>", "scenario file; estate.yaml is written to the same folder", "scenario.yaml")
+    .option("--anonymous", "replace all names with numbered placeholders")
     .addOption(
       new Option(
         "--tolerate <duration>",
-        "downtime a year that changes since the last import may add to a service",
+        "allowed increase in a service's expected downtime per year since the last import",
       )
         .argParser(parseDuration)
         .default(60, "1m"),
     )
     .option(
       "-n, --replications <number>",
-      "histories to compare with the last import (default: until all services are known well)",
+      "number of replications for the comparison with the last import (default: chosen automatically)",
       parseReplications,
     )
     .addOption(METHOD)
-    .option("-s, --seed <text>", "another seed gives other histories", parseSeed, "1")
-    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
-    .option("-q, --quiet", "no progress")
+    .option("-s, --seed <text>", "random seed", parseSeed, "1")
+    .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
+    .option("-q, --quiet", "do not show progress")
     .addHelpText("after", HELP)
     .action(async (files, options) =>
       (await import("./importing/import-files.ts")).importFiles(files, options),
@@ -34,20 +34,25 @@ export function register(program: Command): void {
 }
 
 const HELP = `
-Files are known by what is in them, and joined:
+The format of each file is detected from its content, and the files are merged:
   RVTools     the workbook (.xlsx), or its CSV files
   govc        object.collect -json /DC/host/CLUSTER configurationEx
-  Kubernetes  kubectl get nodes -o json, a file for each cluster
-  KubeVirt    kubectl get vm,vmi -A -o json, also Harvester and OpenShift
+  Kubernetes  kubectl get nodes -o json, one file per cluster
+  KubeVirt    kubectl get vm,vmi -A -o json (also Harvester and OpenShift)
   OpenStack   hypervisor, server, flavor, server group and aggregate list
               --long -f json
   Proxmox VE  pvesh get /cluster/resources --output-format json
-  Nutanix     vms and hosts of API v4
-  NetBox      devices, racks and power-feeds of its REST API
-  places      a CSV file: host, site, room, rack, switches, feeds
+  Nutanix     vms and hosts from API v4
+  NetBox      devices, racks and power-feeds from the REST API
+  locations   a CSV file with columns host, site, room, rack, switches, feeds
 
-estate.yaml is written anew each time. The scenario includes it, is written
-once, and is yours. Importing again says what has changed, and simulates what
-that costs. Exit codes: 0 done, 2 wrong input, 99 a service is surely down
-longer than --tolerate allows or one host or rack can newly take down a quorum,
-130 interrupted.`;
+Every import overwrites estate.yaml. The scenario file includes it, is created
+only once, and is where your edits belong. A repeated import lists the changes
+and simulates their effect on downtime. See docs/guides/import.md.
+
+Exit codes:
+  0    success
+  2    invalid input
+  99   a service's downtime rose significantly more than --tolerate allows,
+       or a quorum has a new kind of single point of failure
+  130  interrupted`;

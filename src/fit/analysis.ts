@@ -59,7 +59,7 @@ export interface Analysis {
 
 /**
  * Failures from which families are compared. With 10 the test finds the exponential wrong for Weibull lifetimes of shape 0.7
- * in a third of all samples, and a Weibull for lognormal repairs in a tenth (docs/guides/calibrate.md); with fewer it is mostly chance.
+ * in a third of all samples, and a Weibull for lognormal repairs in a tenth (docs/methods/statistics.md); with fewer it is mostly chance.
  */
 export const FAILURES_TO_TELL = 10;
 
@@ -129,13 +129,13 @@ function prepared({ ended, censored, words }: Observed): { data: Lifetimes | und
   if (zeros > 0) {
     const share = `${formatCount(zeros)} of ${formatCount(ended.length)} ${several}`;
     notes.push(
-      `${share} have a duration of 0, which is taken as half the shortest other one; shapes depend on it.`,
+      `The duration is 0 for ${share}. Half the shortest positive duration is used instead, which affects the shape estimates.`,
     );
   }
   const distinct = new Set(ended).size;
   if (ended.length >= FAILURES_TO_TELL && distinct > 1 && distinct < ended.length * FEW_DISTINCT) {
     notes.push(
-      `${formatCount(ended.length)} ${several} have ${formatCount(distinct)} different durations only: rounded times lie farther from any smooth curve than exact ones, so p is too small.`,
+      `${formatCount(ended.length)} ${several} have only ${formatCount(distinct)} distinct durations. The goodness-of-fit test treats rounded times as exact, so its p-values are too small.`,
     );
   }
   return { data, notes };

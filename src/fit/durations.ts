@@ -38,10 +38,10 @@ export function readDurations(text: string, given: GivenColumns, givenUnit: stri
     return found;
   });
   if (column === undefined) {
-    const remedy = "say --start and --end for a log of outages, or --column for durations";
-    throw problems.fatal(BEGINNING, `no column has a usual name; ${remedy}`, true);
+    const remedy = "specify --start and --end for an outage log, or --column for durations";
+    throw problems.fatal(BEGINNING, `no column name was recognized; ${remedy}`, true);
   }
-  if (csv.rows.length === 0) throw problems.fatal(BEGINNING, "there are no rows below the header");
+  if (csv.rows.length === 0) throw problems.fatal(BEGINNING, "the file has no rows below the header");
   const unit = givenUnit ?? unitOfName(column.name);
   const ended: number[] = [];
   const censored: number[] = [];
@@ -53,7 +53,7 @@ export function readDurations(text: string, given: GivenColumns, givenUnit: stri
     if (ended.length + censored.length + count > OBSERVATIONS_MAX)
       throw problems.fatal(
         cellOf(row, column),
-        `there are more than ${formatCount(OBSERVATIONS_MAX)} durations`,
+        `the file has more than ${formatCount(OBSERVATIONS_MAX)} durations; use a smaller sample`,
       );
     for (let i = 0; i < count; i++) target.push(duration);
   }
@@ -73,7 +73,7 @@ export function readDurations(text: string, given: GivenColumns, givenUnit: stri
         censored,
         unit: unit ?? "s",
         words: isRepair
-          ? { ended: ["repair", "repairs"], censored: "not finished" }
+          ? { ended: ["repair", "repairs"], censored: "still in repair" }
           : { ended: ["failure", "failures"], censored: "still running" },
       },
     ],
@@ -89,12 +89,12 @@ function notesOn(
 ): string[] {
   const notes: string[] = [];
   if (givenUnit === undefined && unit !== undefined) {
-    notes.push(`Numbers are taken in ${unit}, as the column's name says; --unit says otherwise.`);
+    notes.push(`The unit (${unit}) was inferred from the column name. Use --unit to override it.`);
   }
   const event = names.find((name) => name !== column.name && isEventColumn(name));
   if (censoring === undefined && event !== undefined) {
     notes.push(
-      `The column ${quoted(event)} is not used: all durations are taken as ended. What was still running belongs in a column of true or 1 for --censored.`,
+      `The column ${quoted(event)} is ignored, so no duration is treated as right-censored. Use --censored to name a column that is true or 1 for censored rows.`,
     );
   }
   return notes;
@@ -113,17 +113,17 @@ function durationIn(cell: Cell, unit: string | undefined, problems: Problems): n
   };
   if (text === "") return fail("the duration is missing");
   const noDuration = () =>
-    fail(`${quoted(text)} is not a duration; write a number and a unit: 90min, 3h, 2d`);
+    fail(`${quoted(text)} is not a duration; use a number and a unit, such as 90min, 3h or 2d`);
   if (text.length > LENGTH_MAX) return noDuration();
-  if (/^\d+,\d+$/.test(text)) return fail(`${text} has a comma; write ${text.replace(",", ".")}`);
+  if (/^\d+,\d+$/.test(text)) return fail(`${text} has a decimal comma; write ${text.replace(",", ".")}`);
   const isNumber = NUMBER.test(text);
   if (isNumber && unit === undefined)
-    return fail(`${text} has no unit; say which with --unit, such as --unit h`);
+    return fail(`${text} has no unit; specify one with --unit, such as --unit h`);
   const parsed = parseUnit(isNumber ? `${text}${unit}` : text, "duration");
   if ("problem" in parsed) return noDuration();
-  if (parsed.value < 0) return fail(`${quoted(text)} is negative; a duration is 0 or more`);
+  if (parsed.value < 0) return fail(`${quoted(text)} is negative; a duration must be 0 or more`);
   return parsed.value > DURATION_MAX
-    ? fail(`${quoted(text)} is too long; the most is 30,000 years`)
+    ? fail(`${quoted(text)} exceeds the maximum of 30,000 years; check the unit`)
     : parsed.value;
 }
 
@@ -133,8 +133,8 @@ const NO = ["false", "f", "no", "n", "0", ""];
 function censoredIn(cell: Cell, problems: Problems): boolean {
   const word = cell.text.toLowerCase();
   if (!YES.includes(word) && !NO.includes(word)) {
-    const remedy = "write true, yes or 1, or false, no or 0";
-    problems.add(cell, `${quoted(cell.text)} does not say whether it is censored; ${remedy}`);
+    const remedy = "use true, yes or 1 for censored rows, and false, no or 0 for the others";
+    problems.add(cell, `${quoted(cell.text)} is not a valid censoring flag; ${remedy}`);
   }
   return YES.includes(word);
 }
@@ -142,6 +142,6 @@ function censoredIn(cell: Cell, problems: Problems): boolean {
 function countIn(cell: Cell, problems: Problems): number {
   const count = Number(cell.text);
   if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
-  problems.add(cell, `${quoted(cell.text)} is not a count; a whole number from 0 to ${OBSERVATIONS_MAX}`);
+  problems.add(cell, `${quoted(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`);
   return 0;
 }

@@ -99,15 +99,19 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
     const { key } = analysis.observed;
     const value = fragmentRange(analysis) ?? fragmentValue(analysis);
     if (analysis.verdict.kind === "nothing-ended")
-      return [`# ${key}: nothing was seen to end, so nothing can be fitted`];
-    if (value === undefined) return [`# ${key}: the fitted distribution is beyond what a scenario accepts`];
+      return [`# ${key}: no complete observations, so no distribution was fitted`];
+    if (value === undefined)
+      return [`# ${key}: the fitted parameters are outside the range that scenarios accept`];
     const share = key === "lifetime" ? yearlyShare(analysis) : undefined;
     // A log has the times from repair to failure, whatever was restarted between them.
     const renewed = key === "lifetime" ? ["renewed: repair"] : [];
     const lines = share === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${share}`];
-    if (analysis.verdict.kind === "none-fits") return [`# no family fits; this is the nearest`, ...lines];
-    if (analysis.verdict.kind === "too-few") return ["# too few to tell which family is right", ...lines];
-    if (analysis.verdict.kind === "beyond") return ["# too short a log to tell more than a rate", ...lines];
+    if (analysis.verdict.kind === "none-fits")
+      return ["# Poor fit: this is only the distribution with the lowest AIC.", ...lines];
+    if (analysis.verdict.kind === "too-few")
+      return ["# Too few observations to compare distributions; a constant rate is assumed.", ...lines];
+    if (analysis.verdict.kind === "beyond")
+      return ["# The log is too short to estimate the tail; a constant rate is assumed.", ...lines];
     return lines;
   });
 }

@@ -30,10 +30,12 @@ interface Times {
 /** UsageError for what does not fit together. */
 export function readOutages(log: Log, fleet: Fleet): Reading {
   if (fleet.population !== undefined && fleet.from === undefined && log.watched === undefined)
-    throw new UsageError("--population needs --from: when its parts were put into operation");
+    throw new UsageError("--population requires --from, the time at which the components entered service");
   const { byPart, watched, unknown, notes } = outagesByPart(log, partOf(log, fleet));
   if (byPart.size === 0)
-    throw new UsageError(`no name in the log is a host of the scenario: ${someQuoted(unknown)}`);
+    throw new UsageError(
+      `none of the names in the log matches a host in the scenario: ${someQuoted(unknown)}; check --part, or omit --scenario`,
+    );
   const from = fleet.from ?? (watched === undefined ? -Infinity : log.first);
   const until = fleet.until ?? log.last;
   const uptimes: Times = { ended: [], censored: [] };
@@ -50,16 +52,16 @@ export function readOutages(log: Log, fleet: Fleet): Reading {
   }
   const population = fleet.population ?? populationOf(byPart, fleet, log);
   if (population < byPart.size)
-    throw new UsageError(`--population ${population} is less than the ${byPart.size} parts in the log`);
+    throw new UsageError(`--population ${population} is less than the ${byPart.size} components in the log`);
   for (let i = byPart.size; i < population && from < until; i++) uptimes.censored.push(until - from);
   return {
-    summary: `${counted(count, "outage")} of ${counted(failed, "part")}${population > failed ? ` out of ${formatCount(population)}` : ""}, until ${formatMoment(until)}`,
+    summary: `${counted(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${counted(population, "component")}, observed until ${formatMoment(until)}`,
     columns: log.columns.filter(({ role }) => role !== "cause"),
     notes: [
       ...log.notes,
       ...namesNotes(log, byPart.size, unknown),
       ...notes,
-      ...(outside > 0 ? [`Left out: ${counted(outside, "outage")} before or after the time observed.`] : []),
+      ...(outside > 0 ? [`Ignored ${counted(outside, "outage")} outside the observation period.`] : []),
       ...(from === -Infinity ? [UNKNOWN_AGE] : []),
       ...log.assumed,
     ],
@@ -76,14 +78,14 @@ export function readOutages(log: Log, fleet: Fleet): Reading {
         title: "time to repair",
         ...repairs,
         unit: "h",
-        words: { ended: ["repair", "repairs"], censored: "not finished" },
+        words: { ended: ["repair", "repairs"], censored: "still in repair" },
       },
     ],
   };
 }
 
 const UNKNOWN_AGE =
-  "The time before the first failure of each part is left out, as it is not known when it began; --from says when all were put into operation. Parts that never failed are not in the log; with --from, --population or --scenario counts them.";
+  "The time to each component's first failure is excluded because its start is unknown. Use --from to specify when the components entered service. To count components that never failed, also add --population or --scenario.";
 
 /** A host of the scenario by its number; without one, the spelling that stands for all of a host. */
 function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
@@ -126,10 +128,16 @@ function addHistory(
 
 function namesNotes(log: Log, parts: number, unknown: readonly string[]): string[] {
   if (!log.columns.some(({ role }) => role === "part"))
-    return ["No column of parts was found: all outages are taken as those of one; --part names the column."];
+    return [
+      "No component column was found, so all outages are attributed to one component. Use --part to specify the column.",
+    ];
   const names = namesIn(log).length - unknown.length;
   return [
-    ...(names > parts ? [`${counted(names, "name")} are spellings of ${counted(parts, "part")}.`] : []),
-    ...(unknown.length > 0 ? [`Left out, as no host of the scenario: ${someQuoted(unknown)}.`] : []),
+    ...(names > parts
+      ? [`The ${counted(names, "name")} in the log refer to ${counted(parts, "component")}.`]
+      : []),
+    ...(unknown.length > 0
+      ? [`Ignored names that match no host in the scenario: ${someQuoted(unknown)}.`]
+      : []),
   ];
 }

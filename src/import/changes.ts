@@ -1,5 +1,6 @@
 /** What is other in an estate than it was, in sentences: what matters most comes first. */
 
+import { formatCount } from "../format/format.ts";
 import { grouped } from "../format/grouped.ts";
 import { nameList } from "../format/name-list.ts";
 import type { Model } from "../model/model.ts";
@@ -36,10 +37,10 @@ export function changesBetween(before: State, now: State): string[] {
       [before, now].map(({ model }) => model.services.map(({ name }) => name)),
     ),
   ];
-  return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups are others."];
+  return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups changed."];
 }
 
-/** Of each quorum that one host, rack, room, ... can take down now, and none of that kind could: "one rack can take down etcd". */
+/** Of each quorum that one host, rack, room, ... can take down now, and none of that kind could. */
 export function newlyFragile(before: Model, now: Model): string[] {
   const [old, own] = [before, now].map((model) => {
     const points = new SinglePoints(model);
@@ -51,7 +52,7 @@ export function newlyFragile(before: Model, now: Model): string[] {
   });
   return [...own].flatMap(([name, kinds]) => {
     const [kind] = without(kinds, old.get(name) ?? kinds);
-    return kind === undefined ? [] : [`one ${kind} can now take down ${name}`];
+    return kind === undefined ? [] : [`one ${kind} is now a single point of failure for ${name}`];
   });
 }
 
@@ -70,7 +71,7 @@ function fateChanges(before: Model, now: Model): string[] {
       const [{ isPlace, loss }] = same;
       const [one, several] = isPlace
         ? [`${when} holds`, `${when} each hold`]
-        : [`is ${when} needed by`, `are ${when} each needed by`];
+        : [`is ${when} a dependency of`, `are ${when} each a dependency of`];
       return `${nameList(
         same.map(({ point }) => point),
         NAMES_MAX,
@@ -90,7 +91,7 @@ function told(names: readonly string[], word: string, what: string): string[] {
 }
 
 function comings(word: string, [before, now]: readonly string[][]): string[] {
-  return [...told(without(now, before), word, "more"), ...told(without(before, now), word, "gone")];
+  return [...told(without(now, before), word, "added"), ...told(without(before, now), word, "removed")];
 }
 
 function hostChanges(before: Model, now: Model): string[] {
@@ -113,8 +114,8 @@ function hostChanges(before: Model, now: Model): string[] {
     [...hosts].flatMap(([name, facts]) => ((old.get(name) ?? facts)[fact] === facts[fact] ? [] : [name]));
   return [
     ...comings("host", [[...old.keys()], [...hosts.keys()]]),
-    ...told(other("place"), "host", "in another place, or on other feeds or switches"),
-    ...told(other("size"), "host", "of another size"),
+    ...told(other("place"), "host", "changed location, power feeds or switches"),
+    ...told(other("size"), "host", "changed size"),
   ];
 }
 
@@ -139,14 +140,16 @@ function clusterChanges(before: RawMap, now: RawMap): string[] {
     );
     return [
       ...kept.flatMap(([name, a, b]) => otherKeys(`${cluster}/${name}`, bound(a), bound(b), SIZES)),
-      ...comings("rule", others),
+      ...comings("anti-affinity rule", others),
     ];
   });
   const ofVms = clusters.flatMap(([cluster, ...both]) => {
     const [old, own] = both.map(({ instances }) =>
       sum(entriesOf(instances), ([, { count = 1 }]) => Number(count)),
     );
-    return old === own ? [] : [`${cluster}: ${many(own, "VM")}, was ${old.toLocaleString("en-US")}.`];
+    return old === own
+      ? []
+      : [`${cluster}: the number of VMs changed from ${formatCount(old)} to ${formatCount(own)}.`];
   });
   return [
     ...ofGroups,
@@ -183,7 +186,9 @@ function moves(before: Model, now: Model): string[] {
     const count = Math.min(from.length, to.length);
     return count === 0
       ? []
-      : [`${group}: ${count} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`];
+      : [
+          `${group}: ${many(count, "VM")} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`,
+        ];
   });
 }
 
@@ -200,7 +205,7 @@ function inBoth(before: unknown, now: unknown): [name: string, before: RawMap, n
   });
 }
 
-/** `prod/control-plane: no spread, was host.` */
+/** Describes each changed key, as in `prod/control-plane: spread changed from host to the default.` */
 function otherKeys(name: string, before: RawMap, now: RawMap, ignored: readonly string[]): string[] {
   return without(Object.keys({ ...before, ...now }), ignored).flatMap((key) => {
     const [old, own] = [before[key], now[key]].map((value) =>
@@ -208,6 +213,6 @@ function otherKeys(name: string, before: RawMap, now: RawMap, ignored: readonly 
     );
     return old === own
       ? []
-      : [`${name}: ${own === undefined ? `no ${key}` : `${key} ${own}`}, was ${old ?? "not said"}.`];
+      : [`${name}: ${key} changed from ${old ?? "the default"} to ${own ?? "the default"}.`];
   });
 }

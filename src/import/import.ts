@@ -13,7 +13,7 @@ import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
 import { EASINGS } from "./write/limits.ts";
 
-const IN_PARTS = "import a part of the estate at a time";
+const IN_PARTS = "split the inventory and import each part separately";
 
 /** An estate that is valid. The same files give the same text, in any order. UsageError for what is wrong with them. */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
@@ -22,17 +22,16 @@ export async function importEstate(files: readonly string[], isAnonymous = false
   joinPlaces(inventory);
   fillGaps(inventory);
   if (inventory.clusters.length === 0) {
-    const what = inventory.places.length > 0 ? "places alone are no estate" : "no host is listed";
-    throw new UsageError(
-      `${files[0]}: ${what}; name the export of the hypervisors, or the nodes of Kubernetes, too`,
-    );
+    const what =
+      inventory.places.length > 0 ? "the files contain only host locations" : "the files list no hosts";
+    throw new UsageError(`${files[0]}: ${what}; add a hypervisor export or a list of Kubernetes nodes`);
   }
   checkSize(inventory.clusters);
   for (;;) {
     const estate = writeEstate(inventory, titles, isAnonymous);
     if (Buffer.byteLength(estate.text) > SCENARIO_MAX)
       throw new UsageError(
-        `${ESTATE_FILE} would exceed the ${SCENARIO_MAX / MB} MB that a scenario may have; ${IN_PARTS}`,
+        `${ESTATE_FILE} would exceed the ${SCENARIO_MAX / MB} MB limit for a scenario file; ${IN_PARTS}`,
       );
     const tight = withoutRoom(estate).filter(({ eased }) => eased < EASINGS.length - 1);
     if (tight.length === 0) return estate;
@@ -49,7 +48,7 @@ function checkSize(clusters: readonly Cluster[]): void {
   for (const [count, limit, word] of sizes)
     if (count > limit)
       throw new UsageError(
-        `these files list ${many(count, word)}, and a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
+        `the files list ${many(count, word)}, but a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
       );
 }
 
@@ -66,7 +65,7 @@ function withoutRoom({ text, clusters }: Estate): Cluster[] {
       ? "; check that the files list all hosts of the cluster"
       : "";
     throw new UsageError(
-      `the estate in these files cannot be simulated: ${path && `${path}: `}${message}${hint}`,
+      `the imported inventory cannot be simulated: ${path && `${path}: `}${message}${hint}`,
     );
   }
 }

@@ -130,8 +130,11 @@ export interface Role {
 /** What people are told. `check`: the files do not fit together, or lack something. */
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
-  /** A sentence without its full stop, and without a name from the files; it is given how many names there are: "3 hosts". */
-  readonly text: (many: string) => string;
+  /**
+   * Returns complete sentences that contain no name from the files. `subject` is the count and, unless the
+   * import is anonymous, the names: "2 hosts (esx1, esx2)". Without `word`, it is only " (esx1, esx2)".
+   */
+  readonly text: (subject: string) => string;
   /** What one of them is. */
   readonly word?: string;
   /** What it is about; not told when names are to be anonymous. */
@@ -143,7 +146,9 @@ const NAMED_MAX = 5000;
 
 function checkRoom(things: readonly unknown[], what: string): void {
   if (things.length >= NAMED_MAX)
-    throw new UsageError(`the files name over ${NAMED_MAX} ${what}; import a part of the estate at a time`);
+    throw new UsageError(
+      `the files list more than ${NAMED_MAX} ${what}; split the inventory and import each part separately`,
+    );
 }
 
 /** Adds a cluster that has nothing yet. */
@@ -167,7 +172,7 @@ export function addVm(inventory: Inventory, cluster: Cluster | undefined, vm: Vm
 export function hostCalled({ hosts }: Cluster, name: string): Host {
   const known = hosts.find((host) => host.name === name);
   if (known !== undefined) return known;
-  checkRoom(hosts, "hosts of one cluster");
+  checkRoom(hosts, "hosts in one cluster");
   return hosts[hosts.push({ name, place: {} }) - 1];
 }
 

@@ -37,10 +37,12 @@ export async function readFiles(
     if (contents.some((one) => "items" in one && one.items.length === 0))
       empty.push({ name: basename(file) });
     else if (own.length === 0)
-      throw new UsageError(`${file}: ${unknown(contents)}; quorate import --help lists what is read`);
+      throw new UsageError(
+        `${file}: ${unknown(contents)}; see quorate import --help for the supported formats`,
+      );
     else known.push(...own);
   }
-  noteOn(inventory, "check", [empty, "file"], (files) => `nothing is listed in ${files}`);
+  noteOn(inventory, "check", [empty, "file"], (files) => `Found no entries in ${files}.`);
   const formats = FORMATS.filter((format) => known.some((one) => one.format === format));
   for (const format of formats) {
     const own = known.filter((one) => one.format === format).map(({ content }) => content);
@@ -63,19 +65,20 @@ async function contentsOf(file: string, bytes: Buffer): Promise<(Table | Listing
   const start = bytes.toString("hex", 0, 4);
   if (start === "d0cf11e0")
     throw new UsageError(
-      `${file}: this is an old .xls file, or one with a password; save it as .xlsx, without one`,
+      `${file}: this is a legacy .xls file or a password-protected workbook; save it as .xlsx without a password`,
     );
   if (start === "504b0304")
     return readWorkbook(file, bytes, (names) => neededSheets(names) ?? names.slice(0, SHEETS_MAX), isHeader);
   const text = decoded(bytes).replace(/^\uFEFF/, "");
   if (text.trim() === "") throw new UsageError(`${file}: the file is empty`);
   if (/^\s*[[{]/.test(text)) return [listingOf(file, text)];
-  if (/^apiVersion: /.test(text)) throw new UsageError(`${file}: this is YAML; ask kubectl for -o json`);
+  if (/^apiVersion: /.test(text))
+    throw new UsageError(`${file}: YAML is not supported; run kubectl with -o json`);
   return [csvTable(file, text, isHeader)];
 }
 
 function unknown([first]: readonly (Table | Listing)[]): string {
   if (first !== undefined && "items" in first)
-    return "this JSON lists no hosts, VMs, nodes or racks in a form that is known";
-  return "this is no export of RVTools, nor a table with a column host and one such as rack or room";
+    return "the JSON lists no hosts, VMs, nodes or racks in a supported format";
+  return 'the file is neither an RVTools export nor a location table (with columns such as "host" and "rack")';
 }

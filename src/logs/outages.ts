@@ -75,11 +75,11 @@ function notesOn(merged: number, forgotten: number): string[] {
   const notes = [];
   if (merged > 0)
     notes.push(
-      `${counted(merged, "outage")} began before the one before had ended, and count${merged === 1 ? "s" : ""} as part of it.`,
+      `${counted(merged, "outage")} overlapped an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
     );
   if (forgotten > 0)
     notes.push(
-      `${counted(forgotten, "ticket was", "tickets were")} never closed though the part failed again: taken to have lasted as long as usual.`,
+      `${counted(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
     );
   return notes;
 }

@@ -61,7 +61,7 @@ export class Problems {
 
   /** What a message calls a wrong value. */
   called({ text }: Cell): string {
-    return this.#namedBy === "command" ? quoted(text) : "this";
+    return this.#namedBy === "command" ? quoted(text) : "this value";
   }
 
   /** How something is told: `--dates us`, or `dates: us`. */
@@ -89,7 +89,7 @@ export class Problems {
   noColumn(told: string, names: readonly string[]): LogError {
     const near = this.#namedBy === "command" ? nearest(told, names.slice(0, COMPARED_MAX)) : undefined;
     const remedy = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
-    return this.fatal(BEGINNING, `there is no column ${quoted(told)}${remedy}`);
+    return this.fatal(BEGINNING, `the file has no column ${quoted(told)}${remedy}`);
   }
 
   /** Throws LogError when something was found. */
@@ -102,7 +102,7 @@ export class Problems {
       i === TOLD_MAX - 1 && this.#more > 0
         ? {
             ...problem,
-            message: `${problem.message} (and ${this.#more}${this.#more === COUNTED_MAX ? " or" : ""} more)`,
+            message: `${problem.message} (and ${this.#more === COUNTED_MAX ? "at least " : ""}${this.#more} more)`,
           }
         : problem,
     );

@@ -25,13 +25,19 @@ export function isOfPrometheus(json: unknown): boolean {
 export function readPrometheus(json: unknown, { part: told }: LogOptions, problems: Problems): Log {
   const { resultType, result } = fieldsOf(fieldsOf(json).data);
   if (resultType !== "matrix")
-    throw problems.fatal(BEGINNING, "this is no range of Prometheus; save an answer of /api/v1/query_range");
+    throw problems.fatal(
+      BEGINNING,
+      "this Prometheus response is not a range query result; save a response of /api/v1/query_range",
+    );
   const all = telling(itemsOf(result).map(fieldsOf)).map((one) => seriesOf(one, problems));
   const label = told ?? LABELS.find((name) => all.some(({ labels }) => textOf(labels[name]) !== ""));
   const partOf = ({ labels }: Series) => (label === undefined ? "" : withoutAddress(textOf(labels[label])));
   const named = all.filter((one) => one.samples.length > 0 && (label === undefined || partOf(one) !== ""));
   if (named.length === 0)
-    throw problems.fatal(BEGINNING, `there are no samples${told ? ` with the label ${quoted(told)}` : ""}`);
+    throw problems.fatal(
+      BEGINNING,
+      `the response contains no samples${told ? ` with the label ${quoted(told)}` : ""}`,
+    );
   const step = stepOf(named);
   const last = named.reduce((latest, { samples }) => Math.max(latest, samples[samples.length - 1].time), 0);
   const isEverUp = named.some(({ samples }) => samples.some(({ isDown }) => !isDown));
@@ -46,8 +52,12 @@ export function readPrometheus(json: unknown, { part: told }: LogOptions, proble
     isSampled: true,
     ...(isEverUp && { watched: periodsOf(named, partOf, step) }),
     notes:
-      skipped > 0 ? [`Skipped: ${counted(skipped, "series", "series")} without a host or other part.`] : [],
-    assumed: [`Samples are ${counted(step, "second")} apart: shorter outages are missed, or seem as long.`],
+      skipped > 0
+        ? [`Skipped ${counted(skipped, "series", "series")} with no label that names a component.`]
+        : [],
+    assumed: [
+      `Samples are ${counted(step, "second")} apart. Shorter outages are either missed or rounded up to that interval.`,
+    ],
   };
 }
 
@@ -73,12 +83,12 @@ function seriesOf({ metric, values }: Fields, problems: Problems): Series {
     if (typeof time !== "number" || !(time >= 0 && time < TIME_MAX))
       throw problems.fatal(
         { text: "values" },
-        'a sample is seconds since 1970 and a value: [1772374500, "1"]',
+        'a sample has an invalid timestamp; expected Unix seconds and a value, such as [1772374500, "1"]',
       );
     if (cell.text !== "0" && cell.text !== "1")
       throw problems.fatal(
         cell,
-        `${problems.called(cell)} is neither 0 nor 1; ask for up, or for QUERY > bool 0`,
+        `${problems.called(cell)} is neither 0 nor 1; query a 0/1 metric such as up, or append "> bool 0" to the query`,
       );
     return [{ time: Math.round(time), isDown: cell.text === down }];
   });

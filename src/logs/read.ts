@@ -10,16 +10,19 @@ import { isHeaderOfLog, type Rows, readTickets } from "./tickets.ts";
 export function readLog(text: string, options: LogOptions): Log {
   const problems = new Problems(text, options.namedBy);
   if (text.slice(0, 16).includes("\0"))
-    throw problems.fatal(BEGINNING, "this is no text; a log is CSV or JSON, which spreadsheets can save");
+    throw problems.fatal(BEGINNING, "this is a binary file; save the log as CSV or JSON");
   if (!/^\s*(\{|\[\s*[{\]])/.test(text))
     return readTickets(csvRows(text, options, problems), options, problems);
   const json = parseJson(text, problems);
   if (isOfPrometheus(json)) return readPrometheus(json, options, problems);
   const rows = recordsIn(json);
   if (rows === undefined)
-    throw problems.fatal(BEGINNING, "this is neither a list of incidents nor a range of Prometheus");
+    throw problems.fatal(
+      BEGINNING,
+      "this JSON is neither a list of incidents nor a Prometheus range query result",
+    );
   if (rows.length === 0)
-    throw problems.fatal(BEGINNING, ["there is no outage in it", ...(rows.notes ?? [])].join(". "));
+    throw problems.fatal(BEGINNING, ["the log contains no outages", ...(rows.notes ?? [])].join(". "));
   return readTickets(rows, options, problems);
 }
 
@@ -45,7 +48,7 @@ function parseJson(text: string, problems: Problems): unknown {
     const position = /JSON at position (\d+)/.exec(message)?.[1];
     const offset = Number(position ?? (/end of JSON/.test(message) ? text.length : 0));
     const what =
-      offset >= text.trimEnd().length ? "the JSON breaks off here" : "this is not JSON as it should be";
-    throw problems.fatal({ text: "", offset }, `${what}; save one whole answer in a file`);
+      offset >= text.trimEnd().length ? "the JSON ends unexpectedly" : "the file is not valid JSON";
+    throw problems.fatal({ text: "", offset }, `${what}; save one complete response per file`);
   }
 }

@@ -14,7 +14,7 @@ export function recordsIn(json: unknown): Rows | undefined {
   if (!list.some((record) => "incident_updates" in record)) return rowsOf(list);
   const outages = list.flatMap(outageOfStatusPage);
   const others = counted(list.length - outages.length, "incident");
-  const notes = outages.length < list.length ? [`Skipped: ${others} in which nothing was down.`] : [];
+  const notes = outages.length < list.length ? [`Skipped ${others} in which no component was down.`] : [];
   return { ...rowsOf(outages), notes };
 }
 

@@ -30,10 +30,10 @@ const OVER = /^(closed|resolved|done|completed?|fixed)$/i;
 
 /** Why rows are skipped, as it is told. */
 const SKIPPED = {
-  part: "without a host or other part",
-  time: "without any time",
-  cancelled: "of cancelled tickets",
-  closed: "closed without saying when",
+  part: "with no host or other component",
+  time: "with no start or end time",
+  cancelled: "with a canceled, rejected or duplicate status",
+  closed: "with a closed status but no end time",
 };
 
 /** Whether a line names the columns that a log cannot do without. */
@@ -51,14 +51,17 @@ export function readTickets(rows: Rows, options: LogOptions, problems: Problems)
   const entries = tickets.flatMap(({ parts, cause, ...ticket }): Entry[] => {
     const start = times.read(ticket.start);
     const end = ticket.end === undefined ? Infinity : times.read(ticket.end, start);
-    if (end < start) problems.add(ticket.end as Cell, "the end is before the start");
+    if (end < start) problems.add(ticket.end as Cell, "the end time is before the start time");
     return parts.map((part) => ({ part, start, end, cause }));
   });
   problems.check();
   if (entries.length === 0)
-    throw problems.fatal(BEGINNING, ["there is no outage in it", ...notes].join(". "));
+    throw problems.fatal(BEGINNING, ["the log contains no outages", ...notes].join(". "));
   const open = tickets.filter(({ end }) => end === undefined).length;
-  if (open > 0) notes.push(`${counted(open, "outage has", "outages have")} no end: taken as still running.`);
+  if (open > 0)
+    notes.push(
+      `${counted(open, "outage has no end time and is", "outages have no end time and are")} treated as ongoing.`,
+    );
   entries.sort((a, b) => a.start - b.start);
   return {
     entries,
@@ -85,7 +88,7 @@ function columnsOf(names: readonly string[], options: LogOptions, problems: Prob
     if (told !== undefined && columns.length === 0) throw problems.noColumn(told, names);
     if (columns.length === 0 && (role === "start" || role === "end")) {
       const usual = role === "start" ? '"start", "Created", "opened_at"' : '"end", "Resolved", "closed_at"';
-      const message = `which column is the ${role} of an outage? None has a usual name (${usual}); say ${problems.option(role, "NAME")}`;
+      const message = `no ${role} time column was found (such as ${usual}); specify it with ${problems.option(role, "NAME")}`;
       throw problems.fatal(BEGINNING, message, true);
     }
     return columns;
@@ -118,12 +121,12 @@ function ticketsIn(
     if (parts === undefined) skip(SKIPPED.part);
     else if (NO_INCIDENT.test(status)) skip(SKIPPED.cancelled);
     else if (start === undefined && end === undefined) skip(SKIPPED.time);
-    else if (start === undefined) problems.add(rows.cell(row, columns.start[0]), "the start is missing");
+    else if (start === undefined) problems.add(rows.cell(row, columns.start[0]), "the start time is missing");
     else if (end === undefined && OVER.test(status)) skip(SKIPPED.closed);
     else tickets.push({ parts, start, end, cause: filled("cause")[0]?.text ?? "" });
   }
   const told = [...skipped].map(([why, count]) => `${counted(count, "row")} ${why}`);
-  return { tickets, skipped: told.length === 0 ? [] : [`Skipped: ${told.join(", ")}.`] };
+  return { tickets, skipped: told.length === 0 ? [] : [`Skipped ${told.join("; ")}.`] };
 }
 
 /** A ticket may name several: `esx01, esx02`. */

@@ -49,18 +49,19 @@ export class Timekeeper {
   assumed(): string[] {
     const other = this.#problems.option("zone", "Europe/Berlin");
     return [
-      ...(this.#isSpreadsheet ? ["Times are taken as days since 1900, as spreadsheets count."] : []),
-      ...(this.#isZoneAssumed ? [`Times without a zone are taken as UTC; ${other} says otherwise.`] : []),
+      ...(this.#isSpreadsheet ? ["Times are read as spreadsheet serial dates (days since 1900)."] : []),
+      ...(this.#isZoneAssumed
+        ? [`Times without a time zone are read as UTC. To change this, specify a zone, such as ${other}.`]
+        : []),
     ];
   }
 
   #whyNot({ text }: Cell, time: LogTime | undefined): string {
     if (time !== undefined)
-      return "is not like the first time: all are dates, or all count from the beginning";
-    const [us, european] = ["month", "day"].map((first) => `is no date with the ${first} first`);
+      return "differs in kind from the first time in the log; use either dates or offsets such as 36h throughout";
     if (parseTime(text, this.#order === "us" ? "european" : "us") === undefined)
-      return "is not a time; write 2026-03-01 14:15, with a zone or without";
-    return `${this.#order === "us" ? us : european}, as the dates of this log are taken to be`;
+      return "is not a valid time; use a format such as 2026-03-01 14:15, with an optional time zone";
+    return `is not a valid date in the ${this.#order === "us" ? "month" : "day"}-first order used for this log; use one date order throughout`;
   }
 }
 
@@ -75,6 +76,6 @@ function orderAmong(cells: readonly Cell[], problems: Problems): DateOrder {
   const [us, european] = [problems.option("dates", "us"), problems.option("dates", "european")];
   throw problems.fatal(
     open,
-    `${problems.called(open)} may have the month or the day first, and no other date tells; say ${us} or ${european}`,
+    `${problems.called(open)} is ambiguous, and no other date shows whether the month or the day comes first; specify ${us} or ${european}`,
   );
 }

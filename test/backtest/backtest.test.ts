@@ -83,7 +83,7 @@ describe("against closed forms", () => {
       ]),
     );
     expect(figure("hosts", "count")).toMatchObject({ had: 2, chance: 1, expected: { lower: 2 } });
-    expect(notes.join()).toMatch(/say --from and --until/);
+    expect(notes.join()).toMatch(/Specify --from and --until/);
   });
 });
 
@@ -124,7 +124,7 @@ test("hosts that the scenario does not call by their names are its hosts, if the
   const { figure } = tested(SITE, csvOf(rows), { ...A_YEAR, of: ["hosts"], histories: 20 });
   expect(figure("hosts", "most").had).toBe(2);
   expect(() => tested(SITE, csvOf(rows), { ...A_YEAR, of: ["all"] })).toThrow(
-    /names 2, the scenario has only 1/,
+    /names 2 components, but the scenario has only 1/,
   );
 });
 
@@ -192,14 +192,19 @@ test("what outages began with: as the log says, else a change or a failure that 
     { cause: "failure of hosts", count: 1 },
   ]);
   expect(subjects[0].began.inModel[0].cause).toBe("host failure");
-  expect(notes.at(-1)).toMatch(/^Left out, .*: "printer".$/);
+  expect(notes.at(-1)).toMatch(/^Ignored names that are not in the scenario .*: "printer".$/);
 });
 
 test.each<[string, string, object, RegExp]>([
-  ["no name of the scenario", csvOf([["x", 0, HOUR]]), A_YEAR, /nothing that the log names: "x"/],
-  ["no names", "start,end\n2025-02-01,2025-02-02", A_YEAR, /one service with --of/],
-  ["one outage and no period", csvOf(evenly(1)), {}, /when was the log kept/],
-  ["nothing long enough", csvOf(evenly(3)), { shortest: DAY, ...A_YEAR }, /no outage of the log counts/],
+  [
+    "no name of the scenario",
+    csvOf([["x", 0, HOUR]]),
+    A_YEAR,
+    /none of the names in the log matches the scenario: "x"/,
+  ],
+  ["no names", "start,end\n2025-02-01,2025-02-02", A_YEAR, /a single service with --of/],
+  ["one outage and no period", csvOf(evenly(1)), {}, /observation period is empty or unknown/],
+  ["nothing long enough", csvOf(evenly(3)), { shortest: DAY, ...A_YEAR }, /exclude every outage in the log/],
   ["--of what is not there", csvOf(evenly(3)), { of: ["mosr"] }, /did you mean "most"/],
 ])("wrong: %s", (_, log, told, message) => {
   expect(() => tested(SITE, log, told)).toThrow(message);

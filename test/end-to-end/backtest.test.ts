@@ -16,13 +16,24 @@ test("the example: one screen, the answer first, and exit code 99", async () => 
   );
   expect([code, stderr]).toEqual([99, ""]);
   const lines = stdout.trimEnd().split("\n");
-  expect(lines[1]).toMatch(/^! The model does not explain this log/);
+  expect(lines[1]).toMatch(/^! The log is inconsistent with the model/);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
-    /kubernetes-api outages: expected 0 to \d, had 10: more than the model explains; 8 began with "deployment"/,
+    /kubernetes-api outages: observed 10, above the predicted 0 to \d\. Top cause in the log: "deployment" \(8\)/,
   );
-  expect(stdout).toMatch(/^host failures +1\d to \d\d +18 +\d\d % +0\.\d+x\.\.1\.\dx$/m);
+  expect(stdout).toMatch(/^host failures\n +count +1\d to \d\d +18 +0\.\d\d +0\.\d+x\.\.1\.\dx$/m);
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
+
+  // The advice is on one line, and `validate` accepts it as printed.
+  const [mtbf] = /mtbf: \{.*?\}/.exec(stdout) ?? [];
+  const [factor] = /[\d.]+x\.\.[\d.]+x/.exec(stdout) ?? [];
+  writeScenario(
+    inFolder("advised.yaml"),
+    `clusters: {prod: {platform: vsphere, hosts: {esx: {count: 3, failures: {unknown: ${factor}}}}}}
+services: {api: {needs: 1 of esx, failures: {outage: {${mtbf}, mttr: 1h}}}}
+`,
+  );
+  expect(await quorate(["validate", "advised.yaml"], inFolder())).toMatchObject({ code: 0, stderr: "" });
 });
 
 test("JSON is the same on any number of threads, and its mtbf is one that a scenario takes", async () => {
@@ -47,17 +58,19 @@ test("of many subjects one screen has those with an alarm, and proposes no mean 
   writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
   const told = ["--from", "2025-01-01", "--until", "2026-01-01", "--of", "hosts,services", "-n", "200", "-q"];
   const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...told], inFolder());
-  expect(stdout).toMatch(/^host failures .* !.*\n[\s\S]*^all outages .* !.*\n[\s\S]*^Not shown: 7 more/m);
+  expect(stdout).toMatch(
+    /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
+  );
   expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("an mtbf above 4.2y would fit");
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
 });
 
 test.each<[string[], RegExp]>([
   [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],
   [[EXAMPLE[0], EXAMPLE[0]], /^examples\/backtest\/site\.yaml:\d+:\d+ /],
   [[...EXAMPLE, "--name", "esx"], /esx07=prod\/esx-07/],
-  [[...EXAMPLE, "--from", "2025"], /Write 2026-03-01/],
-  [[...EXAMPLE, "--from", "2030-01-01"], /when was the log kept/],
+  [[...EXAMPLE, "--from", "2025"], /such as 2026-03-01/],
+  [[...EXAMPLE, "--from", "2030-01-01"], /observation period is empty or unknown/],
 ])("wrong input: %j", async (args, message) => {
   const { code, stdout, stderr } = await quorate(["backtest", ...args], REPOSITORY);
   expect([code, stdout]).toEqual([2, ""]);

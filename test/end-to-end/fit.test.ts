@@ -53,13 +53,13 @@ test("the example log: the distributions it was drawn from lie within the interv
 test("text for a person: sentences, tables, pictures, what to paste; nothing wider than the terminal; no colours", async () => {
   const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
   expect(code).toBe(0);
-  expect(stdout).toContain("A Weibull distribution describes the data best");
-  expect(stdout).toMatch(/Weibull shape +0\.\d+ +0\.\d+ … 0\.\d+/);
-  expect(stdout).toMatch(/lognormal median +\d+ h/);
+  expect(stdout).toContain("The Weibull distribution fits best");
+  expect(stdout).toMatch(/Weibull shape +0\.\d+ \(0\.\d+ … 0\.\d+\)/);
+  expect(stdout).toMatch(/lognormal median +[\d.]+ h \(/);
   expect(stdout).toMatch(/100 % ┤[█▓░]/);
-  expect(stdout).toContain("19 simulated samples");
+  expect(stdout).toContain("19 bootstrap samples");
   expect(stdout).toMatch(
-    /for a scenario.*\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
+    /in your scenario:\n\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
   );
   expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
   expect(stdout).not.toContain("\u001b");
@@ -90,7 +90,9 @@ test("an export as PowerShell saves it, against the hosts of a scenario", async 
     ["fit", "tickets.csv", ...site, "--simulations", "19", "--json"],
     inFolder(),
   );
-  expect(JSON.parse(stdout).summary).toBe("18 outages of 13 parts out of 24, until 2025-12-31 15:12 UTC");
+  expect(JSON.parse(stdout).summary).toBe(
+    "18 outages on 13 of 24 components, observed until 2025-12-31 15:12 UTC",
+  );
 });
 
 test("the same seed gives the same bytes", async () => {
@@ -104,23 +106,23 @@ test("the same seed gives the same bytes", async () => {
 describe("wrong input: exit code 2, and what is wrong where", () => {
   test.each<[string, string, string[], RegExp]>([
     ["a bad cell", "ttf_h\n1\nx\n", [], /^bad\.csv:3:1 "x" is not a duration.*\n$/],
-    ["no usual name", "a,b\n1,2\n", [], /no column has a usual name; say --start and --end/],
+    ["no usual name", "a,b\n1,2\n", [], /no column name was recognized; specify --start and --end/],
     ["an unknown column", "ttf_h\n1\n", ["--column", "tff_h"], /did you mean "ttf_h"\?/],
-    ["a log without ends", "start,x\n2026-01-01,1\n", ["--start", "start"], /which column is the end/],
+    ["a log without ends", "start,x\n2026-01-01,1\n", ["--start", "start"], /no end time column was found/],
     [
       "dates of either order",
       "start,end\n1/2/26,1/3/26\n",
       [],
       /^bad\.csv:2:1 .*--dates us or --dates european/,
     ],
-    ["no zone", "start,end\n", ["--zone", "Mars/Olympus"], /Zones: Europe\/Berlin/],
+    ["no zone", "start,end\n", ["--zone", "Mars/Olympus"], /time zone such as Europe\/Berlin/],
     [
       "a period backwards",
       "start,end\n",
       ["--from", "2026-01-01", "--until", "2025-01-01"],
       /later than --from/,
     ],
-    ["both kinds", "ttf_h\n1\n", ["--column", "ttf_h", "--from", "2026-01-01"], /give one or the other/],
+    ["both kinds", "ttf_h\n1\n", ["--column", "ttf_h", "--from", "2026-01-01"], /use only one of them/],
     ["an unknown unit", "ttf\n1\n", ["--unit", "fortnights"], /Units: us, ms, s, min, h, d, w, y/],
     ["too few simulations", "ttf_h\n1\n", ["--simulations", "5"], /from 19 to 100000/],
     [

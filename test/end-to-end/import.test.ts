@@ -31,8 +31,8 @@ test("the first import writes two files, and ends with what to type", async () =
   const { code, stdout } = await importing("-o", "site/mine.yaml");
   expect(code).toBe(0);
   expect(readdirSync(inFolder("site"))).toEqual(["estate.yaml", "mine.yaml"]);
-  expect(stdout).toContain("Shared fate: a1 holds 2 of 3 voters of etcd");
-  expect(stdout).toMatch(/\nNext: quorate run site\/mine.yaml\n$/);
+  expect(stdout).toContain("Single point of failure: a1 holds 2 of 3 voters of etcd");
+  expect(stdout).toMatch(/\nNext step\n +quorate run site\/mine.yaml\n$/);
   expect((await run("validate", "site/mine.yaml")).code).toBe(0);
 });
 
@@ -48,9 +48,8 @@ test("two voters that come to share a rack cost its outages, by the rates of the
 
   site("a1", "a1", "c1");
   const worse = await importing("-n", "400");
-  expect(worse.stdout).toContain("- a1 now holds 2 of 3 voters of etcd.\n- 1 host in another place");
-  const [, lower, upper] =
-    /kubernetes-api is down [\d.]+ h \(([\d.]+) … ([\d.]+)\) more a year/.exec(worse.stdout) ?? [];
+  expect(worse.stdout).toContain("- a1 now holds 2 of 3 voters of etcd.\n  - 1 host changed location");
+  const [, lower, upper] = /kubernetes-api: \+[\d.]+ h \(\+([\d.]+) … \+([\d.]+)\)/.exec(worse.stdout) ?? [];
   // The interval is the program's own, at 95 %; it is to be no wider than ±15 %.
   expect([Number(lower) <= 2, Number(upper) >= 2, Number(upper) - Number(lower) < 0.6]).toEqual([
     true,
@@ -58,14 +57,14 @@ test("two voters that come to share a rack cost its outages, by the rates of the
     true,
   ]);
   expect(worse.stdout.replaceAll("\n  ", " ")).toContain(
-    "The check fails: one rack can now take down etcd and kubernetes-api loses over 60 s a year.",
+    "Check failed: one rack is now a single point of failure for etcd and the expected downtime of kubernetes-api rose by more than 60 s per year.",
   );
   expect(worse.code).toBe(99);
   expect(read("estate.yaml")).toContain("a1: [m1, m2]");
 
   site("a1", "b1", "c1");
   const better = await importing("-n", "100");
-  expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 voters[\s\S]*less a year/);
+  expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 voters[\s\S]*kubernetes-api: −\d/);
   expect(better.code).toBe(0);
   expect(read("scenario.yaml")).toBe(own);
 });
@@ -109,7 +108,7 @@ test("a scenario that names what is gone is told so, at its line", async () => {
   writeFileSync(inFolder("scenario.yaml"), "include: ./estate.yaml\nservices: {last: {needs: m3}}\n");
   site("a1", "b1");
   const { code, stdout, stderr } = await importing("-n", "2");
-  expect(stdout).toMatch(/1 host gone: metal\/m3[\s\S]*compared without it/);
+  expect(stdout).toMatch(/1 host removed: metal\/m3[\s\S]*compared\s+without\s+it/);
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^scenario.yaml:2:26 services.last.needs: /)]);
 });
 

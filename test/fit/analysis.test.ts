@@ -10,7 +10,7 @@ import {
   mean,
   weibull,
 } from "../../src/kernel/distributions.ts";
-import { verdictText } from "../../src/report/terminal/fit/verdict.ts";
+import { verdictText } from "../../src/report/views/fit/verdict.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { Draws, lifetimesOf } from "../statistics/fit/data.ts";
 
@@ -87,7 +87,7 @@ describe("the fragment", () => {
         /^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: \{unknown: [\d.]+d\.\.[\d.]+d\}\}\}$/,
       ),
       "renewed: repair",
-      expect.stringMatching(/^# repair: nothing was seen to end/),
+      expect.stringMatching(/^# repair: no complete observations/),
     ]);
     expect(fragmentLines([same])).toEqual(["repair: 5h"]);
     expect(failureOf(fragmentLines([lifetimes, same])).repair.a).toBe(5 * HOUR);
@@ -113,7 +113,7 @@ describe("the verdict", () => {
     ] as const) {
       const analysis = analyse(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
       expect(analysis.verdict).toMatchObject({ kind: "fits", take: { family: { name } } });
-      expect(verdictText(analysis)).toMatch(/describes the data best .* and fits them/);
+      expect(verdictText(analysis)).toMatch(/fits best: it has the lowest AIC and passes/);
     }
   });
 
@@ -157,13 +157,13 @@ describe("the verdict", () => {
     const slow = drawn(lognormal(100 * HOUR, 0.3), 100).ended;
     const analysis = analyse(observed([...quick, ...slow]), OPTIONS);
     expect(analysis.verdict.kind).toBe("none-fits");
-    expect(fragmentLines([analysis])[0]).toMatch(/no family fits/);
+    expect(fragmentLines([analysis])[0]).toMatch(/^# Poor fit/);
   });
 
   test("does not rank families with too few failures: the exponential", () => {
     const analysis = analyse(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
-    expect(verdictText(analysis)).toContain(`${FAILURES_TO_TELL} are the least`);
+    expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_TELL} failures, but the data have 9`);
   });
 
   test("nothing ended: the mean's one-sided bound, total time / 3.0", () => {
@@ -188,13 +188,13 @@ describe("the verdict", () => {
   test("a duration of 0 is half the shortest other one, and that is told", () => {
     const { data, notes } = analyse(observed([0, 4, 6]), OPTIONS);
     expect([...(data?.ended ?? [])]).toEqual([2, 4, 6]);
-    expect(notes.join()).toMatch(/1 of 3 failures have a duration of 0/);
+    expect(notes.join()).toMatch(/The duration is 0 for 1 of 3 failures/);
   });
 
   test("times rounded to few values are told of", () => {
     const rounded = Array.from({ length: 30 }, (_, i) => (1 + (i % 5)) * HOUR);
     expect(analyse(observed(rounded), OPTIONS).notes.join()).toMatch(
-      /30 failures have 5 different durations only/,
+      /30 failures have only 5 distinct durations/,
     );
   });
 });
@@ -224,7 +224,7 @@ describe("from five years of data no mean of thousands of years is proposed", ()
   test("where failures came early, and a falling hazard would go on for ever", () => {
     const { analysis, lines } = proposed([0.001, 0.002, 0.01, 0.02, 0.05, 0.1, 0.2, 0.4, 0.8, 1.5, 3, 4], 48);
     expect(analysis.fits[0].mean.estimate).toBeGreaterThan(10_000 * YEAR);
-    expect(verdictText(analysis)).toMatch(/far longer than any that was seen/);
+    expect(verdictText(analysis)).toMatch(/far longer than any observed/);
     // 12 failures in 250 years of running.
     expect(lines[0]).toMatch(/^lifetime: \{exponential: \{unknown: 13\.\d+y\.\.34\.\d+y\}\}$/);
   });

@@ -22,11 +22,11 @@ test("columns found by name, and the unit of the name", () => {
     ["TTR (min)", true],
     ["Censored", true],
   ]);
-  expect(notes.join()).toMatch(/taken in min/);
+  expect(notes.join()).toMatch(/The unit \(min\) was inferred/);
 });
 
 test("a column that says it the other way round is not used, and that is told", () => {
-  expect(read("ttf_h,event\n1,1\n2,0\n").notes.join()).toMatch(/"event" is not used/);
+  expect(read("ttf_h,event\n1,1\n2,0\n").notes.join()).toMatch(/"event" is ignored/);
 });
 
 describe("names", () => {
@@ -56,13 +56,13 @@ describe("names", () => {
 
 describe("bad data", () => {
   test.each<[string, string, RegExp]>([
-    ["no unit", "ttf\n5\n", /^2:1 5 has no unit; say which with --unit/],
+    ["no unit", "ttf\n5\n", /^2:1 5 has no unit; specify one with --unit/],
     ["no number", "id,ttf_h\n1,x\n", /^2:3 "x" is not a duration/],
-    ["a comma", "ttf_h;x\n7,5;1\n", /7,5 has a comma; write 7.5/],
+    ["a comma", "ttf_h;x\n7,5;1\n", /7,5 has a decimal comma; write 7.5/],
     ["negative", "ttf_h\n-1\n", /^2:1 "-1" is negative/],
     ["missing", "id,ttf_h\n1,\n", /^2:3 the duration is missing/],
-    ["too long", "ttf_h\n1e300\n", /too long/],
-    ["neither yes nor no", "ttf_h,censored\n1,perhaps\n", /^2:3 "perhaps" does not say/],
+    ["too long", "ttf_h\n1e300\n", /exceeds the maximum of 30,000 years/],
+    ["neither yes nor no", "ttf_h,censored\n1,perhaps\n", /^2:3 "perhaps" is not a valid censoring flag/],
     ["half a failure", "ttf_h,count\n1,0.5\n", /^2:3 "0.5" is not a count/],
     ["counts of 0 only", "ttf_h,count\n1,0\n", /all counts are 0/],
     ["too many", "ttf_h,count\n1,1000000\n2,1\n", /more than 1,000,000/],

@@ -39,8 +39,8 @@ describe("a log of two parts", () => {
     // a: up 12:00 to 12:00 next day, then until 3 January; b: up 11:30 to 3 January 0:00, and then down.
     expect(hours(reading, "lifetime")).toEqual({ ended: [24, 36.5], censored: [11] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 1, 2], censored: [0] });
-    expect(reading.notes.join(" ")).toMatch(/before the first failure of each part is left out/);
-    expect(reading.summary).toContain("4 outages of 2 parts");
+    expect(reading.notes.join(" ")).toMatch(/time to each component's first failure is excluded/);
+    expect(reading.summary).toContain("4 outages on 2 components");
   });
 
   test("put into operation at a known time: the first operating times count, and parts that never failed", () => {
@@ -53,7 +53,7 @@ describe("a log of two parts", () => {
     const reading = read(LOG, { until: "2026-01-02T12:30Z" });
     expect(hours(reading, "lifetime")).toEqual({ ended: [24], censored: [25] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 2], censored: [0.5] });
-    expect(reading.notes.join(" ")).toMatch(/Left out: 1 outage before or after/);
+    expect(reading.notes.join(" ")).toMatch(/Ignored 1 outage outside the observation period/);
   });
 });
 
@@ -67,7 +67,7 @@ test("rows in any order, overlapping ones as one outage", () => {
   expect(hours(reading, "repair").ended).toEqual([1, 1, 3]);
   // The third begins where the second ends: a lifetime of 0.
   expect(hours(reading, "lifetime").ended).toEqual([0, 7]);
-  expect(reading.notes.join(" ")).toMatch(/1 outage began before .* counts as part of it/);
+  expect(reading.notes.join(" ")).toMatch(/1 outage overlapped .* was merged with it/);
 });
 
 test("an outage within another one does not end it", () => {
@@ -75,7 +75,7 @@ test("an outage within another one does not end it", () => {
     "2026-01-01T10:00Z,2026-01-01T20:00Z\n2026-01-01T11:00Z,2026-01-01T12:00Z\n2026-01-01T19:00Z,2026-01-01T21:00Z";
   const reading = read(`start,end\n${rows}\n`);
   expect(hours(reading, "repair").ended).toEqual([11]);
-  expect(reading.notes.join(" ")).toMatch(/2 outages began before .* count as part of it/);
+  expect(reading.notes.join(" ")).toMatch(/2 outages overlapped .* were merged with it/);
 });
 
 test("times with zones, without, and as epoch", () => {
@@ -83,7 +83,7 @@ test("times with zones, without, and as epoch", () => {
   expect(hours(zones, "repair").ended[0]).toBeCloseTo(0.5 + 0.5 / HOUR, 9);
   expect(zones.notes.join(" ")).not.toMatch(/UTC/);
   expect(read("start,end\n2026-01-01,2026-01-02\n").notes.join(" ")).toMatch(
-    /without a zone are taken as UTC/,
+    /without a time zone are read as UTC/,
   );
   expect(hours(read("start,end\n1700000000,1700003600\n"), "repair").ended).toEqual([1]);
   expect(hours(read("start,end\n1700000000000,1700003600000\n"), "repair").ended).toEqual([1]);
@@ -92,9 +92,9 @@ test("times with zones, without, and as epoch", () => {
 test("what is before --from is left out; too small a population", () => {
   const late = read(LOG, { from: "2026-01-01T10:30Z" });
   expect(hours(late, "lifetime").ended).toEqual([0.5, 25.5, 36.5]);
-  expect(late.notes.join(" ")).toMatch(/Left out: 1 outage before/);
-  expect(() => read(LOG, { from: "2026-01-01", population: 1 })).toThrow(/less than the 2 parts/);
-  expect(() => read(LOG, { population: 3 })).toThrow(/needs --from/);
+  expect(late.notes.join(" ")).toMatch(/Ignored 1 outage outside/);
+  expect(() => read(LOG, { from: "2026-01-01", population: 1 })).toThrow(/less than the 2 components/);
+  expect(() => read(LOG, { population: 3 })).toThrow(/requires --from/);
 });
 
 describe("hosts that are spelled in several ways", () => {
@@ -107,15 +107,15 @@ esx07.corp.example.com,2026-01-04 02:00,2026-01-04 03:00
 
   test("are one", () => {
     expect(hours(read(log), "lifetime").ended).toEqual([24, 48]);
-    expect(read(log).notes).toContain("4 names are spellings of 2 parts.");
+    expect(read(log).notes).toContain("The 4 names in the log refer to 2 components.");
   });
 
   test("with a scenario only its hosts count, and those of their cluster that never failed", () => {
     const hosts = ["a/esx-07", "a/esx-08", "b/kvm-01"].map((name) => ({ name, cluster: name.charCodeAt(0) }));
     const reading = read(log, { hosts, from: "2025-12-31", until: "2026-01-05" });
     expect(hours(reading, "lifetime")).toEqual({ ended: [24, 24, 48], censored: [21, 120] });
-    expect(reading.notes.join(" ")).toMatch(/no host of the scenario: "printer"/);
-    expect(() => read(log, { hosts: hosts.slice(1) })).toThrow(/no name in the log is a host/);
+    expect(reading.notes.join(" ")).toMatch(/no host in the scenario: "printer"/);
+    expect(() => read(log, { hosts: hosts.slice(1) })).toThrow(/none of the names in the log matches a host/);
   });
 });
 

@@ -25,31 +25,38 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
   [
     "a voter moved to another's rack",
     siteSheets(siteVms([1, 2, 5])),
-    ["a01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 moved from esx03 to esx02."],
-    ["one rack can now take down etcd"],
+    ["a01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 VM moved from esx03 to esx02."],
+    ["one rack is now a single point of failure for etcd"],
   ],
   [
     "to another's host",
     siteSheets(siteVms([1, 1, 5])),
-    ["prod/esx01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 moved from esx03 to esx01."],
-    ["one host can now take down etcd"],
+    ["prod/esx01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 VM moved from esx03 to esx01."],
+    ["one host is now a single point of failure for etcd"],
   ],
   [
     "within its rack",
     siteSheets(siteVms([2, 3, 5])),
-    ["prod/control-plane: 1 moved from esx01 to esx02."],
+    ["prod/control-plane: 1 VM moved from esx01 to esx02."],
     [],
   ],
   [
     "a host and a VM",
     siteSheets([...siteVms(), { name: "new", host: 9, cpu: 1, gib: 1 }], 9),
-    ["1 host more: test/esx09.", "test: 15 VMs, was 14.", "test: demand 10%, was 7%."],
+    [
+      "1 host added: test/esx09.",
+      "test: the number of VMs changed from 14 to 15.",
+      "test: demand changed from 7% to 10%.",
+    ],
     [],
   ],
   [
     "rules are gone",
     siteSheets(siteVms().map(({ rule: _, ...vm }) => vm)),
-    ["prod/control-plane: no spread, was host.", "1 rule gone: prod/sql-nodes."],
+    [
+      "prod/control-plane: spread changed from host to the default.",
+      "1 anti-affinity rule removed: prod/sql-nodes.",
+    ],
     [],
   ],
   [
@@ -60,7 +67,10 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
         row.map((cell, i) => (i === 3 && cell === "True" ? "False" : cell)),
       ),
     },
-    ["prod: recovery people, was {ha: {isolation: power-off}}.", "prod: spare 0, was 1."],
+    [
+      "prod: recovery changed from {ha: {isolation: power-off}} to people.",
+      "prod: spare changed from 1 to 0.",
+    ],
     [],
   ],
 ])("%s", async (_, sheets, changes, fragile) => {

@@ -76,10 +76,10 @@ describe("of a workbook only the values are read", () => {
 test("a bomb is refused, whether it tells its size or not", async () => {
   const parts = partsOf({ vInfo: HEADER + vm() + " ".repeat(20e6) });
   expect(await refusal({ "a.xlsx": zip(parts) })).toBe(
-    "a.xlsx: this workbook is not read: it unpacks to 20 MB, too much for an inventory of its size",
+    "a.xlsx: cannot read the workbook: it expands to 20 MB, and the limit is 300 MB or 100 times the compressed size; export it as CSV files",
   );
   expect(await refusal({ "a.xlsx": zip(parts, { [SHEET]: 5000 }) })).toMatch(
-    /^a.xlsx: this workbook is not read: it is damaged/,
+    /^a.xlsx: cannot read the workbook: the file is corrupt/,
   );
 });
 
@@ -87,25 +87,29 @@ test.each<[string, string | Buffer | object, RegExp]>([
   [
     "half of a workbook",
     workbook({ vInfo: HEADER + vm() }).subarray(0, 900),
-    /^a: this workbook is not read: it is damaged/,
+    /^a: cannot read the workbook: the file is corrupt/,
   ],
   [
     "one whose XML ends early",
     zip({ ...partsOf({ vInfo: "" }), [SHEET]: "<worksheet><sheetData><row><c" }),
-    /it is damaged/,
+    /the file is corrupt/,
   ],
-  ["another archive", zip({ "a.txt": "a" }), /it is an archive, but no .xlsx/],
+  ["another archive", zip({ "a.txt": "a" }), /is a ZIP archive but not an .xlsx workbook/],
   [
     "a workbook of something else",
     workbook({ Budget: [["item", "EUR"]] }),
-    /^a: this is no export of RVTools, nor a table with a column host/,
+    /^a: the file is neither an RVTools export nor a location table/,
   ],
-  ["an .xls", Buffer.from("d0cf11e0a1b11ae1", "hex"), /^a: this is an old .xls file, or one with a password/],
-  ["a picture", Buffer.from("89504e470d0a1a0a00ff22", "hex"), /^a: this is no export of RVTools/],
+  [
+    "an .xls",
+    Buffer.from("d0cf11e0a1b11ae1", "hex"),
+    /^a: this is a legacy .xls file or a password-protected workbook/,
+  ],
+  ["a picture", Buffer.from("89504e470d0a1a0a00ff22", "hex"), /^a: the file is neither an RVTools export/],
   ["nothing", " \n", /^a: the file is empty$/],
-  ["YAML of kubectl", "apiVersion: v1\nitems: []", /^a: this is YAML; ask kubectl for -o json$/],
-  ["JSON that is cut off", '{"items": [\n{"kind": "Node"', /^a:2:16 this is not JSON, or it is cut off/],
-  ["pods", list([{ kind: "Pod" }]), /^a: this JSON lists no hosts, VMs, nodes or racks/],
+  ["YAML of kubectl", "apiVersion: v1\nitems: []", /^a: YAML is not supported; run kubectl with -o json$/],
+  ["JSON that is cut off", '{"items": [\n{"kind": "Node"', /^a:2:16 the JSON is invalid or truncated/],
+  ["pods", list([{ kind: "Pod" }]), /^a: the JSON lists no hosts, VMs, nodes or racks/],
   [
     "a node of a wrong size",
     list([node("n", {}, undefined, ["many", "1Gi"])]),
@@ -116,8 +120,8 @@ test.each<[string, string | Buffer | object, RegExp]>([
     list([{ kind: "Node", metadata: {} }]),
     /^a:7:19 items.0.metadata.name: expected string, but it is missing$/,
   ],
-  ["places alone", "host,rack\nesx1,a", /^a: places alone are no estate/],
-  ["an empty list", [], /^a: no host is listed/],
+  ["places alone", "host,rack\nesx1,a", /^a: the files contain only host locations/],
+  ["an empty list", [], /^a: the files list no hosts/],
 ])("%s", async (_, content, message) => {
   expect(await refusal({ a: content })).toMatch(message);
 });

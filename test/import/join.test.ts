@@ -52,10 +52,12 @@ describe("nodes", () => {
       node("k8s-w1"),
     ]);
     const { at, checks, comments } = await imported({ ...BOOK, "n.json": nodes });
-    expect(comments).toMatch(/a node is the VM of its name where no VM has its providerID: 2 nodes/);
+    expect(comments).toMatch(
+      /No VM matches the providerID of 2 Kubernetes nodes \(.*\), so VMs were matched by name/,
+    );
     expect(checks).toEqual([
-      expect.stringMatching(/1 node .* does not run \(old1\)/),
-      expect.stringMatching(/taken for bare metal \(gpu-1\)/),
+      expect.stringMatching(/^Excluded 1 Kubernetes node \(old1\) whose VM is not running/),
+      expect.stringMatching(/\(gpu-1\), so bare metal is assumed/),
     ]);
     expect(at("services.kubernetes-workers.needs")).toBe("80% of prod/worker-8x32 + metal/worker-8x31");
   });
@@ -110,7 +112,7 @@ describe("nodes", () => {
     });
     expect(counted(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
     expect(sharedFates(model)[0]).toMatch(/^z1 holds 3 of 3 voters of etcd/);
-    expect(checks).toEqual([expect.stringMatching(/if they are VMs, name their hypervisor's export too$/)]);
+    expect(checks).toEqual([expect.stringMatching(/If they are VMs, add the hypervisor's export\.$/)]);
   });
 });
 
@@ -140,12 +142,12 @@ describe("places", () => {
     );
     expect(around(model, "esx02")).toEqual(["1 of feed-a + feed-b", "1 of sw1 + sw2", "north", "rack-1"]);
     expect(around(model, "esx03")).toEqual(["feed-c", "rack-2", "south", "sw3"]);
-    expect(checks).toEqual([expect.stringMatching(/^the list of places does not have 5 hosts of 8/)]);
+    expect(checks).toEqual([expect.stringMatching(/^The location data omits 5 hosts \(.*\) out of 8\./)]);
   });
 
   test("a host in two racks is refused at its cell", async () => {
     expect(await refusal(withPlaces([...sitePlaces(), ["ESX02", "hall", "b7"]]))).toBe(
-      'places.csv:10:12 rack: "b7" is not the rack that a row above gives this host; it can be in one',
+      'places.csv:10:12 rack: "b7" conflicts with an earlier row for this host; a host can be in only one rack',
     );
   });
 
@@ -235,24 +237,26 @@ describe("places", () => {
       });
       expect(around(model, "esx01")).toEqual(["1 of panel-1 + panel-2", "main", "r1", "row-1", "tor-1"]);
       expect(around(model, "esx03")).toEqual(["cage", "main", "panel-1", "r2", "tor-2"]);
-      expect(checks[0]).toBe("NetBox has more pages than were named (f.json); add them");
-      expect(await refusal({ ...BOOK, "f.json": feeds })).toMatch(/add NetBox's \/api\/dcim\/devices\/$/);
+      expect(checks[0]).toBe("The NetBox export (f.json) is incomplete. Add the remaining pages.");
+      expect(await refusal({ ...BOOK, "f.json": feeds })).toMatch(
+        /add the response of \/api\/dcim\/devices\/$/,
+      );
     });
   });
 });
 
 test.each<[string, Files, string[]]>([
-  ["no places", {}, ["racks", "switches", "feeds", "arrays"]],
-  ["racks", { "p.csv": csv(sitePlaces()) }, ["switches", "feeds", "arrays"]],
+  ["no places", {}, ["racks", "switches", "power feeds", "storage arrays"]],
+  ["racks", { "p.csv": csv(sitePlaces()) }, ["switches", "power feeds", "storage arrays"]],
   [
     "rooms",
     { "p.csv": csv(sitePlaces().map((row) => row.slice(0, 2))) },
-    ["racks", "switches", "feeds", "arrays"],
+    ["racks", "switches", "power feeds", "storage arrays"],
   ],
   [
     "racks and feeds",
     { "p.csv": csv(sitePlaces().map((row, i) => [...row, i === 0 ? "feeds" : "A+B"])) },
-    ["switches", "arrays"],
+    ["switches", "storage arrays"],
   ],
 ])("with %s, the lines to fill in work once their # is gone", async (_, files, kinds) => {
   const estate = await imported({ ...SITE, ...files });

@@ -82,7 +82,7 @@ test("an estate over a limit is refused with its size and the limit", async () =
     "RVTools_tabvHost.csv": `Host,# Cores,# Memory\n${hosts.join("\n")}\n`,
   };
   expect(await refusal(files)).toBe(
-    "these files list 1,001 clusters, and a scenario may have at most 1,000; import a part of the estate at a time",
+    "the files list 1,001 clusters, but a scenario may have at most 1,000; split the inventory and import each part separately",
   );
 });
 

@@ -89,11 +89,11 @@ describe("OpenStack", () => {
       "4.json": [],
     });
     expect(checks).toEqual([
-      "nothing is listed in 1 file (4.json)",
+      "Found no entries in 1 file (4.json).",
       expect.stringMatching(/24 VMs.*flavor list/),
       expect.stringMatching(/4 hosts.*version 2\.87/),
     ]);
-    expect(await refusal({ "3.json": flavors })).toMatch(/add openstack hypervisor list/);
+    expect(await refusal({ "3.json": flavors })).toMatch(/add the output of "openstack hypervisor list/);
   });
 
   test("a cloud that is full to the brim has room for all, by limits that are eased", async () => {
@@ -109,7 +109,7 @@ describe("OpenStack", () => {
     const { at, checks } = await imported({ "1.json": hypervisors, "2.json": full, "3.json": all });
     expect(at("clusters.cloud.overcommit.memory")).toBe(1.2);
     expect(checks).toEqual([
-      "not all that runs would be let in again in 1 cluster (cloud); its limits are eased",
+      "Relaxed the overcommit or admission control limits of 1 cluster (cloud) so that all running VMs can be placed.",
     ]);
   });
 
@@ -211,7 +211,7 @@ describe("KubeVirt", () => {
       vcpus: 2,
       gib: 8,
     });
-    expect(await refusal({ "v.json": typed })).toMatch(/^v.json: no VM in it is on a host/);
+    expect(await refusal({ "v.json": typed })).toMatch(/^v.json: no VM in this file is assigned to a host/);
   });
 
   test("Harvester, whose wish for all VMs is no rule, with a guest cluster", async () => {
@@ -293,7 +293,7 @@ describe("Proxmox", () => {
       "a.json": [...RESOURCES, { type: "node", node: "pve4", status: "offline" }],
     });
     expect(counted(model)).toMatchObject({ hosts: 4, cores: 192 });
-    expect(checks).toEqual([expect.stringMatching(/size of 1 host .*\(pve4\)/)]);
+    expect(checks).toEqual([expect.stringMatching(/size of 1 host \(pve4\)/)]);
   });
 });
 
@@ -327,6 +327,6 @@ test("Nutanix: hosts and pages of VMs", async () => {
   expect(counted(model)).toMatchObject({ hosts: 3, cores: 3 * (32 - 8), vms: 4, vcpus: 16, gib: 32 });
   expect([model.hosts[0].name, leftOut, checks]).toEqual(["edge/ahv1", "1 powered off", []]);
   expect((await imported(files)).checks).toEqual([
-    "Nutanix has 5 entries and the files 3 (1.json); add the other pages",
+    "The Nutanix export (1.json) has only 3 of 5 entries. Add the remaining pages.",
   ]);
 });

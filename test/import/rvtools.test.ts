@@ -161,7 +161,7 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     );
     const { checks, model } = await imported(book({ ...SHEETS, vHost }));
     expect(checks).toEqual([
-      expect.stringMatching(/^the hosts of 72 VMs are not in vHost, .*joined by their cluster$/),
+      expect.stringMatching(/^The hosts of 72 VMs .* are missing from the vHost sheet, .*by cluster\.$/),
     ]);
     expect(model.clusters.map(({ hosts, instances }) => [hosts.length, instances.length])).toEqual([
       [6, 58],
@@ -174,11 +174,13 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       book({ vInfo: SHEETS.vInfo, vHost: without(SHEETS.vHost, "# Memory", "Cluster") }),
     );
     expect(few.checks).toEqual([
-      expect.stringMatching(/^the memory of 8 hosts is not in the files, .*"# Memory" of vHost$/),
+      expect.stringMatching(
+        /^The exports do not give the memory of 8 hosts .*"# Memory" to the vHost sheet\.$/,
+      ),
     ]);
     expect(few.model.clusters.map(({ hosts }) => hosts.length)).toEqual([6, 2]);
     const none = await imported({ "vms.csv": csv(SHEETS.vInfo) });
-    expect(none.checks).toEqual([expect.stringMatching(/^the size of 8 hosts is not in the files/)]);
+    expect(none.checks).toEqual([expect.stringMatching(/^The exports do not give the size of 8 hosts/)]);
     expect(counted(none.model)).toMatchObject({ hosts: 8, vms: 72 });
   });
 
@@ -189,7 +191,7 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       { name: "orphan", host: 1, cpu: 0, gib: 0 },
     ]);
     const { checks, leftOut, model } = await imported(book({ ...SHEETS, vInfo: [...vInfo, vInfo[20]] }));
-    expect(checks).toEqual(["left out 1 row of vInfo that repeat another (app3)"]);
+    expect(checks).toEqual(["Ignored 1 duplicate row (app3) in the vInfo sheet."]);
     expect(leftOut).toContain("1 vCLS agent, 1 without a size");
     expect(model.instances).toHaveLength(72);
   });
@@ -207,8 +209,8 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       "vm-1x1-local-no-ha": { storage: "local", recovery: "people" },
       "vm-1x2": { count: 2 },
     });
-    expect(comments).toMatch(/1 VM larger than any host, cut to its size \(giant\)/);
-    expect(comments).toMatch(/1 rule to keep VMs together.*\(pair\)/);
+    expect(comments).toMatch(/Reduced the size of 1 VM \(giant\) to fit on a host/);
+    expect(comments).toMatch(/1 VM-VM affinity rule \(pair\)/);
   });
 
   test("a vInfo without power states and the names of rules", async () => {
@@ -216,8 +218,8 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       book({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Powerstate", "Cluster rule name(s)") }),
     );
     expect(checks).toEqual([
-      expect.stringMatching(/no Powerstate of 77 VMs/),
-      expect.stringMatching(/^left out the rules of 5 VMs/),
+      expect.stringMatching(/no Powerstate for 77 VMs/),
+      expect.stringMatching(/^Ignored the cluster rules of 5 VMs/),
     ]);
   });
 
@@ -231,7 +233,7 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     };
     const { model, comments } = await imported(withVms(twice));
     expect(counted(model).apart).toEqual(["4 should", "2 should"]);
-    expect(comments).toMatch(/only in part kept.*1 rule \(SQL nodes\)/);
+    expect(comments).toMatch(/Applied 1 rule \(SQL nodes\) only partially/);
   });
 
   test("hosts outside any cluster, and one cluster's name in two vCenters", async () => {
@@ -274,27 +276,27 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
 test.each<[Parameters<typeof refusal>[0], string]>([
   [
     book({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Memory") }),
-    'rv.xlsx: the sheet vInfo has no column "Memory"; export it with all its columns',
+    'rv.xlsx: the sheet vInfo has no column "Memory"; export it with all columns',
   ],
   [
     { "RVTools_tabvInfo.csv": csv(without(SHEETS.vInfo, "CPUs")) },
-    'RVTools_tabvInfo.csv: there is no column "CPUs"; export it with all its columns',
+    'RVTools_tabvInfo.csv: the file has no column "CPUs"; export it with all columns',
   ],
   [
     book({ vHost: SHEETS.vHost }),
-    "rv.xlsx: this export of RVTools has no vInfo with the columns VM, CPUs and Memory; export all sheets",
+    "rv.xlsx: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets",
   ],
   [
     book({ ...SHEETS, vInfo: changed(SHEETS.vInfo, "CPUs", (cpu, row) => (row === 4 ? "eight" : cpu)) }),
-    'rv.xlsx:vInfo!E5 CPUs: "eight" is no number such as 4 or 8192',
+    'rv.xlsx:vInfo!E5 CPUs: "eight" is not a valid number; use a value such as 4 or 8192',
   ],
   [
     { "a.csv": "Title\nVM,CPUs,Memory,Host\nweb,2,8 GB,esx1" },
-    'a.csv:3:7 Memory: "8 GB" is no number such as 4 or 8192',
+    'a.csv:3:7 Memory: "8 GB" is not a valid number; use a value such as 4 or 8192',
   ],
   [
     { ...book(SHEETS), "new.xlsx": workbook(siteSheets(siteVms([1, 2, 3]))) },
-    `new.xlsx and rv.xlsx both have the host ${hostName(1)}; name only the newer export`,
+    `new.xlsx and rv.xlsx both list the host ${hostName(1)}; import only the newer export`,
   ],
 ])("what cannot be read is one sentence: %#", async (files, message) => {
   expect(await refusal(files)).toBe(message);
@@ -376,11 +378,11 @@ describe("govc", () => {
   test("one that names no VM goes by the name of its file", async () => {
     const bare = answer(config({}, { rule: null, group: null, dasVmConfig: null }));
     expect(await refusal({ ...book(SHEETS), "rules.json": bare })).toMatch(
-      /^rules.json: it does not say which cluster/,
+      /^rules.json: cannot determine which cluster/,
     );
     expect((await imported({ ...book(SHEETS), "Test.json": bare })).at("clusters.test.rebalancing")).toEqual({
       drs: { threshold: 2 },
     });
-    expect(await refusal({ "Test.json": bare })).toMatch(/name the export of RVTools too$/);
+    expect(await refusal({ "Test.json": bare })).toMatch(/add the RVTools export$/);
   });
 });

@@ -108,7 +108,7 @@ Down,OPS-2,In Progress,13/Mar/26 12:00 AM,14/Mar/26 9:00 AM,,,,Compute,b,
       ["a", 10, 40],
       ["b", 12 * 1440, Infinity],
     ]);
-    expect(read(text).notes).toContain("1 outage has no end: taken as still running.");
+    expect(read(text).notes).toContain("1 outage has no end time and is treated as ongoing.");
   });
 });
 
@@ -116,7 +116,7 @@ describe("tickets", () => {
   test("what is skipped is counted", () => {
     const rows = ["a,1h,2h,Done", ",1h,2h,Done", "-,1h,,New", "a,3h,,Cancelled", "a,4h,,Closed"];
     expect(read(`host,start,end,status\n${rows.join("\n")}`).notes).toEqual([
-      "Skipped: 2 rows without a host or other part, 1 row of cancelled tickets, 1 row closed without saying when.",
+      "Skipped 2 rows with no host or other component; 1 row with a canceled, rejected or duplicate status; 1 row with a closed status but no end time.",
     ]);
   });
 
@@ -136,7 +136,7 @@ describe("tickets", () => {
     expect(outages(text, { dates: "us" })).toEqual([["a", 0, 1440]]);
     expect(outages(text, { dates: "european" })[0][1]).toBe(-57 * 1440);
     expect(outages(`${text}a,03/12/2026,03/13/2026`)[0]).toEqual(["a", 0, 1440]);
-    expect(() => read(text)).toThrow(/^2:3 "03\/01\/2026" may have the month or the day first.*--dates us/);
+    expect(() => read(text)).toThrow(/^2:3 "03\/01\/2026" is ambiguous.*--dates us/);
   });
 
   test("how fine its clock is", () => {
@@ -145,20 +145,28 @@ describe("tickets", () => {
   });
 
   test.each([
-    ["end before start", "a,2026-01-02,2026-01-01", /^2:14 the end is before the start/],
-    ["no such day", "a,2026-02-30,2026-03-01", /^2:3 "2026-02-30" is not a time/],
-    ["no start", "a,,2026-01-01", /^2:3 the start is missing/],
-    ["both orders", "a,03/25/2026,26/03/2026", /^2:14 "26\/03\/2026" is no date with the month first/],
-    ["dates and times passed", "a,1h,2026-01-01", /^2:6 .* is not like the first time/],
-    ["nothing but skipped rows", ",1h,2h", /no outage in it. Skipped: 1 row/],
-    ["a value for the terminal", `a,\u001b[2J${"x".repeat(9000)},`, /^2:3 "\\u001b\[2Jx{30}…" is not a time/],
+    ["end before start", "a,2026-01-02,2026-01-01", /^2:14 the end time is before the start time/],
+    ["no such day", "a,2026-02-30,2026-03-01", /^2:3 "2026-02-30" is not a valid time/],
+    ["no start", "a,,2026-01-01", /^2:3 the start time is missing/],
+    [
+      "both orders",
+      "a,03/25/2026,26/03/2026",
+      /^2:14 "26\/03\/2026" is not a valid date in the month-first order/,
+    ],
+    ["dates and times passed", "a,1h,2026-01-01", /^2:6 .* differs in kind from the first time/],
+    ["nothing but skipped rows", ",1h,2h", /contains no outages. Skipped 1 row/],
+    [
+      "a value for the terminal",
+      `a,\u001b[2J${"x".repeat(9000)},`,
+      /^2:3 "\\u001b\[2Jx{30}…" is not a valid time/,
+    ],
   ])("wrong: %s", (_, rows, message) => {
     expect(() => read(`part,start,end\n${rows}\n`)).toThrow(message);
   });
 
   test("wrong JSON has its place", () => {
-    expect(() => read('[\n{"start": "soon", "end": ""}]')).toThrow(/^2:11 "soon" is not a time/);
-    expect(() => read('{"incidents": [\n{"a": "b')).toThrow(/^2:9 the JSON breaks off/);
+    expect(() => read('[\n{"start": "soon", "end": ""}]')).toThrow(/^2:11 "soon" is not a valid time/);
+    expect(() => read('{"incidents": [\n{"a": "b')).toThrow(/^2:9 the JSON ends unexpectedly/);
   });
 });
 
@@ -216,7 +224,7 @@ test("tickets of one outage are one, and one that was forgotten ends as usual", 
     [50, 52],
     [90, Infinity],
   ]);
-  expect(notes.join()).toMatch(/^3 outages began before .*,1 ticket was never closed/);
+  expect(notes.join()).toMatch(/^3 outages overlapped .*,1 ticket was still open/);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import type { Method } from "../../experiment/run/method.ts";
 import { runScenario } from "../../experiment/run/scenario.ts";
 import { rough, TIME } from "../../format/rough.ts";
 import { changesBetween, newlyFragile, type State } from "../../import/changes.ts";
-import type { Since } from "../../report/terminal/import.ts";
+import type { ImportComparison } from "../../report/views/import.ts";
 import { version } from "../../version.ts";
 import { onInterrupt } from "../running/interrupt.ts";
 import { withProgress } from "../running/progress.ts";
@@ -27,7 +27,7 @@ export async function compared(
   before: State,
   now: State,
   options: CompareArguments,
-): Promise<Since | undefined> {
+): Promise<ImportComparison | undefined> {
   const { seed, method, replications, workers = availableParallelism(), tolerate } = options;
   const changes = changesBetween(before, now);
   if (changes.length === 0) return { changes, differences: [], failures: [] };
@@ -53,6 +53,9 @@ export async function compared(
   if (outcome.interrupted) return undefined;
   const differences = outcome.differences.filter(({ metric }) => metric === "downtime_per_year");
   const worse = differences.filter(({ lower }) => lower > tolerate);
-  const losses = worse.map(({ service }) => `${service} loses over ${rough(tolerate, TIME)} a year`);
+  const losses = worse.map(
+    ({ service }) =>
+      `the expected downtime of ${service} rose by more than ${rough(tolerate, TIME)} per year`,
+  );
   return { changes, differences, failures: [...newlyFragile(before.model, now.model), ...losses] };
 }

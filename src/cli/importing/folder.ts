@@ -22,7 +22,9 @@ export class Folder {
   /** UsageError for files that are there and not those of an import. */
   constructor(out: string) {
     if (!/\.ya?ml$/.test(out) || basename(out).toLowerCase() === ESTATE_FILE)
-      throw new UsageError(`--out is your scenario, such as scenario.yaml; ${ESTATE_FILE} goes beside it`);
+      throw new UsageError(
+        `--out must be a .yaml or .yml file other than ${ESTATE_FILE}, such as scenario.yaml; ${ESTATE_FILE} is written to the same folder`,
+      );
     this.scenarioFile = out;
     this.estateFile = join(dirname(out), ESTATE_FILE);
     [this.scenario, this.estate] = [out, this.estateFile].map((file) =>
@@ -30,11 +32,11 @@ export class Folder {
     );
     if (this.estate !== undefined && !this.estate.includes(ESTATE_MARK))
       throw new UsageError(
-        `${this.estateFile} was not written by quorate import, and would be replaced; move it, or choose another folder with --out`,
+        `${this.estateFile} was not written by quorate import and would be overwritten; move it, or choose another folder with --out`,
       );
     if (this.scenario !== undefined && this.#includedBy(this.scenario) === undefined)
       throw new UsageError(
-        `${out} is there already, and is never replaced; add the line "${ALONE}" to it, or choose another file with --out`,
+        `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ALONE}" to it, or choose another file with --out`,
       );
   }
 

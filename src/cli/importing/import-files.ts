@@ -4,10 +4,10 @@ import type { State } from "../../import/changes.ts";
 import { importEstate } from "../../import/import.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { firstScenario } from "../../import/write/scenario.ts";
+import { renderBlocks } from "../../report/document/terminal.ts";
 import { shellWord } from "../../report/shell-word.ts";
-import { widthOf } from "../../report/terminal/appearance.ts";
-import { importText } from "../../report/terminal/import.ts";
-import { warningLine } from "../../report/terminal/warnings.ts";
+import { appearanceOf } from "../../report/terminal/appearance.ts";
+import { importView } from "../../report/views/import.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { sharedFates } from "../../warnings/shared-fates.ts";
 import { warningsOn } from "../../warnings/warnings.ts";
@@ -30,7 +30,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   const pair = pairToCompare(folder, now, alone);
   const since = pair && (await (await import("./compared.ts")).compared(...pair.states, options));
   if (pair !== undefined && since === undefined) {
-    process.stderr.write("Interrupted; nothing is written.\n");
+    process.stderr.write("Interrupted. No files were written.\n");
     return;
   }
   folder.write(estate.text, firstScenario(estate));
@@ -38,23 +38,32 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   const { resolved, model } = now instanceof ScenarioError ? alone : now;
   const remarks = [
     ...(folder.scenario === undefined ? [firstRemark(options.out, estate)] : []),
-    ...(since === undefined ? sharedFates(model).slice(0, 1) : []).map((fate) => `Shared fate: ${fate}`),
+    ...(since === undefined ? sharedFates(model).slice(0, 1) : []).map(
+      (fate) => `Single point of failure: ${fate}`,
+    ),
     ...(folder.estate !== undefined && pair === undefined
-      ? [`The earlier ${ESTATE_FILE} is no scenario, so nothing is compared.`]
+      ? [`The previous ${ESTATE_FILE} is not a valid scenario, so the comparison was skipped.`]
       : []),
-    ...(pair?.isAlone ? [`${options.out} does not fit both estates, so they were compared without it.`] : []),
+    ...(pair?.isAlone
+      ? [
+          `${options.out} is not valid with both the old and the new inventory, so they were compared without it.`,
+        ]
+      : []),
   ];
   // That there are no domains is said with what is missing.
   const warnings = warningsOn(resolved, model)
     .filter(({ path }) => path !== "clusters")
-    .map(warningLine);
+    .map(({ file, line, column, path, message }) => `${file}:${line}:${column} ${path}: ${message}`);
   const next = `quorate ${now instanceof ScenarioError ? "validate" : "run"} ${shellWord(options.out)}`;
-  process.stdout.write(
-    importText(
-      { estate, estateFile: folder.estateFile, remarks, warnings, since, next },
-      widthOf(process.stdout),
-    ),
-  );
+  const view = importView({
+    estate,
+    estateFile: folder.estateFile,
+    remarks,
+    warnings,
+    comparison: since,
+    next,
+  });
+  process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
   if (now instanceof ScenarioError) throw now;
   if (since !== undefined && since.failures.length > 0) process.exitCode = OBJECTIVE_MISSED;
 }
@@ -75,6 +84,8 @@ function pairToCompare(
 
 function firstRemark(out: string, { missing: { kinds } }: Estate): string {
   const missing =
-    kinds.length === 0 ? "" : ` It has lines to fill in for what the files lack: ${joined(kinds)}.`;
-  return `${out} includes it, and is yours.${missing}`;
+    kinds.length === 0
+      ? ""
+      : ` Complete its commented lines to add the ${joined(kinds)} that the exports do not describe.`;
+  return `Created ${out}, which includes ${ESTATE_FILE}.${missing}`;
 }

@@ -14,12 +14,16 @@ export interface LogArguments extends Pick<LogOptions, "start" | "end" | "part" 
 export function addLogOptions(command: Command, from: string): Command {
   return command
     .option("--from <time>", from, parseMoment)
-    .option("--until <time>", "end of observation (default: last time in the log)", parseMoment)
-    .option("--start <column>", "when each outage began")
-    .option("--end <column>", "when each ended; empty: not yet")
-    .option("--part <column>", "what was down; of Prometheus a label")
-    .option("--zone <zone>", "of times that say none (default: UTC)", parseZone)
-    .addOption(new Option("--dates <order>", "whether 03/01 is in March or January").choices(DATE_ORDERS));
+    .option("--until <time>", "end of the observation period (default: last time in the log)", parseMoment)
+    .option("--start <column>", "column with the start time of each outage")
+    .option("--end <column>", "column with the end time; an empty cell means ongoing")
+    .option("--part <column>", "column or Prometheus label that names the component")
+    .option("--zone <zone>", "time zone of times that have none (default: UTC)", parseZone)
+    .addOption(
+      new Option("--dates <order>", "read 03/01 as March 1 (us) or January 3 (european)").choices(
+        DATE_ORDERS,
+      ),
+    );
 }
 
 export function logOptionsOf({ start, end, part, zone, dates }: LogArguments): LogOptions {
@@ -38,12 +42,13 @@ function parseMoment(text: string): LogTime {
   const order = orderOf(text) ?? "us";
   // A year alone would be so many seconds.
   const time = order === "either" || /^\d{4}$/.test(text) ? undefined : parseTime(text, order);
-  if (time === undefined) throw new InvalidArgumentError("Write 2026-03-01, or 2026-03-01T12:00Z.");
+  if (time === undefined)
+    throw new InvalidArgumentError("Use a date or time such as 2026-03-01 or 2026-03-01T12:00Z.");
   return time;
 }
 
 function parseZone(text: string): Zone {
   const zone = zoneCalled(text);
-  if (zone === undefined) throw new InvalidArgumentError(`Zones: ${ZONE_EXAMPLES}.`);
+  if (zone === undefined) throw new InvalidArgumentError(`Use a time zone such as ${ZONE_EXAMPLES}.`);
   return zone;
 }

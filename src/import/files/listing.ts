@@ -39,7 +39,7 @@ function parsed(file: string, text: string): unknown {
     const { line, column } = positionIn(text, Number(offset));
     const where = offset === undefined ? `${file}:` : `${file}:${line}:${column}`;
     throw new UsageError(
-      `${where} this is not JSON, or it is cut off; the file is to hold one whole answer of a command`,
+      `${where} the JSON is invalid or truncated; save the complete output of one command per file`,
     );
   }
 }

@@ -56,9 +56,9 @@ export function fieldsOf<K extends string>(
   const at = new Map(keys.map((key) => [key, columnOf(table.header, columns[key])]));
   const missing = needed.filter((key) => at.get(key) === -1).map((key) => JSON.stringify(columns[key][0]));
   if (missing.length > 0) {
-    const what = table.sheet === undefined ? "there is" : `the sheet ${table.sheet} has`;
+    const what = table.sheet === undefined ? "the file has" : `the sheet ${table.sheet} has`;
     throw new UsageError(
-      `${table.file}: ${what} no column ${missing.join(" and no ")}; export it with all its columns`,
+      `${table.file}: ${what} no column ${missing.join(" or ")}; export it with all columns`,
     );
   }
   return table.rows().map((row) => new Fields(table, row, at));
@@ -88,7 +88,8 @@ export class Fields<K extends string> {
     const cell = this.#row.cell(this.#column(key));
     if (cell === undefined || /^(-|n\/a|null)$/i.test(String(cell))) return undefined;
     const number = typeof cell === "number" ? cell : numberIn(cell);
-    if (!(number >= 0 && number < 1e12)) throw this.wrong(key, "is no number such as 4 or 8192");
+    if (!(number >= 0 && number < 1e12))
+      throw this.wrong(key, "is not a valid number; use a value such as 4 or 8192");
     return number;
   }
 

@@ -37,8 +37,8 @@ export async function readWorkbook(
     }
     return tables;
   } catch (error) {
-    const why = error instanceof UsageError ? error.message : "it is damaged; save it again as .xlsx";
-    throw new UsageError(`${file}: this workbook is not read: ${why}`);
+    const why = error instanceof UsageError ? error.message : "the file is corrupt; save it again as .xlsx";
+    throw new UsageError(`${file}: cannot read the workbook: ${why}`);
   }
 }
 
@@ -50,7 +50,9 @@ async function partsOf(bytes: Buffer): Promise<Part> {
   const entries = new Map<string, Entry>();
   for await (const entry of zip.eachEntry()) entries.set(entry.fileName.toLowerCase(), entry);
   if (!entries.has("xl/workbook.xml"))
-    throw new UsageError("it is an archive, but no .xlsx; unpack it, or save it as .xlsx");
+    throw new UsageError(
+      "the file is a ZIP archive but not an .xlsx workbook; extract it, or save it as .xlsx",
+    );
   let left = BYTES_MAX;
   return async (path) => {
     const entry = entries.get(path.toLowerCase());
@@ -59,7 +61,7 @@ async function partsOf(bytes: Buffer): Promise<Part> {
     left -= size;
     if (left < 0 || size > Math.max(SMALL, PACKING_MAX * packed))
       throw new UsageError(
-        `it unpacks to ${Math.round((BYTES_MAX - left) / 1e6)} MB, too much for an inventory of its size`,
+        `it expands to ${Math.round((BYTES_MAX - left) / 1e6)} MB, and the limit is ${BYTES_MAX / 1e6} MB or ${PACKING_MAX} times the compressed size; export it as CSV files`,
       );
     return new TextDecoder().decode(await buffer(await zip.openReadStreamPromise(entry)));
   };

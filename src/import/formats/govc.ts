@@ -114,14 +114,14 @@ function clusterOf(
   if (found.length === 1 && (best > 0 || ids.size === 0)) return found[0];
   if (clusters.length === 0)
     throw new UsageError(
-      `${file}: govc tells the rules of a cluster, not its hosts and VMs; name the export of RVTools too`,
+      `${file}: govc output contains a cluster's rules but not its hosts and VMs; add the RVTools export`,
     );
   if (ids.size > 0 && best === 0)
     throw new UsageError(
-      `${file}: none of its VMs and hosts is in the export of RVTools, by the columns "VM ID" and "Object ID"`,
+      `${file}: none of the VMs and hosts in this file is in the RVTools export; check that the export is from the same vCenter and has the columns "VM ID" and "Object ID"`,
     );
   throw new UsageError(
-    `${file}: it does not say which cluster it is of; call the file as the cluster is called, with .json`,
+    `${file}: cannot determine which cluster this file describes; rename it to CLUSTER.json`,
   );
 }
 

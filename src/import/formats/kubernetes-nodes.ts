@@ -37,7 +37,7 @@ export const kubernetesNodes: Format = {
         const other = fileOf.get(metadata.uid ?? "");
         if (other !== undefined && other !== file)
           throw new UsageError(
-            `${other} and ${file} both have the node ${asShown(metadata.name)}; name only the newer one`,
+            `${other} and ${file} both list the node ${asShown(metadata.name)}; import only the newer file`,
           );
         if (metadata.uid) fileOf.set(metadata.uid, file);
       }

@@ -107,10 +107,13 @@ export const kubevirt: Format = {
     const nodes = own.length > 0 ? own : takeNodes(inventory, guests);
     if (nodes.length === 0 && guests.every(({ status }) => !status.nodeName))
       throw new UsageError(
-        `${listings[0].file}: no VM in it is on a host; add the hosts, kubectl get nodes -o json, or what runs: kubectl get vm,vmi -A -o json`,
+        `${listings[0].file}: no VM in this file is assigned to a host; add the hosts (kubectl get nodes -o json) or the running instances (kubectl get vm,vmi -A -o json)`,
       );
     const platform = platformOf([...nodes, ...guests.map(({ metadata }) => metadata)]);
-    const sizesIn = { hosts: "kubectl get nodes -o json", vms: "kubectl get vm,vmi -A -o json" };
+    const sizesIn = {
+      hosts: 'the output of "kubectl get nodes -o json"',
+      vms: 'the output of "kubectl get vm,vmi -A -o json"',
+    };
     const cluster = addCluster(inventory, { name: platform, platform, sizesIn });
     for (const { name, cores, memory, zone, role } of nodes)
       cluster.hosts.push({

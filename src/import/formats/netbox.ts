@@ -37,7 +37,7 @@ export const netbox: Format = {
     const devices = itemsOf(listings, isDevice, DEVICE);
     if (devices.length === 0)
       throw new UsageError(
-        `${listings[0].file}: it does not say which host is in which rack; add NetBox's /api/dcim/devices/`,
+        `${listings[0].file}: the NetBox files do not assign hosts to racks; add the response of /api/dcim/devices/`,
       );
     const locations = new Map(itemsOf(listings, isRack, RACK).map(({ id, location }) => [id, location]));
     const inRacks = <T extends { rack?: { id: number } | null }>(all: T[]) =>
@@ -67,14 +67,14 @@ export const netbox: Format = {
       notes.push({
         kind: "assumed",
         text: () =>
-          "a host needs one of the power panels that feed its rack, and one of the top-of-rack switches in it",
+          "Each host requires one of the power panels that feed its rack and one of the rack's top-of-rack switches.",
       });
     for (const is of [isDevice, isRack, isFeed]) {
       const pages = listings.filter(({ items }) => items.some(is));
       if (pages.length > 0 && pages.every(({ envelope }) => envelope.next))
         notes.push({
           kind: "check",
-          text: () => "NetBox has more pages than were named; add them",
+          text: (file) => `The NetBox export${file} is incomplete. Add the remaining pages.`,
           names: [basename(pages[0].file)],
         });
     }

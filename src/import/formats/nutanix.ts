@@ -42,7 +42,7 @@ export const nutanix: Format = {
   read({ listings }, inventory) {
     const clusters = new Map<string, Cluster>();
     const clusterOf = (id: string, name = `nutanix-${id.slice(-6)}`) => {
-      const sizesIn = { hosts: "/api/clustermgmt/v4.0/config/hosts" };
+      const sizesIn = { hosts: "the response of /api/clustermgmt/v4.0/config/hosts" };
       const cluster = clusters.get(id) ?? addCluster(inventory, { name, platform: "nutanix", sizesIn });
       clusters.set(id, cluster);
       return cluster;
@@ -93,7 +93,8 @@ function allPages<T extends { extId: string }>(
   if (page !== undefined && all > items.length)
     notes.push({
       kind: "check",
-      text: () => `Nutanix has ${all} entries and the files ${items.length}; add the other pages`,
+      text: (file) =>
+        `The Nutanix export${file} has only ${items.length} of ${all} entries. Add the remaining pages.`,
       names: [basename(page.file)],
     });
   return items;

@@ -86,8 +86,8 @@ export const openstack: Format = {
       name: "cloud",
       platform: "openstack",
       sizesIn: {
-        hosts: "openstack --os-compute-api-version 2.87 hypervisor list --long -f json",
-        vms: "openstack flavor list --all -f json",
+        hosts: 'the output of "openstack --os-compute-api-version 2.87 hypervisor list --long -f json"',
+        vms: 'the output of "openstack flavor list --all -f json"',
       },
     });
     addHosts(listings, cluster, inventory);
@@ -96,7 +96,7 @@ export const openstack: Format = {
     addServers(listings, cluster, inventory, (name) => listed(name) ?? hostCalled(cluster, name));
     if (cluster.hosts.length === 0)
       throw new UsageError(
-        `${listings[0].file}: no file names the hosts of this cloud; add openstack hypervisor list --long -f json`,
+        `${listings[0].file}: the OpenStack files list no hosts; add the output of "openstack hypervisor list --long -f json"`,
       );
     for (const { "Availability Zone": zone, Hosts: names } of AGGREGATES.in(listings))
       for (const host of names.flatMap((name) => listed(name) ?? []))
@@ -123,11 +123,16 @@ function addHosts(listings: readonly Listing[], cluster: Cluster, inventory: Inv
     (one["Hypervisor Type"] === "ironic" ? bare : cluster.hosts).push(host);
     if (one.State === "down") down.push(host);
   }
-  noteOn(inventory, "left out", [bare, "machine"], (machines) => `${machines} of Ironic`);
-  noteOn(inventory, "assumed", [down, "host"], (hosts) => `what is down today comes back: ${hosts}`);
+  noteOn(inventory, "left out", [bare, "Ironic bare-metal node"], (nodes) => `${nodes}.`);
+  noteOn(
+    inventory,
+    "assumed",
+    [down, "host"],
+    (hosts) => `Hosts that are currently down are modeled as running: ${hosts}.`,
+  );
   inventory.notes.push({
     kind: "assumed",
-    text: () => "the vCPUs of a hypervisor, which are threads, count as cores",
+    text: () => "Each hypervisor vCPU (a hardware thread) counts as one core.",
   });
 }
 

@@ -22,7 +22,7 @@ const SUPPLY_HEADINGS: Readonly<Record<Supply, RegExp>> = {
 const PLACES = [...LEVELS, "zone"] as const;
 
 export const places: Format = {
-  title: "places",
+  title: "a location table",
   knowsTable: ({ header }) =>
     columnOf(header, COLUMNS.host) >= 0 &&
     (PLACES.some((level) => columnOf(header, COLUMNS[level]) >= 0) ||
@@ -39,7 +39,7 @@ function addPlaces(table: Table, inventory: Inventory): void {
     inventory,
     "check",
     [rows.length === 0 ? [{ name: basename(table.file) }] : [], "file"],
-    (files) => `nothing is listed in ${files}`,
+    (files) => `Found no entries in ${files}.`,
   );
   const columnsOf = (supply: Supply) =>
     table.header.flatMap((one, column) => (SUPPLY_HEADINGS[supply].test(asHeading(one)) ? [column] : []));
@@ -59,7 +59,10 @@ function addPlaces(table: Table, inventory: Inventory): void {
       (level) => own[level] && before[level] && own[level].toLowerCase() !== before[level].toLowerCase(),
     );
     if (other !== undefined)
-      throw fields.wrong(other, `is not the ${other} that a row above gives this host; it can be in one`);
+      throw fields.wrong(
+        other,
+        `conflicts with an earlier row for this host; a host can be in only one ${other}`,
+      );
     known.set(host.toLowerCase(), { ...before, ...own });
     inventory.places.push({ host, place: { ...own, switch: namesIn(switches), feed: namesIn(feeds) } });
   }

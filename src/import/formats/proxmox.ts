@@ -49,20 +49,22 @@ export const proxmox: Format = {
     );
     inventory.notes.push({
       kind: "assumed",
-      text: () => "the CPUs of a node of Proxmox, which are threads, count as cores",
+      text: () => "Each CPU of a Proxmox node (a hardware thread) counts as one core.",
     });
     const rules = itemsOf(listings, isRule, RULE).filter(({ disable }) => !disable);
     if (rules.length === 0) return;
     if (clusters.length !== 1)
       throw new UsageError(
-        `${listings.find(({ items }) => items.some(isRule))?.file}: rules go with the /cluster/resources of one cluster, and there are ${clusters.length}`,
+        `${listings.find(({ items }) => items.some(isRule))?.file}: HA rules require the /cluster/resources output of exactly one cluster, but the files contain ${clusters.length}; import the rules together with their own cluster only`,
       );
     clusters[0].rules = rules.map((rule) => ruleOf(rule, clusters[0]));
   },
 };
 
 function clusterOf(listing: Listing, name: string, inventory: Inventory): Cluster {
-  const sizesIn = { hosts: "pvesh get /cluster/resources, without --type, while they are online" };
+  const sizesIn = {
+    hosts: 'the output of "pvesh get /cluster/resources", run without --type while all nodes are online',
+  };
   const cluster = addCluster(inventory, { name, platform: "proxmox", sizesIn });
   for (const { node, maxcpu, maxmem } of itemsOf([listing], isOfType("node"), NODE))
     Object.assign(hostCalled(cluster, node), { cores: maxcpu || undefined, memory: maxmem || undefined });
@@ -104,7 +106,8 @@ function storageOf(listing: Listing, { notes }: Inventory): string | undefined {
   if (shared.length === 0) return "local";
   notes.push({
     kind: "assumed",
-    text: () => "guests of Proxmox have their disks on its shared storage, and Ceph runs on its nodes",
+    text: () =>
+      "Proxmox guests keep their disks on shared storage. Ceph, if present, runs on the cluster's nodes.",
   });
   return shared.some(({ plugintype }) => plugintype === "rbd") ? "ceph" : "shared";
 }

@@ -36,7 +36,7 @@ export const rvtools: Format = {
           const other = fileOf.get(`${name}/${host.name}`) ?? file;
           if (other !== file)
             throw new UsageError(
-              `${other} and ${file} both have the host ${asShown(host.name)}; name only the newer export`,
+              `${other} and ${file} both list the host ${asShown(host.name)}; import only the newer export`,
             );
           fileOf.set(`${name}/${host.name}`, file);
         }
@@ -78,7 +78,7 @@ class Export {
   read(): void {
     if (!this.#tables.some((table) => sheetOf(table) === SHEETS.vInfo))
       throw new UsageError(
-        `${this.#tables[0].file}: this export of RVTools has no vInfo with the columns VM, CPUs and Memory; export all sheets`,
+        `${this.#tables[0].file}: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets`,
       );
     const all = this.#rows(SHEETS.vInfo, "name", "cpu", "memory").filter(
       (row) => row.text("name") !== undefined,
@@ -90,8 +90,8 @@ class Export {
     noteOn(
       this.#inventory,
       "check",
-      [twice, "row"],
-      (rows) => `left out ${rows} of vInfo that repeat another`,
+      [twice, "duplicate row"],
+      (rows) => `Ignored ${rows} in the vInfo sheet.`,
     );
     const rows = alike.map(([row]) => row);
     this.#addHosts(rows);
@@ -111,14 +111,14 @@ class Export {
       noteOn(this.#inventory, "check", [running.filter(lacks).map(nameOf), "VM"], text);
     note(
       (row) => !row.text("power"),
-      (vms) => `vInfo has no Powerstate of ${vms}, taken as running`,
+      (vms) => `The vInfo sheet has no Powerstate for ${vms}, so poweredOn is assumed.`,
     );
     note(
       (row) => row.text("ruleKinds") !== undefined && !row.text("ruleNames"),
-      (vms) => `left out the rules of ${vms}, whose names are not in vInfo`,
+      (vms) => `Ignored the cluster rules of ${vms} because the vInfo sheet has no rule names.`,
     );
     if (running.length === 0)
-      this.#inventory.notes.push({ kind: "check", text: () => "vInfo lists no VM that runs" });
+      this.#inventory.notes.push({ kind: "check", text: () => "The vInfo sheet lists no running VMs." });
   }
 
   #addSettings(): void {
@@ -132,12 +132,14 @@ class Export {
       this.#inventory,
       "assumed",
       [[...unsaid], "cluster"],
-      (some) => `unless govc tells otherwise, HA and DRS are on where vCluster is silent: ${some}`,
+      (some) =>
+        `The vCluster sheet has no HA setting for ${some}. HA and DRS are enabled unless govc output overrides this.`,
     );
     if ([...this.#clusters.keys()].some(({ rules }) => rules.length > 0))
       this.#inventory.notes.push({
         kind: "assumed",
-        text: () => "RVTools does not tell whether a rule must hold; unless govc does, it is a wish",
+        text: () =>
+          "RVTools does not record whether a rule is mandatory. Rules are soft unless govc output overrides this.",
       });
   }
 
@@ -187,7 +189,7 @@ class Export {
       "check",
       [strangers, "VM"],
       (vms) =>
-        `the hosts of ${vms} are not in vHost, as when only some sheets were made anonymous; VMs and hosts are joined by their cluster`,
+        `The hosts of ${vms} are missing from the vHost sheet, possibly because only some sheets were anonymized. VMs were matched to hosts by cluster.`,
     );
     for (const [cluster, own] of grouped(members, (one) => one.cluster))
       cluster.rules = grouped(own, ({ name }) => name).map(([name, all]) => ({
@@ -221,7 +223,7 @@ class Export {
   }
 
   #addCluster(told: (string | undefined)[]): Cluster {
-    const sizesIn = { hosts: 'the columns "# Cores" and "# Memory" of vHost' };
+    const sizesIn = { hosts: 'the columns "# Cores" and "# Memory" to the vHost sheet' };
     const cluster = addCluster(this.#inventory, { name: told[0] ?? "", platform: "vsphere", sizesIn });
     this.#clusters.set(cluster, told);
     return cluster;
@@ -323,7 +325,7 @@ function absenceOf(row: RowOf<"vInfo">): Absence | undefined {
   if (row.flag("placeholder")) return "placeholder";
   const power = row.text("power") ?? "on";
   if (!/^(powered ?)?(on|off)$|^suspended$/i.test(power))
-    throw row.wrong("power", "is none of poweredOn, poweredOff and suspended");
+    throw row.wrong("power", "is not a power state; use poweredOn, poweredOff or suspended");
   if (!/on$/i.test(power)) return "powered off";
   if (/^vCLS\b/.test(row.text("name") ?? "")) return "vCLS agent";
   return row.number("cpu") && row.number("memory") ? undefined : "without a size";

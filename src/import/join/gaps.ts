@@ -17,7 +17,7 @@ export function fillGaps(inventory: Inventory): void {
       inventory,
       "check",
       [cluster.vms, "VM"],
-      (vms) => `left out a cluster of ${vms}, as no file names a host of it`,
+      (vms) => `Excluded a cluster with ${vms} because the exports list none of its hosts.`,
     );
   }
   for (const [advice, alike] of grouped(clusters, ({ sizesIn }) => sizesIn?.vms)) {
@@ -28,7 +28,8 @@ export function fillGaps(inventory: Inventory): void {
       inventory,
       "check",
       [vms, "VM"],
-      (some) => `the size of ${some} is not in the files, so 2 vCPUs and 4 GiB are assumed${where(advice)}`,
+      (some) =>
+        `The exports do not give the size of ${some}, so 2 vCPUs and 4 GiB are assumed.${where(advice)}`,
     );
   }
   for (const [advice, alike] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
@@ -38,7 +39,8 @@ export function fillGaps(inventory: Inventory): void {
       inventory,
       "check",
       [hosts, "host"],
-      (some) => `the ${what} of ${some} is not in the files, so enough is assumed${where(advice)}`,
+      (some) =>
+        `The exports do not give the ${what} of ${some}, so sufficient capacity is assumed.${where(advice)}`,
     );
   }
   for (const cluster of clusters) {
@@ -51,12 +53,12 @@ export function fillGaps(inventory: Inventory): void {
     "assumed",
     [byHand, "cluster"],
     (some) =>
-      `people start what a lost host ran in ${some}; for Masakari or fencing set recovery, see quorate platforms`,
+      `In ${some}, recovery from a host failure is manual. If you use Masakari or fencing, set "recovery" (see quorate platforms).`,
   );
 }
 
 function where(advice: string | undefined): string {
-  return advice === undefined ? "" : `; add ${advice}`;
+  return advice === undefined ? "" : ` Add ${advice}.`;
 }
 
 /** As the largest of the others; without any, as the platform's usual host, doubled until all but one of them hold the VMs. */
@@ -96,6 +98,7 @@ function addControllers({ hosts }: Cluster, { notes }: Inventory): void {
   hosts.push(...controllers);
   notes.push({
     kind: "assumed",
-    text: () => "OpenStack has three controllers besides its hypervisors, as far apart as these are",
+    text: () =>
+      "OpenStack has three controllers in addition to its hypervisors, spread over the same locations.",
   });
 }

@@ -37,26 +37,27 @@ export function joinNodes(inventory: Inventory): void {
     noteOn(
       inventory,
       "assumed",
-      [named, "node"],
-      (nodes) => `a node is the VM of its name where no VM has its providerID: ${nodes}`,
+      [named, "Kubernetes node"],
+      (nodes) => `No VM matches the providerID of ${nodes}, so VMs were matched by name.`,
     );
     noteOn(
       inventory,
       "check",
-      [off, "node"],
-      (nodes) => `left out ${nodes} of Kubernetes whose VM does not run`,
+      [off, "Kubernetes node"],
+      (nodes) => `Excluded ${nodes} whose VM is not running.`,
     );
     if (vms.length > 0)
       noteOn(
         inventory,
         "check",
-        [own, "node"],
-        (nodes) => `no VM has the providerID or the name of ${nodes}, taken for bare metal`,
+        [own, "Kubernetes node"],
+        (nodes) => `No VM matches the providerID or name of ${nodes}, so bare metal is assumed.`,
       );
     else
       inventory.notes.push({
         kind: own.some(({ isVm }) => isVm) ? "check" : "assumed",
-        text: () => "the nodes are taken for bare metal; if they are VMs, name their hypervisor's export too",
+        text: () =>
+          "The Kubernetes nodes are treated as bare metal. If they are VMs, add the hypervisor's export.",
       });
     if (own.length > 0) addMachines(inventory, kubernetes, own);
   }

@@ -21,14 +21,15 @@ export function joinPlaces(inventory: Inventory): void {
     inventory,
     "check",
     [unclear, "name"],
-    (names) => `several hosts can be meant by ${names} in the list of places; write the domain too`,
+    (names) => `Several hosts match ${names} in the location data. Use fully qualified host names.`,
   );
   const without = hosts.filter((host) => !told.has(host));
   noteOn(
     inventory,
     "check",
     [without, "host"],
-    (some) => `the list of places does not have ${some} of ${hosts.length}, which then share no rack or room`,
+    (some) =>
+      `The location data omits ${some} out of ${hosts.length}. Hosts without a location share no rack or room.`,
   );
 }
 

@@ -67,7 +67,10 @@ function openHosts({ cluster }: Frame, all: readonly HostGroup[]) {
 function assumedVcenter({ notes }: Frame, hosts: readonly HostGroup[]): Setting[] {
   const { cpu = 0, memory = 0 } = defaultsOf("vsphere").instances?.vcenter ?? {};
   if (!hosts.some(({ room }) => room.cpu >= cpu && room.memory >= memory))
-    return [["management", "none", "too small for vCenter"]];
-  notes.push({ kind: "assumed", text: () => "vCenter is one VM more, in the first cluster of vSphere" });
+    return [["management", "none", "the hosts are too small for vCenter"]];
+  notes.push({
+    kind: "assumed",
+    text: () => "vCenter runs as one additional VM in the first vSphere cluster.",
+  });
   return [];
 }

@@ -19,13 +19,15 @@ export function demandOf({ vms, hosts, platform }: Cluster, open: readonly HostG
     const running = sum(hosts, (host) => host.vcpus);
     return said(
       sum(hosts, ({ busy }) => busy) / Math.max(vcpus, running),
-      "of the vCPUs, as the hosts were busy",
+      "vCPU utilization, from host CPU usage at export time",
     );
   }
   const measured = vms.filter(({ busy }) => busy !== undefined);
   const share = sum(measured, ({ busy }) => busy) / sum(measured, ({ cpu }) => cpu);
-  if (measured.length > 0) return said(share, "of the vCPUs, as the VMs were busy");
+  if (measured.length > 0) return said(share, "vCPU utilization, from VM CPU usage at export time");
   const bearable = (BUSY_MOST * roomOf(open, "cpu")) / vcpus;
   const { mean } = defaultsOf(platform).demand;
-  return bearable < mean ? said(bearable, "assumed: half of the cores are busy") : said(mean, "assumed");
+  return bearable < mean
+    ? said(bearable, "assumed vCPU utilization, which keeps half of the cores busy")
+    : said(mean, "assumed vCPU utilization");
 }

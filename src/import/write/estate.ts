@@ -13,7 +13,7 @@ import { proposedServices } from "./services.ts";
 
 export const ESTATE_FILE = "estate.yaml";
 
-/** By its first line a file is known that may be written anew. */
+/** Identifies a file that an import may overwrite. Earlier releases wrote it too, so it must not change. */
 export const ESTATE_MARK = "# Written by quorate import";
 
 export interface Estate {
@@ -60,20 +60,20 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const leftOut = leftOutOf(inventory);
   const sentences = (kind: Note["kind"]) => sentencesOf(notes, kind, isAnonymous);
   const lines = [
-    `${ESTATE_MARK}, and anew by every import: what you add belongs in the scenario that includes it.`,
-    ...comment(0, `From ${joined(titles)}: ${summary}.`),
-    ...section("To check", sentences("check")),
-    ...section("Left out", [...(leftOut === "" ? [] : [`VMs: ${leftOut}`]), ...sentences("left out")]),
-    ...section("Rounded", [roundingOf(clusters, written), ...sentences("rounded")]),
-    ...section("Assumed", [
-      "how often things fail, and how long repairs take: quorate explain lists it",
+    `${ESTATE_MARK}. Every import overwrites this file, so make changes in the scenario that includes it.`,
+    ...comment(0, `Sources: ${joined(titles)}. Contents: ${summary}.`),
+    ...section("Warnings", sentences("check")),
+    ...section("Excluded", [...(leftOut === "" ? [] : [`VMs: ${leftOut}.`]), ...sentences("left out")]),
+    ...section("Approximations", [roundingOf(clusters, written), ...sentences("rounded")]),
+    ...section("Assumptions", [
+      "Failure rates and repair times are defaults. Run quorate explain to list them.",
       ...sentences("assumed"),
     ]),
     ...section(
-      "Not in the files",
+      "Missing from the exports",
       missing.kinds.length === 0
         ? []
-        : [`${joined(missing.kinds)}: until they are filled in they never fail`],
+        : [`Failures of ${joined(missing.kinds)} are not modeled until you add them to the scenario.`],
     ),
     ...block(
       "domains",
@@ -147,20 +147,19 @@ function roundingOf(clusters: readonly Cluster[], written: readonly WrittenClust
       whole(all / unit),
     );
   const [[cpu, realCpu], [memory, realMemory]] = [both("cpu", 1), both("memory", GIB)];
-  const ofHosts = "hosts of nearly one size are one group";
+  const ofHosts = "Hosts of nearly the same size are grouped and given their mean size.";
   if (vms.length === 0) return ofHosts;
-  return `${ofHosts}, and so are VMs (2x8: up to 2 vCPUs and 8 GiB), each with the mean size: ${cpu} vCPUs and ${memory} GiB here, ${realCpu} and ${realMemory} in the files`;
+  return `${ofHosts} So are VMs: 2x8 means up to 2 vCPUs and 8 GiB. The VMs total ${cpu} vCPUs and ${memory} GiB in this file, and ${realCpu} vCPUs and ${realMemory} GiB in the exports.`;
 }
 
 /** What is noted of several clusters alike is one sentence. */
 function sentencesOf(notes: readonly Note[], kind: Note["kind"], isAnonymous: boolean): string[] {
   const own = notes.filter((note) => note.kind === kind);
   return grouped(own, (note) => note.text("N")).map(([, same]) => {
-    const [{ text, word = "" }] = same;
+    const [{ text, word }] = same;
     const names = byName(same.flatMap((note) => note.names ?? []).map(asShown), String);
     const told = isAnonymous || names.length === 0 ? "" : ` (${nameList(names, NAMES_MAX)})`;
-    const sentence = text(many(names.length, word));
-    return sentence.replace(/(?=; )|$/, () => told);
+    return text(word === undefined ? told : many(names.length, word) + told);
   });
 }
 

@@ -165,7 +165,7 @@ function sizeOf(frame: Frame, vms: readonly Vm[], hosts: readonly HostGroup[]): 
     frame,
     "rounded",
     [isCut ? vms : [], "VM"],
-    (some) => `${some} larger than any host, cut to its size`,
+    (some) => `Reduced the size of ${some} to fit on a host.`,
   );
   return size;
 }
@@ -194,7 +194,8 @@ function settingsOf(frame: Frame, members: readonly Member[]): Vm["settings"] {
     frame,
     "rounded",
     [others, "VM"],
-    (some) => `storage, priority or HA of ${some} are those of the others of their rule or role`,
+    (some) =>
+      `Changed the storage, priority or HA settings of ${some} to match the other VMs with the same rule or role.`,
   );
   return usual;
 }

@@ -23,7 +23,8 @@ export function limitsOf(
     frame,
     "check",
     [cluster.eased > 0 ? [cluster] : [], "cluster"],
-    (some) => `not all that runs would be let in again in ${some}; its limits are eased`,
+    (some) =>
+      `Relaxed the overcommit or admission control limits of ${some} so that all running VMs can be placed.`,
   );
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];
@@ -37,7 +38,7 @@ export function limitsOf(
   const overcommit: Setting = [
     "overcommit",
     Object.fromEntries(raised),
-    "assumed: more runs than the platform's default allows",
+    "assumed, because the running VMs exceed the platform's default limit",
   ];
   return [...spareOf(cluster), ...(raised.length === 0 ? [] : [overcommit])];
 }
@@ -62,5 +63,11 @@ function spareOf({ hosts, settings, platform, eased }: Cluster): Setting[] {
   const [kept] = typeof spare === "number" ? [spare] : Object.values(spare);
   const possible = Math.min(kept, hosts.length - 1);
   if (eased === 0 || kept === 0) return possible === kept ? [] : [["spare", possible]];
-  return [["spare", eased === 1 ? possible : 0, "less than is set, with which not all VMs could start"]];
+  return [
+    [
+      "spare",
+      eased === 1 ? possible : 0,
+      "reduced, because the configured admission control would keep some VMs from starting",
+    ],
+  ];
 }

@@ -8,7 +8,7 @@ import { entry, oneOrAll } from "./lines.ts";
 import { inRows } from "./names.ts";
 
 export interface Missing {
-  /** "racks", "feeds" */
+  /** "racks", "power feeds" */
   readonly kinds: readonly string[];
   /** YAML that adds them to the estate, with numbers that are examples. */
   readonly lines: readonly string[];
@@ -40,8 +40,8 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: Domains)
     ];
     return own.length === 0 ? [] : [...entry(1, name), ...own];
   });
-  const kinds = Object.entries({ racks, switches, feeds, arrays }).flatMap(([kind, isMissing]) =>
-    isMissing ? [kind] : [],
+  const kinds = Object.entries({ racks, switches, "power feeds": feeds, "storage arrays": arrays }).flatMap(
+    ([kind, isMissing]) => (isMissing ? [kind] : []),
   );
   const sections = Object.entries({ domains: ofDomains, clusters: ofClusters });
   return {

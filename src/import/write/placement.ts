@@ -61,7 +61,7 @@ function apartBy(frame: Frame, rule: Rule, count: number, places: { host: number
     frame,
     "rounded",
     [rule.must ? [rule] : [], "rule"],
-    (some) => `${some} with more VMs than places, taken as a wish`,
+    (some) => `Treated ${some} as soft anti-affinity because there are more VMs than hosts or zones.`,
   );
   return { spread: over };
 }

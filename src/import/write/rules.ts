@@ -33,15 +33,20 @@ export function boundsOf(frame: Frame): Map<Vm, Bounds> {
           if (left[i].length < all.length) bounds.set(vm, { ...bounds.get(vm), hosts: left[i] });
     }
   }
-  noteOn(frame, "left out", [idle, "rule"], (some) => `${some} with too few VMs that run`);
+  noteOn(frame, "left out", [idle, "rule"], (some) => `${some} with too few running VMs.`);
   noteOn(
     frame,
     "left out",
-    [together, "rule"],
-    (some) => `${some} to keep VMs together, which quorate cannot do`,
+    [together, "VM-VM affinity rule"],
+    (some) => `${some}. quorate does not model rules that keep VMs together.`,
   );
-  noteOn(frame, "left out", [wishes, "rule"], (some) => `${some} by which VMs only should be on some hosts`);
-  noteOn(frame, "left out", [nowhere, "rule"], (some) => `${some} that no host in the files meets`);
+  noteOn(
+    frame,
+    "left out",
+    [wishes, "soft VM-host affinity rule"],
+    (some) => `${some}. Only mandatory VM-host rules are modeled.`,
+  );
+  noteOn(frame, "left out", [nowhere, "rule"], (some) => `${some} that no host in the exports satisfies.`);
   return bounds;
 }
 
@@ -54,6 +59,6 @@ export function noteSplitRules(frame: Frame, sizes: ReadonlyMap<Rule | undefined
     frame,
     "rounded",
     [split, "rule"],
-    (some) => `only in part kept, as their VMs have other rules or roles too: ${some}`,
+    (some) => `Applied ${some} only partially, because some of the VMs have other rules or roles.`,
   );
 }

@@ -7,12 +7,12 @@ import { comment, entry } from "./lines.ts";
 export function firstScenario({ missing, services }: Estate): string {
   const prose = (text: string) => comment(0, text, "", "##");
   const off = (lines: readonly string[]) => lines.map((line) => `# ${line}`);
-  const byList = missing.kinds.some((kind) => kind !== "arrays")
-    ? " A list of places that is imported too keeps up with new hosts by itself: a CSV file with the columns host, room, rack, switches, feeds."
+  const byList = missing.kinds.some((kind) => kind !== "storage arrays")
+    ? " To keep host locations up to date automatically, import a CSV file with the columns host, room, rack, switches and feeds instead."
     : "";
   const lines = [
     ...prose(
-      `This file is yours: quorate import never touches it. What it says is laid over ${ESTATE_FILE}, key by key.`,
+      `Make your changes here: quorate import never overwrites this file. Its keys override those of ${ESTATE_FILE}.`,
     ),
     `include: ${ESTATE_FILE}`,
     "",
@@ -20,13 +20,13 @@ export function firstScenario({ missing, services }: Estate): string {
       ? []
       : [
           ...prose(
-            `Not in the files: ${joined(missing.kinds)}. Without them the answer is too good: make these lines true, and take away the # before each.${byList}`,
+            `The exports do not describe ${joined(missing.kinds)}. Without them, availability is overestimated. Uncomment the following lines and adjust them to your site.${byList}`,
           ),
           ...off(missing.lines),
           "",
         ]),
     ...prose(
-      `The services of ${ESTATE_FILE} are assumed. Say what is promised, add your own, or take one away with none.`,
+      `The services in ${ESTATE_FILE} are assumed. Set their SLOs with "objective", add services, or set one to "none" to remove it.`,
     ),
     ...off([...entry(0, "services"), ...entry(1, services[0], { objective: "99.95%" })]),
   ];

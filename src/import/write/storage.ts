@@ -29,7 +29,8 @@ export function storageOf(frame: Frame): Storage {
     frame,
     "rounded",
     [changed, "VM"],
-    (some) => `too few hosts for a store on them: the disks of ${some} are ${instead}`,
+    (some) =>
+      `The disks of ${some} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
   );
   const usual = possible();
   const written = usual === "vsan" && hasFaultDomains(frame) ? { vsan: { apart: "rack" } } : usual;

@@ -1,7 +1,7 @@
 /** What `quorate backtest --json` prints; times in s. What is not known or has no end is null. */
 import { type Backtest, EXPECTED, FALSE_ALARMS, type TestedSubject } from "../../backtest/backtest.ts";
 import type { Measure } from "../../logs/figures.ts";
-import { mtbfRange } from "../brief/backtest.ts";
+import { mtbfRange } from "../views/backtest.ts";
 
 const KEYS: Readonly<Record<Measure, string>> = {
   count: "failures",

@@ -4,7 +4,7 @@ import type { Analysis, TestedFit } from "../../fit/analysis.ts";
 import { fragmentLines, fragmentValue, scenarioDistribution } from "../../fit/fragment.ts";
 import type { Reading } from "../../fit/observed.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import { verdictText } from "../terminal/fit/verdict.ts";
+import { verdictText } from "../views/fit/verdict.ts";
 
 const SPREAD_KEYS = { exponential: "shape", weibull: "shape", lognormal: "sigma", gamma: "shape" } as const;
 const LOCATION_KEYS = {

@@ -73,7 +73,7 @@ export function bootstrapIntervals(
 ): Interval[][] {
   checkConfidence(confidence);
   if (counts.length < 2)
-    throw new RangeError("noise cannot be told with fewer than two groups of replications");
+    throw new RangeError("estimating sampling error requires at least two groups of replications");
   const estimates = measures(new Float64Array(samples).fill(1), counts);
   const squares = estimates.map((values) => values.map(() => 0));
   for (let i = 0; i < RESAMPLINGS; i++) {

@@ -64,7 +64,9 @@ test.each([
 
   const imported = await quorate(["import", ...exportsIn(inFolder()), ...few], inFolder());
   expect(imported).toMatchObject({ code: 0, stderr: "" });
-  expect(imported.stdout).not.toContain("does not fit");
+  // The header that 0.2.0 wrote is recognized, and the old file is compared under the user's scenario.
+  expect(imported.stdout).toMatch(hasGrown ? /^Changes since the last import/ : /^Nothing has changed/);
+  expect(imported.stdout).not.toContain("is not valid");
   expect(readFileSync(inFolder("scenario.yaml"), "utf8")).toBe(overlay);
   expect(await quorate(["run", "scenario.yaml", ...few], inFolder())).toMatchObject({ code: 0 });
 

@@ -1,12 +1,9 @@
-/** A picture of two survival curves for the terminal: what was observed, and what was fitted. */
-
+/** A text plot of the observed and the fitted survival curve. */
 import { formatCount } from "../../../format/format.ts";
 import type { SurvivalCurve } from "../../../statistics/survival.ts";
-import type { Appearance } from "../appearance.ts";
 
 const ROWS = 12;
 const LABEL_WIDTH = 6;
-const INDENT = 2;
 const WIDTH_MAX = 90;
 
 /** From this ratio of the longest to the median time on, the axis is logarithmic. */
@@ -14,7 +11,8 @@ const LOGARITHMIC_FROM = 20;
 
 const OBSERVED = 1;
 const FITTED = 2;
-const SYMBOLS = [" ", "█", "░", "▓"];
+/** The symbols for neither curve, the observed curve, the fitted curve, and both. */
+export const PLOT_SYMBOLS = [" ", "█", "░", "▓"];
 
 interface Axis {
   readonly isLogarithmic: boolean;
@@ -24,16 +22,16 @@ interface Axis {
 }
 
 /**
- * `fitted` gives the share that lasts longer than each time, `longest` is the longest time observed, all in s. A cell that
- * both curves pass through has a sign of its own, so that the picture needs no colours.
+ * Returns the lines of the plot, or none if `width` is too small. `fitted` is the fitted survival function and
+ * `longest` the longest observation. Times are in seconds.
  */
 export function survivalPlot(
   curve: SurvivalCurve,
   fitted: (time: number) => number,
   longest: number,
-  { colors, width }: Appearance,
+  width: number,
 ): string[] {
-  const columns = Math.min(width, WIDTH_MAX) - INDENT - LABEL_WIDTH - 2;
+  const columns = Math.min(width, WIDTH_MAX) - LABEL_WIDTH - 2;
   if (columns < 10) return [];
   const axis = axisFor(curve, longest);
   const cells = Array.from({ length: ROWS }, () => new Uint8Array(columns));
@@ -46,17 +44,12 @@ export function survivalPlot(
   };
   draw((time) => observedSurvival(curve, time), OBSERVED);
   draw(fitted, FITTED);
-  const margin = " ".repeat(INDENT);
   const lines = cells.map((row, i) => {
-    const label = (labelOf(i) ?? "").padStart(LABEL_WIDTH);
-    return `${margin}${colors.dim(`${label} ${labelOf(i) === undefined ? "│" : "┤"}`)}${painted(row, colors)}`.trimEnd();
+    const label = labelOf(i);
+    const symbols = Array.from(row, (cell) => PLOT_SYMBOLS[cell]).join("");
+    return `${(label ?? "").padStart(LABEL_WIDTH)} ${label === undefined ? "│" : "┤"}${symbols}`.trimEnd();
   });
-  return [...lines, ...axisLines(axis, columns).map((line) => margin + colors.dim(line))];
-}
-
-/** What the signs mean. */
-export function plotLegend(family: string): string {
-  return `${SYMBOLS[OBSERVED]} observed (Kaplan-Meier)  ${SYMBOLS[FITTED]} ${family}  ${SYMBOLS[OBSERVED | FITTED]} both`;
+  return [...lines, ...axisLines(axis, columns)];
 }
 
 function axisFor({ times }: SurvivalCurve, longest: number): Axis {
@@ -94,19 +87,6 @@ function labelOf(row: number): string | undefined {
   if (row === 0) return "100 %";
   if (row === ROWS / 2) return "50 %";
   return row === ROWS - 1 ? "0 %" : undefined;
-}
-
-/** Cells of one kind that lie together get one colour code. */
-function painted(row: Uint8Array, colors: Appearance["colors"]): string {
-  let text = "";
-  for (let start = 0; start < row.length; ) {
-    let end = start;
-    while (end < row.length && row[end] === row[start]) end++;
-    const run = SYMBOLS[row[start]].repeat(end - start);
-    text += row[start] === 0 ? run : row[start] === FITTED ? colors.yellow(run) : colors.cyan(run);
-    start = end;
-  }
-  return text;
 }
 
 /** The axis with its ticks, and their labels where there is room. */

@@ -1,0 +1,157 @@
+/** The output of `quorate backtest`: the verdict, each observed statistic against its prediction, and advice. */
+import {
+  type Backtest,
+  EXPECTED,
+  FALSE_ALARMS,
+  type TestedFigure,
+  type TestedSubject,
+} from "../../backtest/backtest.ts";
+import { durationText, LIFETIME_MAX } from "../../fit/fragment.ts";
+import { formatCount, formatDuration, formatExactPercent } from "../../format/format.ts";
+import { formatMoment } from "../../format/moment.ts";
+import { fromTo, PLAIN, rough, roughChance, TIME } from "../../format/rough.ts";
+import type { Measure } from "../../logs/figures.ts";
+import { quoted } from "../../logs/problems.ts";
+import { WITHIN_RANGE } from "../../scenario/unknowns/range.ts";
+import {
+  type Cell,
+  type Document,
+  groupedTable,
+  type Line,
+  numeric,
+  text,
+  warn,
+} from "../document/document.ts";
+import { formatPValue } from "./p-value.ts";
+
+/** The number of statistics and of alarm sentences that fit on one screen, and the height of an alarm. */
+const ONE_SCREEN = { rows: 11, alarms: 2 };
+const ALARM_LINES = 3;
+
+const LABELS: Readonly<Record<Measure, string>> = {
+  count: "count",
+  median: "median duration",
+  total: "total downtime",
+  together: "correlated failures",
+  most: "most down at once",
+};
+
+export function backtestView(scenario: string, log: string, backtest: Backtest, isFull = false): Document {
+  const { period, subjects, notes, histories, shortest, withPlanned } = backtest;
+  const [from, until] = [period.from, period.until].map((time) => formatMoment(time).slice(0, 10));
+  const limit = isFull ? { rows: Infinity, alarms: Infinity } : ONE_SCREEN;
+  const isCrowded = subjects.flatMap(alarmOf).length > 1;
+  const shown = mostUrgent(subjects, limit.rows - (isCrowded ? ALARM_LINES : 0));
+  const hidden = subjects.length - shown.length;
+  const excluded = `outages under ${formatDuration(shortest)}${withPlanned ? "; includes" : " and"} planned maintenance`;
+  return {
+    title: `Backtest of ${scenario} against ${log}, ${from} to ${until}`,
+    blocks: [
+      text(verdict(backtest), ...shown.flatMap(alarmOf).slice(0, limit.alarms)),
+      groupedTable(
+        "Predicted and observed statistics",
+        shown.map((subject) => ({ title: titleOf(subject), rows: subject.figures })),
+        [
+          ["statistic", ({ measure }) => LABELS[measure]],
+          [numeric(`${formatExactPercent(EXPECTED)} prediction interval`), predicted],
+          [numeric("observed"), observed],
+          [numeric("p-value"), pValueCell],
+          [numeric(`correction factor (${formatExactPercent(WITHIN_RANGE)}\u00a0CI)`), correction],
+        ],
+      ),
+      text(
+        ...notes.map(warn),
+        hidden > 0 && `${hidden} more ${hidden === 1 ? "group is" : "groups are"} not shown (use --full).`,
+        `${formatCount(histories)} replications. Excludes ${excluded}.`,
+        `A correct model raises an alarm (!) for at most ${formatExactPercent(FALSE_ALARMS)} of logs.`,
+      ),
+    ],
+  };
+}
+
+/** Selects the subjects that fit in `rows`, the strongest alarms first, and keeps their original order. */
+function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSubject[] {
+  const smallestP = ({ figures }: TestedSubject): number =>
+    Math.min(...figures.map(({ isAlarm, chanceOfAny }) => (isAlarm ? chanceOfAny : 1)));
+  const selected = new Set<TestedSubject>();
+  let rowsLeft = rows;
+  for (const subject of subjects.toSorted((a, b) => smallestP(a) - smallestP(b))) {
+    if (subject.figures.length > rowsLeft) continue;
+    selected.add(subject);
+    rowsLeft -= subject.figures.length;
+  }
+  return subjects.filter((subject) => selected.has(subject));
+}
+
+function verdict({ isAlarm, chance }: Backtest): Line {
+  const p = `(overall p-value ${formatPValue(chance)})`;
+  return isAlarm
+    ? { text: `The log is inconsistent with the model ${p}.`, tone: "bad" }
+    : { text: `The log does not differ significantly from the model ${p}.` };
+}
+
+function titleOf({ name, kind }: TestedSubject): string {
+  return kind === "service" ? `${name} outages` : `${kind === "host" ? name.slice(0, -1) : name} failures`;
+}
+
+/** Describes only the first alarm of a subject, because the others usually follow from it. */
+function alarmOf(subject: TestedSubject): Line[] {
+  const figure = subject.figures.find(({ isAlarm }) => isAlarm);
+  if (figure === undefined) return [];
+  const isHigh = figure.had > (figure.expected.lower + figure.expected.upper) / 2;
+  const finding = `observed ${observed(figure)}, ${isHigh ? "above" : "below"} the predicted ${predicted(figure)}.`;
+  const sentences =
+    figure.measure === "count"
+      ? `${titleOf(subject)}: ${finding}${mainCause(subject, isHigh)} ${mtbfAdvice(subject)}`
+      : `${titleOf(subject)}, ${LABELS[figure.measure]}: ${finding}`;
+  return [{ text: sentences, tone: "bad" }];
+}
+
+/** Names the most frequent cause in the log if it has too many failures, and otherwise in the model. */
+function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean): string {
+  if (isHigh)
+    return inLog.length === 0 ? "" : ` Top cause in the log: ${quoted(inLog[0].cause)} (${inLog[0].count}).`;
+  const total = inModel.reduce((sum, { count }) => sum + count, 0);
+  return total === 0
+    ? ""
+    : ` Top cause in the model: ${inModel[0].cause} (${roughChance(inModel[0].count / total)}).`;
+}
+
+/** No-break spaces keep the YAML on one line, so that it can be copied. */
+function mtbfAdvice(subject: TestedSubject): string {
+  const range = mtbfRange(subject);
+  const value = range && `mtbf: ${range}`.replaceAll(" ", "\u00a0");
+  return `The log suggests ${value ?? `an MTBF above ${durationText(subject.mtbf.lower, 2)}`} for all causes combined.`;
+}
+
+/** The MTBF in scenario syntax, or undefined if the log gives no plausible upper bound. */
+export function mtbfRange({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
+  if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
+  return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;
+}
+
+function isDuration({ measure }: TestedFigure): boolean {
+  return measure === "median" || measure === "total";
+}
+
+function observed(figure: TestedFigure): string {
+  return isDuration(figure) ? rough(figure.had, TIME) : formatCount(figure.had);
+}
+
+function predicted(figure: TestedFigure): string {
+  const { lower, upper, mean } = figure.expected;
+  if (Number.isNaN(mean)) return "-";
+  if (isDuration(figure)) return fromTo({ lower, upper, estimate: mean }, TIME);
+  return lower === upper ? formatCount(lower) : `${formatCount(lower)} to ${formatCount(upper)}`;
+}
+
+function pValueCell({ chance, isAlarm, expected }: TestedFigure): Cell {
+  const estimate = Number.isNaN(expected.mean) ? "-" : formatPValue(chance);
+  if (isAlarm) return { estimate: `${estimate} !`, interval: "", tone: "bad" };
+  return { estimate, interval: "", tone: chance < 1 - EXPECTED ? "warn" : undefined };
+}
+
+/** The factor on the model's rates or durations that would match the log, such as `0.7x..1.6x`. */
+function correction({ factor }: TestedFigure): string | undefined {
+  return factor && `${rough(factor.lower, PLAIN)}x..${rough(factor.upper, PLAIN)}x`;
+}

@@ -1,0 +1,147 @@
+/** The output of `quorate fit`: for each quantity a conclusion, the ranking, the estimates and a plot. */
+import { type Analysis, FITS_ABOVE, type TestedFit } from "../../../fit/analysis.ts";
+import { fragmentLines } from "../../../fit/fragment.ts";
+import type { Reading } from "../../../fit/observed.ts";
+import { formatCount, formatExactPercent } from "../../../format/format.ts";
+import { PLAIN, rough, roughly, type Scale, TIME } from "../../../format/rough.ts";
+import { counted } from "../../../logs/log.ts";
+import { quoted } from "../../../logs/problems.ts";
+import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
+import type { Interval } from "../../../statistics/interval.ts";
+import { survivalCurve } from "../../../statistics/survival.ts";
+import { parseUnit, YEAR } from "../../../text/units.ts";
+import {
+  type Blocks,
+  type Cell,
+  code,
+  type Document,
+  numeric,
+  quiet,
+  section,
+  table,
+  text,
+  warn,
+} from "../../document/document.ts";
+import { PLOT_SYMBOLS, survivalPlot } from "./plot.ts";
+import { nameOf, pValueOf, verdictText } from "./verdict.ts";
+
+export interface FitViewOptions {
+  readonly file: string;
+  readonly confidence: number;
+  readonly seed: string;
+  /** The file that the scenario snippet was written to, if any. */
+  readonly fragment: string | undefined;
+  /** The width of the terminal, which determines the width of the plots. */
+  readonly width: number;
+}
+
+const COLUMN_ROLES: Readonly<Record<string, string>> = { column: "duration", part: "component" };
+
+/** The indentation of a code block inside a section. */
+const PLOT_INDENT = 4;
+
+/** A larger bound means that the data give no bound. In seconds. */
+const UNBOUNDED_FROM = 10_000 * YEAR;
+
+export function fitView(reading: Reading, analyses: readonly Analysis[], options: FitViewOptions): Document {
+  const { summary, columns, notes } = reading;
+  const named = columns.map(({ role, name }) => `${COLUMN_ROLES[role] ?? role} ${quoted(name)}`);
+  const detected = columns.some(({ isGuessed }) => isGuessed) ? " (detected by name)" : "";
+  return {
+    title: `${options.file}: ${summary}`,
+    blocks: [
+      text(named.length > 0 && quiet(`Columns${detected}: ${named.join(", ")}.`), ...notes.map(warn)),
+      analyses.map((analysis) => quantitySection(analysis, options)),
+      options.fragment === undefined
+        ? [
+            text("Paste these lines into a failure process in your scenario:"),
+            code(fragmentLines(analyses).join("\n")),
+          ]
+        : text(`Wrote the scenario snippet to ${options.fragment}.`),
+    ],
+  };
+}
+
+function quantitySection(analysis: Analysis, { confidence, seed, width }: FitViewOptions): Blocks {
+  const { observed, notes, fits, verdict } = analysis;
+  const { title, ended, censored, words } = observed;
+  const counts = `${counted(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
+  return section(
+    { title: `${title}: ${counts}` },
+    text(verdictText(analysis), ...notes.map(warn)),
+    "take" in verdict && [
+      ranking(analysis, seed),
+      estimates(fits, confidence),
+      plot(analysis, verdict.take, width - PLOT_INDENT),
+    ],
+  );
+}
+
+function ranking({ fits, observed }: Analysis, seed: string): Blocks {
+  const unit = parseUnit(`1${observed.unit}`, "duration");
+  // Converts densities per second to densities per unit of the data.
+  const shift = observed.ended.length * Math.log("value" in unit ? unit.value : 1);
+  return [
+    table("Distributions ranked by AIC", fits, [
+      ["distribution", nameOf],
+      [numeric("AIC"), ({ aic }) => oneDecimal(aic - 2 * shift)],
+      [numeric("Akaike weight"), ({ weight }) => weightText(weight)],
+      [numeric("log likelihood"), ({ logLikelihood }) => oneDecimal(logLikelihood + shift)],
+      ["fit test", ({ goodness: { p } }) => (Number.isNaN(p) ? "-" : p > FITS_ABOVE ? "pass" : "fail")],
+      [numeric("p-value"), pValueOf],
+      [numeric("A²"), ({ goodness }) => goodness.statistic.toPrecision(3)],
+      [numeric("KS distance"), ({ goodness }) => goodness.distance.toFixed(3)],
+    ]),
+    text(
+      quiet(
+        `A lower AIC is better; likelihoods use times in ${observed.unit}. The fit test uses the Anderson-Darling statistic (A²) and ${formatCount(fits[0].goodness.simulations)} bootstrap samples (seed ${seed}). KS stands for Kolmogorov-Smirnov.`,
+      ),
+    ),
+  ];
+}
+
+function estimates(fits: readonly TestedFit[], confidence: number): Blocks {
+  const rows = fits.flatMap((fit) => {
+    const row = (parameter: string, interval: Interval, scale: Scale): readonly [string, Cell] => [
+      `${nameOf(fit)} ${parameter}`,
+      estimateCell(interval, scale),
+    ];
+    const [spread, location] = fit.family.name === "lognormal" ? ["sigma", "median"] : ["shape", "scale"];
+    const own = fit.spread ? [row(spread, fit.spread, PLAIN), row(location, fit.location, TIME)] : [];
+    return [...own, row("mean", fit.mean, TIME)];
+  });
+  return table("Parameter estimates", rows, [
+    ["parameter", ([name]) => name],
+    [numeric(`maximum likelihood estimate (${formatExactPercent(confidence)} CI)`), ([, cell]) => cell],
+  ]);
+}
+
+function estimateCell(interval: Interval, scale: Scale): Cell {
+  const { estimate, lower, upper } = interval;
+  if (upper < UNBOUNDED_FROM) return roughly(interval, scale);
+  return {
+    estimate: estimate < UNBOUNDED_FROM ? rough(estimate, scale) : "over 10,000 y",
+    interval: lower < UNBOUNDED_FROM ? `${rough(lower, scale)} or more` : "",
+  };
+}
+
+function plot({ data, observed }: Analysis, fit: TestedFit, width: number): Blocks {
+  if (data === undefined) return undefined;
+  const durations = Float64Array.from([...data.ended, ...data.censored]);
+  const curve = survivalCurve(durations, new Uint8Array(countOf(data)).fill(1, 0, data.ended.length), 0.95);
+  const fitted = (time: number): number =>
+    Math.exp(fit.family.logSurvival(Float64Array.of(Math.log(time)), fit.point)[0]);
+  const lines = survivalPlot(curve, fitted, longestOf(data), width);
+  const [, seen, model, both] = PLOT_SYMBOLS;
+  const legend = `${seen} observed (Kaplan-Meier), ${model} ${nameOf(fit)}, ${both} both`;
+  return lines.length > 0 && [text(`Fraction ${observed.words.censored}: ${legend}`), code(lines.join("\n"))];
+}
+
+function weightText(weight: number): string {
+  if (weight < 0.001) return "< 0.1 %";
+  return `${weight >= 0.9995 ? "> 99.9" : (100 * weight).toFixed(1)} %`;
+}
+
+function oneDecimal(value: number): string {
+  return value.toLocaleString("en-US", { minimumFractionDigits: 1, maximumFractionDigits: 1 });
+}

@@ -1,0 +1,84 @@
+/** The output of `quorate import`: what was written and, after an earlier import, what changed. */
+import type { Difference } from "../../experiment/compare/comparison.ts";
+import { formatDurationChange } from "../../format/format.ts";
+import { joined } from "../../format/joined.ts";
+import { inBrackets, rough, TIME } from "../../format/rough.ts";
+import type { Estate } from "../../import/write/estate.ts";
+import { type Blocks, code, list, section, text, warn } from "../document/document.ts";
+
+export interface ImportResult {
+  readonly estate: Estate;
+  readonly estateFile: string;
+  /** Sentences about the scenario file and the comparison. */
+  readonly remarks: readonly string[];
+  readonly warnings: readonly string[];
+  /** Absent if there is no earlier import to compare with. */
+  readonly comparison?: ImportComparison;
+  /** The command to run next. */
+  readonly next: string;
+}
+
+export interface ImportComparison {
+  readonly changes: readonly string[];
+  /** For each service, the new expected downtime per year minus the previous one. */
+  readonly differences: readonly Difference[];
+  /** The reasons why the check fails; empty if it passes. */
+  readonly failures: readonly string[];
+}
+
+const CHANGES_MAX = 5;
+const SERVICES_MAX = 3;
+const WARNINGS_MAX = 2;
+
+export function importView({
+  estate,
+  estateFile,
+  remarks,
+  warnings,
+  comparison,
+  next,
+}: ImportResult): Blocks {
+  const shownWarnings = truncated(warnings, WARNINGS_MAX, "warnings (run quorate validate to list them)");
+  return [
+    comparison && comparisonBlocks(comparison),
+    text(
+      `Wrote ${estateFile}: ${estate.summary}.`,
+      estate.leftOut !== "" && `Excluded VMs: ${estate.leftOut}.`,
+      ...remarks,
+    ),
+    text(...[...estate.checks, ...shownWarnings].map(warn)),
+    section({ title: "Next step" }, code(next)),
+  ];
+}
+
+/** Replaces the items after the first `limit` with their count, unless there is only one. */
+function truncated(items: readonly string[], limit: number, noun: string): readonly string[] {
+  if (items.length <= limit + 1) return items;
+  return [...items.slice(0, limit), `${items.length - limit} more ${noun}.`];
+}
+
+function comparisonBlocks({ changes, differences, failures }: ImportComparison): Blocks {
+  if (changes.length === 0) return text("Nothing has changed since the last import.");
+  return [
+    section({ title: "Changes since the last import" }, list(truncated(changes, CHANGES_MAX, "changes"))),
+    section({ title: "Change in expected downtime per year (95 % CI)" }, list(downtimeItems(differences))),
+    failures.length > 0 && text({ text: `Check failed: ${joined(failures)}.`, tone: "bad" }),
+  ];
+}
+
+/** Lists the significant differences, largest increase first, and then a bound on all others. */
+function downtimeItems(differences: readonly Difference[]): string[] {
+  const significant = differences
+    .filter(({ lower, upper }) => lower > 0 || upper < 0)
+    .sort((a, b) => b.estimate - a.estimate);
+  const items = significant.map((change) => `${change.service}: ${inBrackets(formatDurationChange(change))}`);
+  const others = differences.filter((difference) => !significant.includes(difference));
+  const bound = Math.max(0, ...others.flatMap(({ lower, upper }) => [-lower, upper]));
+  const within = bound > 0 && Number.isFinite(bound) ? ` (within ±${rough(bound, TIME)})` : "";
+  const services = significant.length > 0 ? "the other services" : "any service";
+  const subject = others.length === 1 ? others[0].service : services;
+  return [
+    ...truncated(items, SERVICES_MAX, "services differ significantly"),
+    ...(others.length === 0 ? [] : [`No significant difference for ${subject}${within}.`]),
+  ];
+}
