@@ -1,5 +1,5 @@
 /** How often backtests raise an alarm: on years of the model itself, and on years of doubled rates. */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARMS } from "../../src/backtest/backtest.ts";
 import { A_YEAR, alarms, modelOf, plainSite } from "../backtest/logs.ts";
@@ -7,9 +7,14 @@ import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { found } from "../found.ts";
 
 test("docs/guides/calibrate.md shows what is printed", async () => {
-  const page = readFileSync(`${REPOSITORY}/docs/guides/calibrate.md`, "utf8");
-  const [, command, shown] = /```\n\$ quorate (.*)\n([\s\S]*?)```/.exec(page) ?? [];
-  expect((await quorate([...command.split(" "), "-q"], REPOSITORY)).stdout).toBe(shown);
+  const file = `${REPOSITORY}/docs/guides/calibrate.md`;
+  const page = readFileSync(file, "utf8");
+  const [block, command] = /\$ quorate (backtest .*)\n[\s\S]*?```/.exec(page) ?? ["", ""];
+  const { code, stdout } = await quorate([...command.split(" "), "-q"], REPOSITORY);
+  expect(code).toBe(99);
+  const updated = page.replace(block, () => `$ quorate ${command}\n${stdout}\`\`\``);
+  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(file, updated);
+  else expect(page, "UPDATE_ANSWERS=1 updates the page").toBe(updated);
 });
 
 /** Racks, switches, restarts, a quorum, software, and people who go home; rates of hosts and software times `factor`. */

@@ -11,7 +11,8 @@ import { useTemporaryFolder } from "../results/temporary-folder.ts";
 const inFolder = useTemporaryFolder();
 const PAGE = `${REPOSITORY}/docs/guides/import.md`;
 const EXAMPLES = `${REPOSITORY}/examples/importing`;
-const BLOCK = /```(?:yaml\n([\s\S]*?)|console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
+/** A YAML block without its first line, which is a comment, or a command and how many lines of it to show. */
+const BLOCK = /```(?:yaml\n#.*\n([\s\S]*?)|console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
 function writeExamples(): void {
   writeFileSync(`${EXAMPLES}/rvtools.xlsx`, workbook(siteSheets()));
