@@ -123,13 +123,13 @@ describe("wrong input: exit code 2, and what is wrong where", () => {
       /later than --from/,
     ],
     ["both kinds", "ttf_h\n1\n", ["--column", "ttf_h", "--from", "2026-01-01"], /use only one of them/],
-    ["an unknown unit", "ttf\n1\n", ["--unit", "fortnights"], /Units: us, ms, s, min, h, d, w, y/],
+    ["an unknown unit", "ttf\n1\n", ["--unit", "fortnights"], /It must be one of us, ms, s, min, h, d, w, y/],
     ["too few simulations", "ttf_h\n1\n", ["--simulations", "5"], /from 19 to 100000/],
     [
       "no place for the fragment",
       "ttf_h\n1\n2\n",
       ["--fragment", "no/such/folder.yaml"],
-      /there is no such folder/,
+      /the parent folder does not exist; create it first/,
     ],
   ])("%s", async (_, text, args, message) => {
     writeFileSync(inFolder("bad.csv"), text);

@@ -31,7 +31,7 @@ test("the first import writes two files, and ends with what to type", async () =
   const { code, stdout } = await importing("-o", "site/mine.yaml");
   expect(code).toBe(0);
   expect(readdirSync(inFolder("site"))).toEqual(["estate.yaml", "mine.yaml"]);
-  expect(stdout).toContain("Single point of failure: a1 holds 2 of 3 voters of etcd");
+  expect(stdout).toContain("a1 is a single point of failure: it holds 2 of 3 quorum members of etcd");
   expect(stdout).toMatch(/\nNext step\n +quorate run site\/mine.yaml\n$/);
   expect((await run("validate", "site/mine.yaml")).code).toBe(0);
 });
@@ -48,7 +48,9 @@ test("two voters that come to share a rack cost its outages, by the rates of the
 
   site("a1", "a1", "c1");
   const worse = await importing("-n", "400");
-  expect(worse.stdout).toContain("- a1 now holds 2 of 3 voters of etcd.\n  - 1 host changed location");
+  expect(worse.stdout).toContain(
+    "- a1 now holds 2 of 3 quorum members of etcd.\n  - 1 host changed location",
+  );
   const [, lower, upper] = /kubernetes-api: \+[\d.]+ h \(\+([\d.]+) … \+([\d.]+)\)/.exec(worse.stdout) ?? [];
   // The interval is the program's own, at 95 %; it is to be no wider than ±15 %.
   expect([Number(lower) <= 2, Number(upper) >= 2, Number(upper) - Number(lower) < 0.6]).toEqual([
@@ -64,7 +66,7 @@ test("two voters that come to share a rack cost its outages, by the rates of the
 
   site("a1", "b1", "c1");
   const better = await importing("-n", "100");
-  expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 voters[\s\S]*kubernetes-api: −\d/);
+  expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 quorum members[\s\S]*kubernetes-api: −\d/);
   expect(better.code).toBe(0);
   expect(read("scenario.yaml")).toBe(own);
 });

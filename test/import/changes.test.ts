@@ -25,13 +25,16 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
   [
     "a voter moved to another's rack",
     siteSheets(siteVms([1, 2, 5])),
-    ["a01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 VM moved from esx03 to esx02."],
+    ["a01 now holds 2 of 3 quorum members of etcd.", "prod/control-plane: 1 VM moved from esx03 to esx02."],
     ["one rack is now a single point of failure for etcd"],
   ],
   [
     "to another's host",
     siteSheets(siteVms([1, 1, 5])),
-    ["prod/esx01 now holds 2 of 3 voters of etcd.", "prod/control-plane: 1 VM moved from esx03 to esx01."],
+    [
+      "prod/esx01 now holds 2 of 3 quorum members of etcd.",
+      "prod/control-plane: 1 VM moved from esx03 to esx01.",
+    ],
     ["one host is now a single point of failure for etcd"],
   ],
   [

@@ -111,7 +111,9 @@ describe("nodes", () => {
       "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${host % 2}` })),
     });
     expect(counted(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
-    expect(sharedFates(model)[0]).toMatch(/^z1 holds 3 of 3 voters of etcd/);
+    expect(sharedFates(model)[0]).toMatch(
+      /^z1 is a single point of failure: it holds 3 of 3 quorum members of etcd/,
+    );
     expect(checks).toEqual([expect.stringMatching(/If they are VMs, add the hypervisor's export\.$/)]);
   });
 });
@@ -125,8 +127,10 @@ describe("places", () => {
       sharedFates(
         (await imported({ ...SITE, ...racks, "rv.xlsx": workbook(siteSheets(siteVms(voters))) })).model,
       ).join(" ");
-    expect(await fates([1, 3, 5])).not.toContain("voters");
-    expect(await fates([1, 5, 6])).toContain("a03 holds 2 of 3 voters of etcd");
+    expect(await fates([1, 3, 5])).not.toContain("quorum members");
+    expect(await fates([1, 5, 6])).toContain(
+      "a03 is a single point of failure: it holds 2 of 3 quorum members of etcd",
+    );
   });
 
   test("any spelling of a host, columns by other names, a row for each feed, a room told once", async () => {

@@ -9,7 +9,8 @@ import { shellWord } from "../../report/shell-word.ts";
 import { appearanceOf } from "../../report/terminal/appearance.ts";
 import { importView } from "../../report/views/import.ts";
 import { ScenarioError } from "../../scenario/index.ts";
-import { sharedFates } from "../../warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../warnings/shared-fates.ts";
+import { warningLine } from "../../warnings/warning.ts";
 import { warningsOn } from "../../warnings/warnings.ts";
 import { OBJECTIVE_MISSED } from "../options/run.ts";
 import type { CompareArguments } from "./compared.ts";
@@ -38,9 +39,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   const { resolved, model } = now instanceof ScenarioError ? alone : now;
   const remarks = [
     ...(folder.scenario === undefined ? [firstRemark(options.out, estate)] : []),
-    ...(since === undefined ? sharedFates(model).slice(0, 1) : []).map(
-      (fate) => `Single point of failure: ${fate}`,
-    ),
+    ...(since === undefined ? singlePointWarnings(model).slice(0, 1).map(warningLine) : []),
     ...(folder.estate !== undefined && pair === undefined
       ? [`The previous ${ESTATE_FILE} is not a valid scenario, so the comparison was skipped.`]
       : []),
@@ -50,10 +49,10 @@ export async function importFiles(files: readonly string[], options: ImportArgum
         ]
       : []),
   ];
-  // That there are no domains is said with what is missing.
+  // Missing failure domains are already listed in the generated files.
   const warnings = warningsOn(resolved, model)
-    .filter(({ path }) => path !== "clusters")
-    .map(({ file, line, column, path, message }) => `${file}:${line}:${column} ${path}: ${message}`);
+    .filter(({ code }) => code !== "no-failure-domains")
+    .map(warningLine);
   const next = `quorate ${now instanceof ScenarioError ? "validate" : "run"} ${shellWord(options.out)}`;
   const view = importView({
     estate,
