@@ -1,7 +1,6 @@
 /** `quorate contingency`: what fails when every part, and every set of a few parts, fails. */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { ContingencyOutcome } from "../experiment/contingency/contingency.ts";
 import type { CandidateKind } from "../experiment/contingency/model.ts";
 import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
@@ -11,7 +10,6 @@ import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { parseDayTime, parseDuration, parseSeed, parseSetSize, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { MIDDLE_VALUES, notesText } from "./running/answer.ts";
 import { onInterrupt } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
 import { withProgress } from "./running/progress.ts";
@@ -37,40 +35,41 @@ interface ContingencyArguments {
 export function register(program: Command): void {
   program
     .command("contingency")
-    .description("let every part, and every pair of parts, fail and say which services that takes down")
+    .description("find single points of failure and minimal cut sets (N-1, N-2 analysis)")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
-    .option("--size <number>", "most parts that fail together: 1 (n-1), 2 (n-2) or 3", parseSetSize, 2)
+    .option("--size <number>", "maximum number of failures in a set: 1 (N-1), 2 (N-2) or 3", parseSetSize, 2)
     .addOption(
-      new Option("--of <kinds>", "what fails: hosts, domains (those something is in), instances")
+      new Option("--of <kinds>", "comma-separated kinds of components to fail: hosts, domains, instances")
         .argParser(parseKinds)
         .default(["hosts", "domains"], "hosts,domains"),
     )
     .addOption(
-      new Option("--for <duration>", "how long it stays failed").argParser(parseDuration).default(DAY, "1d"),
+      new Option("--for <duration>", "duration of the failures").argParser(parseDuration).default(DAY, "1d"),
     )
     .addOption(
-      new Option("--at <duration>", "when it fails, from the beginning of a history")
+      new Option("--at <duration>", "simulated time of the first failure")
         .argParser(parseDayTime)
         .default(HOUR, "1h"),
     )
     .option(
       "--sequential <duration>",
-      "one fails after the other, so long after it, in every order; else all at once",
+      "fail the components of a set this far apart, in every order (default: simultaneously)",
       parseDuration,
     )
-    .option("-s, --seed <text>", "another seed gives other recovery times", parseSeed, "1")
-    .option("-w, --workers <number>", "threads (default: one per core)", parseWorkers)
-    .option("-o, --out <folder>", "where the table goes (default: results/<scenario>-contingency)")
+    .option("-s, --seed <text>", "random seed, which affects the recovery times", parseSeed, "1")
+    .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
+    .option("-o, --out <folder>", "output folder (default: results/<scenario>-contingency)")
     .option("--json", "print the result as one JSON object")
-    .option("-q, --quiet", "no progress")
+    .option("-q, --quiet", "do not show progress")
     .addHelpText("after", HELP)
     .action(contingency);
 }
 
 const HELP = `
-Nothing else fails and no maintenance is done. A service is lost if it is still
-down at the end of that time, interrupted if it came back by itself before.`;
+Nothing else fails, and no maintenance takes place. An outage is sustained if
+the service is still down at the end of --for, and temporary if the service
+recovers before that. Failure domains that nothing depends on are skipped.`;
 
 async function contingency(file: string, options: ContingencyArguments): Promise<void> {
   const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });
@@ -78,16 +77,21 @@ async function contingency(file: string, options: ContingencyArguments): Promise
   const { runContingency, SETS_MAX, setsToTry } = await import("../experiment/contingency/contingency.ts");
   const times = { at: options.at, apart: options.sequential ?? 0, duration: options.for };
   const { candidates } = contingencyModel(model, options.of, times, options.size);
-  if (model.services.length === 0) throw new UsageError(`${file} has no services, so nothing can be lost`);
+  if (model.services.length === 0)
+    throw new UsageError(`${file} has no services to analyze; add one under "services"`);
   if (candidates.length === 0)
-    throw new UsageError(`${file} has no ${options.of.join(" or ")} that could fail`);
+    throw new UsageError(
+      `${file} has no ${options.of.join(" or ")} that can fail; select other kinds of components with --of`,
+    );
   const size = Math.min(options.size, candidates.length);
   if (options.sequential !== undefined && size < 2)
-    throw new UsageError("--sequential is for sets of two or more: give --size 2 or 3, or leave it out");
+    throw new UsageError(
+      "--sequential requires sets of two or more components; specify --size 2 or 3, or omit --sequential",
+    );
   const sets = setsToTry(candidates.length, size, times.apart);
   if (sets > SETS_MAX) {
     throw new UsageError(
-      `${formatCount(sets)} sets of ${formatCount(candidates.length)} parts are too many: at most ${formatCount(SETS_MAX)}; give a smaller --size, or fewer kinds of parts with --of`,
+      `${formatCount(candidates.length)} components form ${formatCount(sets)} sets, but the limit is ${formatCount(SETS_MAX)}; reduce --size, or select fewer kinds of components with --of`,
     );
   }
   const folder = options.out ?? ownFolder(`${model.name}-contingency`, [file], options.variant, [model]);
@@ -105,23 +109,21 @@ async function contingency(file: string, options: ContingencyArguments): Promise
       onProgress: show,
     }),
   );
-  process.stdout.write(await printed(outcome, folder, options.json ?? false));
-  if (model.unknowns && !options.json) process.stdout.write(notesText([MIDDLE_VALUES]));
-  process.exitCode = interrupt.exitCode;
-}
-
-async function printed(outcome: ContingencyOutcome, folder: string, isJson: boolean): Promise<string> {
-  if (isJson) {
+  if (options.json) {
     const { contingencyJson } = await import("../report/json/contingency.ts");
-    return jsonText(contingencyJson(outcome, folder));
+    process.stdout.write(jsonText(contingencyJson(outcome, folder)));
+  } else {
+    const { contingencyView } = await import("../report/views/contingency.ts");
+    const { renderTerminal } = await import("../report/document/terminal.ts");
+    const view = contingencyView(outcome, folder, model.unknowns !== undefined);
+    process.stdout.write(renderTerminal(view, appearanceOf(process.stdout)));
   }
-  const { contingencyReport } = await import("../report/terminal/contingency/contingency.ts");
-  return contingencyReport(outcome, folder, appearanceOf(process.stdout));
+  process.exitCode = interrupt.exitCode;
 }
 
 function parseKinds(text: string): CandidateKind[] {
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !KINDS.some((kind) => kind === name));
-  if (unknown !== undefined) throw new InvalidArgumentError(`Kinds of parts: ${KINDS.join(", ")}.`);
+  if (unknown !== undefined) throw new InvalidArgumentError(`Specify one or more of: ${KINDS.join(", ")}.`);
   return KINDS.filter((kind) => names.includes(kind));
 }

@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { warningsText } from "../report/terminal/warnings.ts";
 import { fileName } from "../results/file-name.ts";
 import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
@@ -15,23 +14,23 @@ import { writeNamedFile } from "./running/write-file.ts";
 export function register(program: Command): void {
   program
     .command("play")
-    .description("watch the site in a browser, break things, change it: one HTML file that works offline")
-    .argument("<run|file...>", "scenario files, or folders of runs")
-    .option("-o, --out <file>", "only write the page, to this file")
-    .option("--at <time>", 'open at this moment: 34d, "day 34 07:12"', parseDayTime)
-    .option("-k, --replication <number>", "number of the history, from 0", parseNumber)
-    .option("-s, --seed <text>", "seed, for a scenario file (default: 1)", parseSeed)
+    .description("open an offline playground in the browser to inject failures and edit the scenario")
+    .argument("<run|file...>", "scenario files, or results folders of runs")
+    .option("-o, --out <file>", "write the playground to this HTML file without opening it")
+    .option("--at <time>", 'open at this simulated time, such as 34d or "day 34 07:12"', parseDayTime)
+    .option("-k, --replication <number>", "replication to show, numbered from 0", parseNumber)
+    .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .option(...VARIANT_OPTION)
     .addHelpText("after", HELP)
     .action(play);
 }
 
 const HELP = `
-Without --out the page goes to results/NAME.html and is opened, with $BROWSER
-if that is set. It holds the text of the scenario. The histories are those of
-quorate run and quorate replay. Unless told it opens with the worst history of
-a run; of a file with the first that has an outage, or with --at with the first.
-What can be done on it: docs/guides/investigate.md.`;
+By default, the playground is written to results/NAME.html and opened in the
+browser ($BROWSER, if set). The file contains the full text of the scenario.
+Replications are the same as in quorate run and quorate replay. A run opens at
+its worst outage. A scenario file opens at the first replication that has an
+outage, or at replication 0 with --at. See docs/guides/investigate.md.`;
 
 const FOLDER = "results";
 
@@ -39,7 +38,9 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
   const { readOpening } = await import("./input/opening.ts");
   const { stillOf } = await import("../report/site/still.ts");
   const { playPage } = await import("../play/document.tsx");
-  const { playReport } = await import("../report/terminal/play.ts");
+  const { playView } = await import("../report/views/play.ts");
+  const { text, warn } = await import("../report/document/document.ts");
+  const { renderBlocks } = await import("../report/document/terminal.ts");
   const all = await Promise.all(paths.map((path) => readOpening(path, options)));
   const [{ model, opening }] = all;
   const still = stillOf(model, opening.history, opening.at);
@@ -50,10 +51,9 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
   );
   const file = options.out ?? inResults(`${fileName(model.name)}.html`);
   writeNamedFile(file, page);
-  const look = appearanceOf(process.stdout);
   const warnings = new Set(all.flatMap((each) => each.opening.warning ?? []));
-  process.stdout.write(warningsText([...warnings], look.width));
-  process.stdout.write(playReport(file, still, opening.at, look));
+  const blocks = [text(...[...warnings].map(warn)), playView(file, still, opening.at)];
+  process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
   if (options.out === undefined) openInBrowser(file);
 }
 

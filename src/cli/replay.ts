@@ -35,43 +35,45 @@ interface ReplayArguments {
 export function register(program: Command): void {
   program
     .command("replay")
-    .description("tell what happened in one replication, and what led to its outages")
-    .argument("<run|file>", "folder of a run, or scenario file")
+    .description("print the event timeline of one replication and the causes of its outages")
+    .argument("<run|file>", "results folder of a run, or scenario file")
     .option(...VARIANT_OPTION)
-    .option("-k, --replication <number>", "number of the replication, from 0", parseNumber)
+    .option("-k, --replication <number>", "replication to replay, numbered from 0", parseNumber)
     .option(
       "--branch <number>",
-      "a branch of it, in which failures were made to happen: see outages.arrow",
+      "importance-sampling branch of the replication (column branch of outages.arrow)",
       parseNumber,
     )
-    .option("--worst <service>", "the replication in which this service was down longest")
-    .option("-s, --seed <text>", "seed, for a scenario file (default: 1)", parseSeed)
-    .option("--service <name>", "only outages of this service and what led to them")
-    .option("--incident <number>", "only this incident", parseNumber)
+    .option("--worst <service>", "replay the worst case for this service")
+    .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
+    .option("--service <name>", "show only the outages of this service and their causes")
+    .option("--incident <number>", "show only this incident", parseNumber)
+    .option("--part <name>", "show only events that involve this component, group, cluster or name prefix")
     .option(
-      "--part <name>",
-      "only what names a host, instance, domain, quorum group, or a group or prefix of them",
+      "--from <time>",
+      'show only events from this time on, such as 34d or "day 34 07:12"',
+      parseDayTime,
     )
-    .option("--from <time>", 'only from this moment: 34d, "day 34 07:12"', parseDayTime)
-    .option("--to <time>", "only until this moment", parseDayTime)
-    .option("--all", "every event on a line of its own, also of incidents without an outage")
-    .option("--arrow <file>", "write the whole timeline as an Arrow table too")
-    .option("--json", "print one JSON object")
-    .option("-q, --quiet", "no progress")
+    .option("--to <time>", "show only events up to this time", parseDayTime)
+    .option("--all", "print one line per event, and include incidents that caused no outage")
+    .option("--arrow <file>", "also write the full timeline to this Arrow file")
+    .option("--json", "print the result as one JSON object")
+    .option("-q, --quiet", "do not show progress")
     .addHelpText("after", HELP)
     .action(replay);
 }
 
 const HELP = `
-A replication is simulated anew from scenario, seed and number; a run's folder
-gives the first two. Unless told what to show, the incidents with the longest
-outages are told, and those that had a part in them. Where failures were made to
-happen, --worst tells of an outage that comes once in a thousand years.`;
+The replication is simulated again from the scenario, the seed and its number.
+A results folder supplies the scenario and the seed. By default, replay shows
+the five incidents with the longest outages and those that contributed to them.
+--worst selects the replication with the most downtime or, for a run that used
+importance sampling, an outage of a length expected about once in 1,000 years.`;
 
 async function replay(path: string, options: ReplayArguments): Promise<void> {
   checkOptions(options);
   const { replaySource } = await import("../experiment/replay/source.ts");
-  const { FOR_MACHINES, FOR_PEOPLE, tell } = await import("../report/terminal/replay/told.ts");
+  const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../experiment/replay/selection.ts");
   const { fidelityWarning, matchesStoredOutages } = await import("../experiment/replay/fidelity.ts");
   const source = replaySource(path, options.seed, options.variant);
   const { history, isSubstitute, ...found } = await find(source, options);
@@ -82,43 +84,41 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   // What the tables say about this history is not true of one that differs from them.
   const { why = [], within = undefined } = matches === false ? {} : found;
   const service = options.service ?? options.worst;
-  const question = {
+  const query = {
     ...within,
     ...options,
     // The worst of a service is asked for because of that service.
     service: options.part === undefined && options.incident === undefined ? service : options.service,
     all: options.all ?? false,
   };
-  const limits = options.json ? FOR_MACHINES : FOR_PEOPLE;
-  const told = tell(source.model, history, overview, question, limits);
+  const limits = options.json ? JSON_LIMITS : TEXT_LIMITS;
+  const selection = select(source.model, history, overview, query, limits);
   const notes = [
-    ...told.notes,
     ...why,
     ...(matches === false ? ["The outages that the run stored are in its outages.arrow."] : []),
-    ...(options.arrow ? [`The whole timeline is in ${options.arrow}.`] : []),
+    ...(options.arrow ? [`The full timeline was written to ${options.arrow}.`] : []),
   ];
   if (options.json) {
     const { replayJson } = await import("../report/json/replay.ts");
-    process.stdout.write(jsonText(replayJson(source, told, version(), { matches, warning })));
+    process.stdout.write(jsonText(replayJson(source, selection, version(), { matches, warning })));
     return;
   }
-  const { replayReport } = await import("../report/terminal/replay/replay.ts");
-  process.stdout.write(replayReport({ ...told, notes }, appearanceOf(process.stdout), warning));
+  const { replayText } = await import("../report/views/replay.ts");
+  process.stdout.write(replayText(source.model, selection, { warning, notes }, appearanceOf(process.stdout)));
 }
 
 function checkOptions({ replication, branch, worst, from, to }: ReplayArguments): void {
   if (replication === undefined && worst === undefined) {
-    throw new UsageError(
-      "which replication? --replication NUMBER, or --worst SERVICE for its longest downtime",
-    );
+    throw new UsageError("no replication is selected; specify --replication NUMBER or --worst SERVICE");
   }
   if (replication !== undefined && worst !== undefined) {
-    throw new UsageError("--replication and --worst exclude each other: give the number, or what decides it");
+    throw new UsageError("--replication and --worst cannot be combined; specify only one of them");
   }
   if (branch !== undefined && replication === undefined) {
-    throw new UsageError("--branch is one of a replication: --replication NUMBER --branch NUMBER");
+    throw new UsageError("--branch requires --replication; specify both instead of --worst");
   }
-  if (from !== undefined && to !== undefined && from > to) throw new UsageError("--from is later than --to");
+  if (from !== undefined && to !== undefined && from > to)
+    throw new UsageError("--from is later than --to; swap the two times");
 }
 
 /** What is to be told, and a sentence why it is that. */
@@ -134,7 +134,7 @@ interface Found {
 async function find(source: ReplaySource, options: ReplayArguments): Promise<Found> {
   const { worst, replication = 0, branch } = options;
   if (worst === undefined) return { history: await historyAskedFor(source, replication, branch), why: [] };
-  const { checkService } = await import("../report/terminal/replay/told.ts");
+  const { checkService } = await import("../experiment/replay/selection.ts");
   checkService(source.model, worst);
   return source.run?.plan === undefined
     ? worstReplication(source, worst, options)
@@ -148,7 +148,9 @@ async function historyAskedFor(
 ): Promise<History> {
   if (branch === undefined) return { seed, replication };
   if (run?.plan === undefined) {
-    throw new UsageError("only a run whose failures were made to happen has branches: name its folder");
+    throw new UsageError(
+      "--branch requires a run that used importance sampling; specify the results folder of such a run, or omit --branch",
+    );
   }
   const { historyOf } = await import("../experiment/replay/history.ts");
   const history = historyOf(run, replication, branch);
@@ -157,7 +159,7 @@ async function historyAskedFor(
   const notice = engineNotice(run.provenance);
   throw new UsageError(
     notice === undefined
-      ? `replication ${replication} has no branch ${branch}; those with outages are in outages.arrow, column branch`
+      ? `replication ${replication} has no branch ${branch}; the column branch of outages.arrow lists the branches that had outages`
       : `the installed engine finds no branch ${branch} in replication ${replication}. ${notice}`,
   );
 }
@@ -176,7 +178,7 @@ async function worstReplication(
         )
       : await worstOfTable(run, service);
   if (replication === undefined) throw neverDown(service, of);
-  const why = `Of ${formatCount(of)} replications of seed ${seed}, ${service} was down longest in this one: ${formatDuration(downtime)}.`;
+  const why = `Of ${formatCount(of)} replications (seed ${seed}), this one has the most downtime for ${service}: ${formatDuration(downtime)}.`;
   return { history: { seed, replication }, why: [why] };
 }
 
@@ -198,7 +200,7 @@ async function worstBranch(run: StoredRun, service: string): Promise<Found> {
 
 function neverDown(service: string, replications: number): UsageError {
   return new UsageError(
-    `${service} was not down in any of ${formatCount(replications)} replications; --replication NUMBER tells of one of them`,
+    `${service} had no outage in ${formatCount(replications)} replications; use --replication NUMBER to replay one of them`,
   );
 }
 

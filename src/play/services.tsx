@@ -58,7 +58,7 @@ export function Services({ plan, moment, live }: ServicesProps) {
             key={name}
             type="button"
             class={isUp ? "service" : "service down"}
-            title={`Show what ${name} needs`}
+            title={`Highlight the dependencies of ${name}`}
             aria-pressed={isPointed}
             onClick={() => live?.point(isPointed ? undefined : service)}
           >
@@ -87,7 +87,7 @@ function Margin({ margin }: { readonly margin: ReturnType<typeof marginOf> }) {
         <path d={`M${need - 0.5} 0v10`} />
       </svg>
       <span>
-        {formatCount(have)} of {formatCount(parts.length)} {what}, {formatCount(need)} needed
+        {what}: {formatCount(have)} of {formatCount(parts.length)} up, {formatCount(need)} required
       </span>
     </span>
   );

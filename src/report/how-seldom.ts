@@ -1,11 +1,11 @@
-/** How often an outage is to be expected, where failures were forced and the worst is not the worst of so many years. */
+/** The return period of an outage that importance sampling found. */
 import { formatCount, formatDuration } from "../format/format.ts";
 import { formatSpan } from "../format/span.ts";
 import { YEAR } from "../text/units.ts";
 
-/** `duration` is that of the outage told of, `apart` the time from one as long, or longer, to the next, s. */
+/** `apart` is the mean time between outages that last at least `duration`. Both are in seconds. */
 export function howSeldom(service: string, duration: number, apart: number): string {
   const years = Number((apart / YEAR).toPrecision(2));
   const span = years < 10 ? formatSpan(apart) : `${formatCount(years)} years`;
-  return `An outage of ${service} as long as this one (${formatDuration(duration)}), or longer, comes once in ${span}.`;
+  return `An outage of ${service} at least this long (${formatDuration(duration)}) is expected once in ${span}.`;
 }

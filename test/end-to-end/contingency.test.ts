@@ -26,7 +26,7 @@ const RACKS = JSON.stringify({
   services: { "key value": { quorum: { etcd: "prod" } }, any: { needs: "1 of prod" } },
 });
 
-test("prints the smallest sets that lose each service, and how many there are", async () => {
+test("prints the number of sets by outcome and the minimal cut sets of each service", async () => {
   writeFileSync(inFolder("small.yaml"), RACKS);
   const { code, stdout, stderr } = await quorate(
     ["contingency", "small.yaml", "-q", "-w", "1", "-o", "out"],
@@ -34,33 +34,39 @@ test("prints the smallest sets that lose each service, and how many there are", 
   );
   expect(stderr).toBe("");
   expect(code).toBe(0);
-  const election = /prod\/a-01: (.*)/.exec(stdout)?.[1];
-  const [told, closing] = stdout.split(/(?<=contingencies\.arrow\.\n)/);
-  expect(told).toBe(`Two racks
-4 hosts, 2 domains: failed alone and in pairs, for 24 h, after 1 h; nothing else
-fails; seed 1
+  const election = /prod\/a-01 +N-1 +(.*)/.exec(stdout)?.[1];
+  expect(stdout.replace(/(?<=21 sets in ).*(?= on 1 thread)/, "some time")).toBe(`Two racks
+Tested failures of 4 hosts and 2 failure domains, alone (N-1) and in pairs
+  (N-2). The failures start 1 h into the simulation and last 24 h. Nothing else
+  fails.
+
+                                     sets by outcome
+                                     sustained        temporary
+service    contingency  sets tested  outage           outage           no outage
+key value  N-1          6            2                1                3
+key value  N-2          15           15               0                0
+any        N-1          6            0                0                6
+any        N-2          15           1                0                14
 
 key value
-  lost until repair with
-    one of it's a rack, rack B
-    any 2 of the 4 hosts prod/a-01, -02, b-01, -02
-  interrupted, and back by itself, with
-    prod/a-01: ${election}
-  of 6 single parts 2 lose it, 1 interrupt it, 3 do nothing to it
-  of 15 pairs 15 lose it, 0 interrupt it, 0 do nothing to it
+  minimal cut set                                   contingency  recovery time
+  Sustained outage: still down after 24 h
+    any 1 of 2 domains (it's a rack, rack B)        N-1
+    any 2 of 4 hosts (prod/a-01, a-02, b-01, b-02)  N-2
+  Temporary outage: recovers without repair
+    prod/a-01                                       N-1          ${election}
 
 any
-  lost until repair with
-    it's a rack and rack B
-  of 6 single parts 0 lose it, 0 interrupt it, 6 do nothing to it
-  of 15 pairs 1 lose it, 0 interrupt it, 14 do nothing to it
+  minimal cut set           contingency
+  Sustained outage: still down after 24 h
+    it's a rack and rack B  N-2
 
-All 19 sets and services affected, also those that contain a smaller one:
-out/contingencies.arrow.
+A minimal cut set is a smallest set of components whose failure causes the
+  outage. An N-1 set with a sustained outage is a single point of failure.
+Recovery times and instance placement come from one sample (seed 1).
+Simulated 21 sets in some time on 1 thread.
+All sets that cause an outage: out/contingencies.arrow
 `);
-  expect(closing.replaceAll(/\s+/g, " ")).toMatch(
-    /^21 sets in .* with 1 thread\. Times, and where instances start, are those of seed 1\. $/,
-  );
   expect(election).toMatch(/^[1-5]\.\d s$/);
 });
 
@@ -120,7 +126,7 @@ test("prints one JSON object", async () => {
         counts: [{ size: 1, sets: 2, interrupted: 0, lost: 2 }],
         lost_with: [
           {
-            words: "one of it's a rack, rack B",
+            words: "any 1 of 2 domains (it's a rack, rack B)",
             size: 1,
             sets: [
               { parts: ["it's a rack"], down_s: 86_400 },
@@ -141,17 +147,17 @@ test("says what is wrong with what was typed", async () => {
     expect(code).toBe(2);
     return stderr;
   };
-  expect(await said("--of", "racks")).toContain("Kinds of parts: hosts, domains, instances.");
+  expect(await said("--of", "racks")).toContain("Specify one or more of: hosts, domains, instances.");
   expect(await said("--size", "1", "--sequential", "1h")).toContain(
-    "--sequential is for sets of two or more",
+    "--sequential requires sets of two or more components",
   );
-  expect(await said("--size", "4")).toContain("It must be a whole number of parts from 1 to 3.");
+  expect(await said("--size", "4")).toContain("It must be a whole number of components from 1 to 3.");
   expect(await said("--for", "3")).toContain("3 has no unit");
-  expect(await said("--of", "domains")).toContain("small.yaml has no domains that could fail");
+  expect(await said("--of", "domains")).toContain("small.yaml has no domains that can fail");
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace(/services:.*/s, ""));
-  expect(await said()).toContain("small.yaml has no services, so nothing can be lost");
+  expect(await said()).toContain("small.yaml has no services to analyze");
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace("count: 3", "count: 3000"));
-  expect(await said()).toContain("4,501,500 sets of 3,000 parts are too many: at most 2,000,000");
+  expect(await said()).toContain("3,000 components form 4,501,500 sets, but the limit is 2,000,000");
 });
 
 test("tries smaller sets only where there are few parts", async () => {
@@ -161,5 +167,12 @@ test("tries smaller sets only where there are few parts", async () => {
   );
   const { stdout, code } = await quorate(["contingency", "small.yaml", "-q", "--size", "3"], inFolder());
   expect(code).toBe(0);
-  expect(stdout).toContain("of 1 part 1 lose it, 0 interrupt it, 0 do nothing to it");
+  expect(stdout).toMatch(/^two-of-three +N-1 +1 +1 +0 +0$/m);
+  expect(stdout).not.toContain("N-2");
+});
+
+test("warns that uncertain parameters are not sampled", async () => {
+  writeFileSync(inFolder("small.yaml"), twoOfThree().replace("1000h", "{unknown: 500h..2000h}"));
+  const { stdout } = await quorate(["contingency", "small.yaml", "-q", "-w", "1"], inFolder());
+  expect(stdout).toContain("! Uncertain parameters are fixed at their medians");
 });

@@ -31,7 +31,7 @@ async function page(...args: string[]) {
 
 test("the page holds the scenario and not where it was, and shows the site without its script", async () => {
   const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
-  expect(stdout).toContain("! The loss of rack-1 leaves most down an hour later.");
+  expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
   expect(opening.written.text).toBe(SITE);
   expect(text).not.toContain(inFolder());
   expect(document.querySelector("h1")!.textContent).toBe("</script><!-- <b>");
@@ -41,7 +41,7 @@ test("the page holds the scenario and not where it was, and shows the site witho
 
 test("--at shows a moment", async () => {
   const { stdout, document } = await page("site.yaml", "--variant", "lost", "--at", "2d");
-  expect(stdout).toContain("Services down: most. Down: rack-1, host-01, -02.");
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("Services down: most. Down: rack-1, host-01, host-02.");
   expect(document.querySelectorAll(".dark .host.down, .service.down")).toHaveLength(3);
 });
 
@@ -74,9 +74,9 @@ test.each([
   [[], "missing required argument"],
   [["site.yaml", "nowhere.yaml"], "nowhere.yaml:1:1"],
   [["site.yaml", "--at", "3y"], "ends after 365 d"],
-  [["site.yaml", "--at", "tomorrow"], "It must be a moment"],
+  [["site.yaml", "--at", "tomorrow"], "It must be a point in time"],
   [["site.yaml", "--variant", "x"], "it has lost"],
-  [["site.yaml", "--out", "no/such/x.html"], "there is no such folder"],
+  [["site.yaml", "--out", "no/such/x.html"], "the parent folder does not exist; create it first"],
   [["site.yaml", "--out", "."], "this is a folder"],
 ])("%j is refused", async (args, message) => {
   const { code, stderr } = await quorate(["play", ...args], inFolder());

@@ -90,15 +90,15 @@ describe("a run", () => {
   test("gives up with one message when it is not what was run", async () => {
     const folder = await run();
     const seed = await replay(folder, "-k", "1", "--seed", "b");
-    expect(seed.stderr).toContain("is a run of seed a seed");
+    expect(seed.stderr).toContain("was run with seed a seed");
     writeFileSync(`${folder}/scenario.yaml`, `${readFileSync(`${folder}/scenario.yaml`, "utf8")}\n`);
     const changed = await replay(folder, "-k", "1");
-    expect(changed.stderr).toContain("scenario.yaml is not the scenario that was run");
+    expect(changed.stderr).toContain("scenario.yaml does not match the scenario hash");
     writeFileSync(`${folder}/run.json`, '{"version": 1}');
     const damaged = await replay(folder, "-k", "1");
     expect(damaged.stderr).toContain("run.json is damaged");
     const none = await replay(inFolder(), "-k", "1");
-    expect(none.stderr).toContain("holds several runs; name one, such as");
+    expect(none.stderr).toContain("contains several runs; specify one, such as");
     for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
       expect(code).toBe(2);
       expect(stdout).toBe("");
@@ -132,7 +132,7 @@ describe("--worst", () => {
   test("of a service that was never down there is none", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stderr } = await replay(file, "--worst", "any", "-q");
-    expect(stderr).toContain("any was not down in any of 200 replications");
+    expect(stderr).toContain("any had no outage in 200 replications");
     expect(code).toBe(2);
   });
 });
@@ -153,8 +153,8 @@ describe("a run whose failures were forced", () => {
     const named = await asJson(folder, "-k", String(worst.replication), "--branch", String(worst.branch));
     expect(named.outages).toEqual(expect.arrayContaining(worst.outages));
     const { stdout } = await replay(folder, "--worst", "any");
-    expect(stdout.replaceAll("\n", " ")).toMatch(
-      /An outage of any as long as this one \(.*\), or longer, comes once in/,
+    expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
+      /An outage of any at least this long \(.*\) is expected once in/,
     );
     const none = await replay(folder, "-k", "0", "--branch", "1000000");
     expect([none.code, none.stderr]).toEqual([2, expect.stringContaining("has no branch 1000000")]);
@@ -166,8 +166,8 @@ describe("what is printed", () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stdout } = await replay(file, "-k", "0");
     expect(code).toBe(0);
-    expect(stdout.replaceAll("\n", " ")).toContain(
-      "No service was down in this replication; --worst two-of-three",
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      "No service had an outage in this replication. Use --worst two-of-three",
     );
   });
 
@@ -221,20 +221,20 @@ describe("what is printed", () => {
   });
 
   test.each([
-    [["-k", "0", "--worst", "any"], "exclude each other"],
-    [[], "which replication?"],
+    [["-k", "0", "--worst", "any"], "cannot be combined"],
+    [[], "no replication is selected"],
     [["-k", "-1"], "whole number"],
     [["-k", "1.5"], "whole number"],
-    [["--branch", "1"], "which replication?"],
-    [["-k", "0", "--branch", "1"], "only a run whose failures were made to happen has branches"],
+    [["--branch", "1"], "no replication is selected"],
+    [["-k", "0", "--branch", "1"], "--branch requires a run that used importance sampling"],
     [["-k", "0", "--service", "two-of-thre"], 'did you mean "two-of-three"?'],
     [["--worst", "api"], "there is no service"],
     [["-k", "0", "--part", "hots-01"], 'did you mean "host-01"?'],
-    [["-k", "0", "--part", "site/host-1["], "there is no part"],
+    [["-k", "0", "--part", "site/host-1["], "there is no component"],
     [["-k", "0", "--incident", "999999"], "there is no incident 999999"],
-    [["-k", "0", "--from", "34"], "It must be a moment"],
+    [["-k", "0", "--from", "34"], "It must be a point in time"],
     [["-k", "0", "--from", "2d", "--to", "1d"], "--from is later than --to"],
-    [["-k", "0", "--from", "3y"], "the history ends at day 730"],
+    [["-k", "0", "--from", "3y"], "the timeline ends at day 730"],
     [["-k", "0", "--arrow", "nowhere/t.arrow"], "cannot be written"],
   ])("2 for %j, with one message: %s", async (args, message) => {
     const { code, stdout, stderr } = await replay(writeScenario(inFolder("small.yaml")), ...args);
@@ -255,7 +255,7 @@ describe("what is printed", () => {
     const { stdout, stderr, code } = await replay(file, "-k", "0", "--all");
     expect(stderr).toBe("");
     expect(code).toBe(0);
-    for (const name of names) expect(stdout).toContain(`site/${name}-01 down`);
+    for (const name of names) expect(stdout).toContain(`site/${name}-01 goes down`);
   });
 });
 

@@ -8,8 +8,8 @@ test.each([
   [123_456 * YEAR, "once in 120,000 years"],
   [7 * 86_400, "once in 7 days"],
   [YEAR, "once in 1 year"],
-])("%d s are told with the digits that can be known: %s", (apart, text) => {
+])("formats a return period of %d s as: %s", (apart, text) => {
   expect(howSeldom("api", 7200, apart)).toBe(
-    `An outage of api as long as this one (2 h), or longer, comes ${text}.`,
+    `An outage of api at least this long (2 h) is expected ${text}.`,
   );
 });

@@ -8,7 +8,7 @@ import { type WorstHistory, watchedService, worstHistory } from "../../experimen
 import { readResult } from "../../experiment/result/read.ts";
 import { readManifest } from "../../experiment/result/read-manifest.ts";
 import type { StoredRun } from "../../experiment/run/stored-run.ts";
-import { formatDuration } from "../../format/format.ts";
+import { formatCount, formatDuration } from "../../format/format.ts";
 import type { Model } from "../../model/model.ts";
 import type { Opening } from "../../play/contents.ts";
 import { howSeldom } from "../../report/how-seldom.ts";
@@ -33,12 +33,14 @@ export async function readOpening(
 ): Promise<{ model: Model; opening: Opening }> {
   const { scenario, seed, run } = replaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
-    throw new UsageError(`${path} is a run of one design; --variant is for scenario files`);
+    throw new UsageError(
+      `--variant requires a scenario file, but ${path} is a results folder; omit --variant`,
+    );
   const resolved = run?.resolved ?? parseVariant(scenario.text, path, options.variant);
   const model = run?.model ?? compile(resolved);
   if (options.at !== undefined && options.at > model.horizon) {
     throw new UsageError(
-      `--at is ${formatDuration(options.at)} after the beginning of a history, which ends after ${formatDuration(model.horizon)}`,
+      `--at is ${formatDuration(options.at)}, but a replication ends after ${formatDuration(model.horizon)}; specify an earlier time`,
     );
   }
   const { worst, warning } = run === undefined ? {} : await historyInRun(run, options.replication);
@@ -81,6 +83,6 @@ async function watchedIn(folder: string): Promise<string | undefined> {
 
 function whyWorst({ service, longest, apart, of }: WorstHistory): string {
   return apart === undefined
-    ? `Of ${of} histories, ${service} was down longest in this one.`
+    ? `Of ${formatCount(of)} replications, this one has the most downtime for ${service}.`
     : howSeldom(service, longest.duration, apart);
 }

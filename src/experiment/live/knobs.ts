@@ -16,7 +16,11 @@ export interface Knob {
 }
 
 const PLACES = ["site", "zone", "room", "row", "rack"];
-const RATES: Readonly<Record<string, string>> = { mtbf: "every", afr: "in a year", tested: "tested every" };
+const RATES: Readonly<Record<string, string>> = {
+  mtbf: "MTBF",
+  afr: "annual failure rate",
+  tested: "test interval",
+};
 
 export function knobsOf({ values, raw, legacy }: Resolved): Knob[] {
   return legacy === undefined
@@ -46,18 +50,20 @@ function knobsIn(values: Resolved["values"], raw: Resolved["raw"]): Knob[] {
       };
     };
     const hosts = keysAt("clusters", cluster, "hosts")
-      .map((group) => knob(group === "host" ? "hosts" : `${group}: hosts`, ["hosts", group, "count"]))
+      .map((group) =>
+        knob(group === "host" ? "number of hosts" : `${group}: number of hosts`, ["hosts", group, "count"]),
+      )
       .filter(({ value }) => value !== "");
     const groups = keysAt("clusters", cluster, "instances");
     if (groups.length === 0) return hosts;
     const platform = PLATFORMS.find(({ name }) => name === knob("", ["platform"]).value);
     return [
       ...hosts,
-      knob("room for lost hosts", ["spare"]),
-      knob("recovery", ["recovery"], Object.keys(platform?.recovery ?? {})),
+      knob("failover capacity (hosts)", ["spare"]),
+      knob("recovery method", ["recovery"], Object.keys(platform?.recovery ?? {})),
       ...groups.flatMap((group) => {
-        const count = knob(`${group}: instances`, ["instances", group, "count"]);
-        const rule = knob(`${group}: never two in a`, ["instances", group, "apart"], apart);
+        const count = knob(`${group}: number of instances`, ["instances", group, "count"]);
+        const rule = knob(`${group}: anti-affinity by`, ["instances", group, "apart"], apart);
         return count.value === "1" ? [count] : [count, rule];
       }),
     ];
@@ -67,15 +73,15 @@ function knobsIn(values: Resolved["values"], raw: Resolved["raw"]): Knob[] {
     const keys = parsePath(path);
     const [owner, failures, failure, key] = keys.slice(-4);
     if (keys[0] === "changes" && key === "chance")
-      return [{ heading: "Failures", label: `${owner} ${failure}, chance`, path, value }];
+      return [{ heading: "Failure rates", label: `${owner} ${failure}: probability`, path, value }];
     if (failures !== "failures" || !Object.hasOwn(RATES, key)) return [];
     const cluster = keys[0] === "clusters" && keysAt("clusters").length > 1 ? `${keys[1]}/` : "";
-    return [{ heading: "Failures", label: `${cluster}${owner} ${failure}, ${RATES[key]}`, path, value }];
+    return [{ heading: "Failure rates", label: `${cluster}${owner} ${failure}: ${RATES[key]}`, path, value }];
   });
   const only = inForce.get("only") ?? "";
   const layer = {
-    heading: "Causes",
-    label: "only",
+    heading: "Failure causes",
+    label: "simulate only",
     path: "only",
     value: only,
     choices: [...new Set(["", "infrastructure", only])],

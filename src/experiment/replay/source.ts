@@ -36,7 +36,7 @@ export function replaySource(path: string, seed: string | undefined, variant?: s
   const source = fromRun(isFolder(ofComparison) ? ofComparison : path, seed);
   if (source.model.name === variant) return source;
   throw new UsageError(
-    `${path} is a run of ${source.model.name}; for a variant replay its scenario: ${join(path, SCENARIO_FILE)}`,
+    `${path} is a run of ${source.model.name}; to replay another variant, specify the scenario file ${join(path, SCENARIO_FILE)}`,
   );
 }
 
@@ -56,7 +56,7 @@ function fromRun(folder: string, seed: string | undefined): ReplaySource {
   const run = readStoredRun(folder);
   if (seed !== undefined && seed !== run.seed) {
     throw new UsageError(
-      `${folder} is a run of seed ${run.seed}; for another seed replay its scenario: ${join(folder, SCENARIO_FILE)}`,
+      `${folder} was run with seed ${run.seed}; to use another seed, specify the scenario file ${join(folder, SCENARIO_FILE)}`,
     );
   }
   const { resolved, model } = run;

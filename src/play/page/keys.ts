@@ -2,15 +2,15 @@
 import { clock, session } from "./state/session.ts";
 
 export const KEYS_TOLD =
-  "Space plays, ← → go event by event, N and P to outages, U undoes. In the site, arrows move and Enter chooses.";
+  "Keyboard: Space plays or pauses, ← and → step through events, N and P jump to the next and previous outage, U undoes. In the topology, the arrow keys move the focus and Enter selects a component.";
 
 export function toOutage(direction: 1 | -1): void {
   const where =
     direction < 0
-      ? "before this"
+      ? "before this time"
       : clock.until.value < clock.horizon.value
-        ? "in what has been simulated ahead so far"
-        : "after this";
+        ? "in the rest of the period simulated so far"
+        : "after this time";
   session.problem.value = clock.toOutage(direction) ? "" : `There is no outage ${where}.`;
 }
 

@@ -6,7 +6,7 @@ import { clock, session } from "./state/session.ts";
 import { Page } from "./views/page.tsx";
 
 addEventListener("unhandledrejection", ({ reason }) => {
-  session.problem.value = `This is a defect of quorate: ${reason}`;
+  session.problem.value = `Internal error in quorate: ${reason}`;
 });
 
 const stopWaiting = effect(() => {

@@ -9,6 +9,7 @@ import type { ReplayedEvent } from "../../experiment/replay/replay.ts";
 import { formatCount, formatDuration } from "../../format/format.ts";
 import { nameList } from "../../format/name-list.ts";
 import type { Effect } from "../../model/effects.ts";
+import { BY_HAND } from "../../model/levers.ts";
 
 /** How a line is meant: trouble for users, trouble below that, relief, or neither. */
 export type Tone = "bad" | "warning" | "good" | "plain";
@@ -31,8 +32,9 @@ interface Phrase {
   readonly gap?: number;
   /** What several of them are called. */
   readonly noun: string;
+  /** The predicate in the singular and in the plural. */
   readonly one: string;
-  readonly many?: string;
+  readonly many: string;
 }
 
 const DOMAIN = 0;
@@ -45,32 +47,29 @@ const INSTANCE = 5;
 const QUORUM = 6;
 const SERVICE = 7;
 
-const domains = (one: string, more: Partial<Phrase> = {}): Phrase => ({
-  layer: DOMAIN,
-  noun: "domains",
-  one,
-  ...more,
-});
-const hosts = (one: string, more: Partial<Phrase> = {}): Phrase => ({
-  layer: HOST,
-  noun: "hosts",
-  one,
-  ...more,
-});
-const effects = (one: string, more: Partial<Phrase> = {}): Phrase => hosts(one, { layer: EFFECT, ...more });
-const instances = (one: string, more: Partial<Phrase> = {}): Phrase => ({
-  layer: INSTANCE,
-  noun: "instances",
-  one,
-  ...more,
-});
-const quorums = (one: string, more: Partial<Phrase> = {}): Phrase => ({
-  layer: QUORUM,
-  noun: "quorum groups",
-  one,
-  tone: "warning",
-  ...more,
-});
+/** Returns a constructor for the phrases about one kind of component. */
+function phrasesAbout(
+  common: Omit<Phrase, "one" | "many">,
+): (one: string, many: string, overrides?: Partial<Phrase>) => Phrase {
+  return (one, many, overrides) => ({ ...common, one, many, ...overrides });
+}
+
+const components = phrasesAbout({ layer: DOMAIN, noun: "components" });
+const domains = phrasesAbout({ layer: DOMAIN, noun: "failure domains" });
+const effects = phrasesAbout({ layer: EFFECT, noun: "hosts" });
+const migrations = phrasesAbout({ layer: MOVE, noun: "instances", isQuiet: true });
+const hosts = phrasesAbout({ layer: HOST, noun: "hosts" });
+const volumes = phrasesAbout({ layer: VOLUME, noun: "instances" });
+const instances = phrasesAbout({ layer: INSTANCE, noun: "instances" });
+const restarts = phrasesAbout({ layer: INSTANCE, noun: "instances", isQuiet: true });
+const quorums = phrasesAbout({ layer: QUORUM, noun: "quorum groups", tone: "warning" });
+const services = phrasesAbout({ layer: SERVICE, noun: "services" });
+
+const GOOD = { tone: "good" } as const;
+const WARNING = { tone: "warning" } as const;
+const BAD = { tone: "bad" } as const;
+const PLAIN = { tone: "plain" } as const;
+const QUIET = { isQuiet: true } as const;
 
 /** What a line can be about: an event, or one of the things it can mean. */
 type Kind =
@@ -94,122 +93,107 @@ type Kind =
   | "quorum without majority";
 
 const PHRASES: Readonly<Record<Kind, Phrase>> = {
-  "process failed": domains("fails", { noun: "parts", many: "fail" }),
-  "process repaired": domains("repaired", { noun: "parts", isQuiet: true }),
-  "fault noticed": domains("is found to have failed", { noun: "parts", many: "are found to have failed" }),
-  "repair began": domains("is being worked on", { noun: "parts", many: "are being worked on" }),
-  "domain down": domains("down"),
-  "domain starting": domains("has its power back and starts", {
-    many: "have their power back and start",
-    isQuiet: true,
-  }),
-  "domain up": domains("up again", { tone: "good" }),
-  "effect began down": effects("without power"),
-  "effect ended down": effects("has power again", { many: "have power again" }),
-  "effect began cut-off": effects("cut off from all networks"),
-  "effect ended cut-off": effects("reachable again", { tone: "good" }),
-  "effect began isolate": effects("without its management network", {
-    many: "without their management network",
-  }),
-  "effect ended isolate": effects("has its management network again", {
-    many: "have their management network again",
-    tone: "good",
-  }),
-  "effect began partition": effects("on the far side of a partition"),
-  "effect ended partition": effects("back from the far side of a partition", { tone: "good" }),
-  "effect began stall": effects("without its storage", { many: "without their storage" }),
-  "effect ended stall": effects("has its storage again", { many: "have their storage again", tone: "good" }),
-  "effect began slow": effects("slowed down"),
-  "effect ended slow": effects("at its old speed again", { many: "at their old speed again" }),
-  "effect began unmanage": effects("without its agent", { many: "without their agents" }),
-  "effect ended unmanage": effects("has its agent again", { many: "have their agents again" }),
-  "host lost": hosts("down"),
-  "host booting": hosts("boots", { many: "boot", isQuiet: true }),
-  "host stays down": hosts("stays down, as something else has failed", {
-    many: "stay down, as something else has failed",
-  }),
-  "host back": hosts("back", { isQuiet: true, tone: "good" }),
-  "host back from maintenance": hosts("back from maintenance", { isQuiet: true }),
-  "host fenced": hosts("reset"),
-  "host declared dead": hosts("declared dead", { isQuiet: true }),
-  "host given up": hosts("given up: what it runs is to stop", { many: "given up: what they run is to stop" }),
-  "maintenance began": hosts("to be emptied for maintenance"),
-  "host taken out": hosts("empty, out of service for maintenance"),
-  "instance lost with its host": instances("lost"),
-  "instance lost stopped": instances("stopped"),
-  "instance lost hung": instances("given up by its own system, after so long without disks", {
-    many: "given up by their own systems, after so long without disks",
-  }),
-  "instance lost crashed": instances("is found hanging, and needs a reset", {
-    many: "are found hanging, and need resets",
-  }),
-  "instance lost stuck": instances("gets stuck as it starts", { many: "get stuck as they start" }),
-  "instance lost no room": instances("not started, for want of room"),
-  "instance unavailable network": instances("cannot be reached"),
-  "instance unavailable storage": instances("hangs without its storage", {
-    many: "hang without their storage",
-  }),
-  "instance unavailable volume": instances("hangs without its volume", {
-    many: "hang without their volumes",
-  }),
-  "instance unavailable pause": instances("pauses for its migration", { many: "pause for their migration" }),
-  "instance unavailable fault": instances("does no work", {
-    many: "do no work",
-  }),
-  "instance available": instances("available again", { tone: "good", isQuiet: true }),
-  "instance waiting": instances("waits to be restarted", { many: "wait to be restarted", isQuiet: true }),
-  "instance stranded": instances("finds no host that can take it", {
-    many: "find no host that can take them",
-    tone: "warning",
-    isQuiet: true,
-  }),
-  "instance starting": instances("starts", { many: "start", isQuiet: true }),
-  "instance running": instances("runs again", { many: "run again", isQuiet: true, tone: "good" }),
-  "instance running first": instances("runs", { many: "run", isQuiet: true }),
-  "power-on failed": instances("cannot be powered on", { tone: "warning", isQuiet: true }),
-  "operator called": instances("needs an operator", {
-    many: "need an operator",
-    tone: "warning",
-    isQuiet: true,
-  }),
-  "migration started": instances("begins to migrate", {
-    many: "begin to migrate",
-    layer: MOVE,
-    isQuiet: true,
-  }),
-  "migration completed": instances("migrated", { layer: MOVE, isQuiet: true }),
-  "migration failed": instances("not migrated", { layer: MOVE, isQuiet: true, tone: "warning" }),
-  "quorum down": quorums("without a leader"),
-  "quorum without majority": quorums("without a majority"),
-  "quorum up": quorums("has a leader again", { many: "have leaders again", tone: "good" }),
-  "majority lost": quorums("without a majority"),
-  "leader elected": quorums("elects a leader", { many: "elect leaders", tone: "plain" }),
-  "voter disk lost": quorums("loses the disk of a voter", { many: "lose the disks of voters" }),
-  "voter replaced": quorums("has a voter replaced", { many: "have voters replaced", tone: "plain" }),
-  "quorum given up": quorums("given up, to be rebuilt on the members that are left"),
-  "quorum data lost": quorums("loses its data, to be restored from a backup", {
-    many: "lose their data, to be restored from backups",
-    tone: "bad",
-  }),
-  "quorum data restored": quorums("restored, with the members it has", {
-    many: "restored, with the members they have",
-    tone: "good",
-  }),
-  "volume down": instances("has no volume", { many: "have no volumes", layer: VOLUME }),
-  "volume lost": instances("has lost its volume for good", {
-    many: "have lost their volumes for good",
-    layer: VOLUME,
-    tone: "bad",
-  }),
-  "piece rebuilt": {
-    layer: VOLUME,
-    noun: "pieces of volumes",
-    one: "rebuilds a piece of a volume",
+  "process failed": components("fails", "fail"),
+  "process repaired": components("is repaired", "are repaired", QUIET),
+  "fault noticed": components("is detected as failed", "are detected as failed"),
+  "repair began": components("is being repaired", "are being repaired"),
+  "domain down": domains("goes down", "go down"),
+  "domain starting": domains("regains power and starts", "regain power and start", QUIET),
+  "domain up": domains("comes back up", "come back up", GOOD),
+  "effect began down": effects("loses power", "lose power"),
+  "effect ended down": effects("regains power", "regain power"),
+  "effect began cut-off": effects("loses all network connectivity", "lose all network connectivity"),
+  "effect ended cut-off": effects("regains network connectivity", "regain network connectivity", GOOD),
+  "effect began isolate": effects("loses the management network", "lose the management network"),
+  "effect ended isolate": effects("regains the management network", "regain the management network", GOOD),
+  "effect began partition": effects(
+    "is cut off by a network partition",
+    "are cut off by a network partition",
+  ),
+  "effect ended partition": effects("rejoins the network", "rejoin the network", GOOD),
+  "effect began stall": effects("loses access to storage", "lose access to storage"),
+  "effect ended stall": effects("regains access to storage", "regain access to storage", GOOD),
+  "effect began slow": effects("slows down", "slow down"),
+  "effect ended slow": effects("returns to normal speed", "return to normal speed"),
+  "effect began unmanage": effects("loses its management agent", "lose their management agents"),
+  "effect ended unmanage": effects("regains its management agent", "regain their management agents"),
+  "host lost": hosts("goes down", "go down"),
+  "host booting": hosts("boots", "boot", QUIET),
+  "host stays down": hosts("stays down because of another failure", "stay down because of another failure"),
+  "host back": hosts("returns to service", "return to service", { ...QUIET, ...GOOD }),
+  "host back from maintenance": hosts("returns from maintenance", "return from maintenance", QUIET),
+  "host fenced": hosts("is reset by fencing", "are reset by fencing"),
+  "host declared dead": hosts("is declared dead", "are declared dead", QUIET),
+  "host given up": hosts(
+    "has been unreachable for too long, so its instances must stop",
+    "have been unreachable for too long, so their instances must stop",
+  ),
+  "maintenance began": hosts("starts draining for maintenance", "start draining for maintenance"),
+  "host taken out": hosts("is drained and enters maintenance", "are drained and enter maintenance"),
+  "instance lost with its host": instances("goes down", "go down"),
+  "instance lost stopped": instances("is stopped", "are stopped"),
+  "instance lost hung": instances("fails with a disk I/O timeout", "fail with a disk I/O timeout"),
+  "instance lost crashed": instances(
+    "is found unresponsive and needs a reset",
+    "are found unresponsive and need a reset",
+  ),
+  "instance lost stuck": instances("hangs during startup", "hang during startup"),
+  "instance lost no room": instances(
+    "cannot start because no host has free capacity",
+    "cannot start because no host has free capacity",
+  ),
+  "instance unavailable network": instances("becomes unreachable", "become unreachable"),
+  "instance unavailable storage": instances(
+    "stalls because its storage is unavailable",
+    "stall because their storage is unavailable",
+  ),
+  "instance unavailable volume": instances(
+    "stalls because its volume is unavailable",
+    "stall because their volumes are unavailable",
+  ),
+  "instance unavailable pause": instances("pauses for live migration", "pause for live migration"),
+  "instance unavailable fault": instances("stops working", "stop working"),
+  "instance available": restarts("becomes available again", "become available again", GOOD),
+  "instance waiting": restarts("is queued for restart", "are queued for restart"),
+  "instance stranded": restarts("cannot be placed on any host", "cannot be placed on any host", WARNING),
+  "instance starting": restarts("starts", "start"),
+  "instance running": restarts("comes back up", "come back up", GOOD),
+  "instance running first": restarts("comes up", "come up"),
+  "power-on failed": restarts("fails to power on", "fail to power on", WARNING),
+  "operator called": restarts("needs an operator", "need an operator", WARNING),
+  "migration started": migrations("starts migrating", "start migrating"),
+  "migration completed": migrations("finishes migrating", "finish migrating"),
+  "migration failed": migrations("fails to migrate", "fail to migrate", WARNING),
+  "quorum down": quorums("loses its leader", "lose their leaders"),
+  "quorum without majority": quorums("loses quorum", "lose quorum"),
+  "quorum up": quorums("has a leader again", "have leaders again", GOOD),
+  "majority lost": quorums("loses quorum", "lose quorum"),
+  "leader elected": quorums("elects a leader", "elect leaders", PLAIN),
+  "voter disk lost": quorums("loses the disk of a member", "lose the disk of a member"),
+  "voter replaced": quorums("replaces a member", "replace a member", PLAIN),
+  "quorum given up": quorums(
+    "is being rebuilt from its remaining members",
+    "are being rebuilt from their remaining members",
+  ),
+  "quorum data lost": quorums(
+    "loses its data and must be restored from backup",
+    "lose their data and must be restored from backup",
+    BAD,
+  ),
+  "quorum data restored": quorums(
+    "is restored with its remaining members",
+    "are restored with their remaining members",
+    GOOD,
+  ),
+  "volume down": volumes("loses access to its volume", "lose access to their volumes"),
+  "volume lost": volumes("permanently loses its volume", "permanently lose their volumes", BAD),
+  "piece rebuilt": volumes("rebuilds a volume replica", "are rebuilt", {
+    ...QUIET,
+    noun: "volume replicas",
     gap: 6 * 3600,
-    isQuiet: true,
-  },
-  "service down": { layer: SERVICE, noun: "services", one: "down", tone: "bad" },
-  "service up": { layer: SERVICE, noun: "services", one: "up again", tone: "good" },
+  }),
+  "service down": services("goes down", "go down", BAD),
+  "service up": services("comes back up", "come back up", GOOD),
 };
 
 /** An event on its way to a line. */
@@ -296,7 +280,7 @@ class Instant {
   /** Causes of the processes of a part that fail now. */
   causesOf(name: string): string {
     const causes = this.events.flatMap(({ event, part, detail }) =>
-      event === "process failed" && part === name ? [detail ?? ""] : [],
+      event === "process failed" && part === name ? [causeText(detail)] : [],
     );
     return [...new Set(causes)].join(", ");
   }
@@ -399,9 +383,9 @@ function noteOf({ event, part, detail }: ReplayedEvent, now: Instant): string {
   switch (event) {
     case "process failed":
     case "process repaired":
-      return detail ?? "";
+      return causeText(detail);
     case "host lost":
-      return now.has("host fenced", part) ? "reset" : now.causesOf(part);
+      return now.has("host fenced", part) ? "reset by fencing" : now.causesOf(part);
     case "domain down":
       return now.causesOf(part);
     case "migration ended":
@@ -411,6 +395,10 @@ function noteOf({ event, part, detail }: ReplayedEvent, now: Instant): string {
   }
 }
 
+function causeText(cause = ""): string {
+  return cause === BY_HAND ? "injected failure" : cause;
+}
+
 function lineOf(happenings: readonly Happening[], lost: number, start: number): Line {
   const [{ phrase, event }] = happenings;
   const text =
@@ -418,7 +406,7 @@ function lineOf(happenings: readonly Happening[], lost: number, start: number): 
   return { time: event.time, text, tone: phrase.tone ?? "plain" };
 }
 
-/** `prod/host-15 down: host crash`, `etcd has a leader again after 2.0 s`. */
+/** `prod/host-15 goes down: host crash`, `etcd has a leader again after 2.0 s`. */
 function sentenceOfOne({ phrase, note, event }: Happening, start: number): string {
   const { part, at, target, duration } = event;
   const where = placeOf(event, at, target);
@@ -438,26 +426,27 @@ function placeOf({ event }: ReplayedEvent, at: string | undefined, target: strin
       return ` from ${at} to ${target}`;
     case "voter disk lost":
     case "voter replaced":
-      return `, ${at}`;
+      return ` (${at})`;
     default:
       return "";
   }
 }
 
-/** `5 hosts down: rack outage (prod/host-11 … -15)`. */
+/** `5 hosts go down: rack outage (prod/host-11 to host-15)`. */
 function sentenceOfMany(happenings: readonly Happening[], lost: number): string {
   const [{ phrase, kind, note }] = happenings;
   const { length } = happenings;
   const events = happenings.map(({ event }) => event);
   const lastTime = events[events.length - 1].time;
-  const within = lastTime > events[0].time ? ` within ${formatDuration(lastTime - events[0].time)}` : "";
+  const within =
+    lastTime > events[0].time ? ` within the next ${formatDuration(lastTime - events[0].time)}` : "";
   if (kind === "piece rebuilt")
-    return `${formatCount(length)} ${phrase.noun} rebuilt in ${nameList(namesOf(events), NAMES_MAX)}${within}`;
+    return `${formatCount(length)} ${phrase.noun} ${phrase.many} in ${nameList(namesOf(events), NAMES_MAX)}${within}`;
   const isPart = kind === "instance running" && length < lost;
   const count = `${formatCount(length)}${isPart ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
-  const what = `${phrase.many ?? phrase.one}${note === "" ? "" : `: ${note}`}`;
+  const what = `${phrase.many}${within}${note === "" ? "" : `: ${note}`}`;
   const names = namesOfMany(happenings[0], events);
-  return `${count} ${what}${within}${names === "" ? "" : ` (${names})`}`;
+  return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 
 /** All names where a line is the first to tell of them; afterwards only few. */

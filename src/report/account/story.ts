@@ -4,6 +4,7 @@ import { formatDuration } from "../../format/format.ts";
 import { grouped } from "../../format/grouped.ts";
 import { nameList } from "../../format/name-list.ts";
 import { BY_HAND } from "../../model/levers.ts";
+import { counted } from "../site/names.ts";
 
 /** A time in which a service was down, or a part failed. */
 export interface Span {
@@ -70,7 +71,7 @@ export class Story {
     return this.#chapterOf.get(incident);
   }
 
-  #begin({ time, incident, cause = "no failure" }: ReplayedEvent): Chapter {
+  #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): Chapter {
     let chapter = this.chapters.at(-1);
     if (chapter === undefined || chapter.cause !== cause || time > chapter.start + TOGETHER) {
       chapter = { cause, parts: [], start: time, end: time, events: [], outages: [], faults: [] };
@@ -83,14 +84,14 @@ export class Story {
 
 const NAMES_MAX = 3;
 
-/** "rack-4: rack outage", "You broke rack-2". */
+/** "rack-4: rack outage", "Injected failure of rack-2". */
 export function headingOf({ cause, parts }: Chapter): string {
   const names = nameList(parts, NAMES_MAX);
-  if (cause === BY_HAND) return `You broke ${names}`;
+  if (cause === BY_HAND) return `Injected failure of ${names}`;
   return names === "" || cause.includes(names) ? cause : `${names}: ${cause}`;
 }
 
-/** "api down 2 min, workers down 40 s", up to a time, s. */
+/** "api down for 2 min, workers down for 40 s", up to a time, s. */
 export function downtimeText(outages: readonly Span[], until: number): string {
   const services = grouped(
     outages.filter(({ from }) => from <= until),
@@ -101,7 +102,10 @@ export function downtimeText(outages: readonly Span[], until: number): string {
       down: own.reduce((sum, { from, to }) => sum + Math.min(to, until) - from, 0),
     }))
     .sort((a, b) => b.down - a.down);
-  const told = services.slice(0, NAMES_MAX).map(({ name, down }) => `${name} down ${formatDuration(down)}`);
-  const others = services.length > NAMES_MAX ? ` and ${services.length - NAMES_MAX} more` : "";
-  return told.length === 0 ? "no outage" : `${told.join(", ")}${others}`;
+  const told = services
+    .slice(0, NAMES_MAX)
+    .map(({ name, down }) => `${name} down for ${formatDuration(down)}`);
+  const others =
+    services.length > NAMES_MAX ? ` and ${counted(services.length - NAMES_MAX, "more service")}` : "";
+  return told.length === 0 ? "no outages" : `${told.join(", ")}${others}`;
 }

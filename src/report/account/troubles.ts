@@ -11,20 +11,20 @@ import type { Span } from "./story.ts";
 /** What matters most comes first. */
 const DOINGS: Readonly<Record<Exclude<Condition, "up" | "absent">, string>> = {
   down: "Down",
-  "cut-off": "Out of reach",
-  stalled: "Hanging",
-  lost: "Lost, and nobody has acted yet",
-  "needs-people": "People are called for",
-  stranded: "No host can start",
-  queued: "Waiting to be restarted",
-  starting: "Being started",
+  "cut-off": "Unreachable",
+  stalled: "No storage access",
+  lost: "Down, recovery not started",
+  "needs-people": "Waiting for an operator",
+  stranded: "Waiting for a host",
+  queued: "Queued for restart",
+  starting: "Starting",
   booting: "Booting",
-  isolated: "Without management",
-  slow: "Slowed",
+  isolated: "No management connection",
+  slow: "Running slowly",
   off: "Powered off",
   maintenance: "In maintenance",
-  emptying: "Being emptied",
-  migrating: "Being migrated",
+  emptying: "Draining",
+  migrating: "Migrating",
 };
 
 const NAMES_MAX = 3;
@@ -52,7 +52,7 @@ export function troublesAt({ parts, names }: SitePlan, { conditions }: Moment): 
     grouped(troubled, (part) => CONDITIONS[conditions[part]]),
   );
   const nounOf = (part: number) =>
-    part < parts.firstInstance ? "host" : part < parts.firstDomain ? "instance" : "domain";
+    part < parts.firstInstance ? "host" : part < parts.firstDomain ? "instance" : "failure domain";
   return Object.entries(DOINGS).flatMap(([condition, what]) => {
     const kinds = grouped(byCondition.get(condition) ?? [], nounOf).sort(([a], [b]) => (a < b ? -1 : 1));
     const who = kinds.map(([noun, own]) =>
@@ -76,9 +76,9 @@ export function repairsOf({ model }: SitePlan, faults: readonly Span[]): Trouble
       own.map(({ part }) => part),
       NAMES_MAX,
     );
-    if (cause === BY_HAND) return { what: "Broken by you", who: names };
+    if (cause === BY_HAND) return { what: "Injected failure", who: names };
     return {
-      what: crew === undefined ? "To be repaired" : `For ${crew.name} to repair`,
+      what: crew === undefined ? "To be repaired" : `To be repaired by ${crew.name}`,
       who: `${names} (${cause})`,
     };
   });

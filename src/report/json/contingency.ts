@@ -3,12 +3,12 @@ import type { ContingencyOutcome } from "../../experiment/contingency/contingenc
 import type { SetGroup } from "../../experiment/contingency/groups.ts";
 import type { WorstCase } from "../../experiment/contingency/record.ts";
 import { manifestHead } from "../../experiment/result/manifest.ts";
-import { groupInWords } from "../terminal/contingency/words.ts";
+import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
   const { scenario, candidates, timing } = outcome;
   const groupOf = (group: SetGroup<WorstCase>) => ({
-    words: groupInWords(group, candidates),
+    words: cutSetText(group, candidates),
     size: group.sets[0].parts.length,
     sets: group.sets.map(({ parts, seconds }) => ({
       parts: parts.map((part) => candidates[part].name),

@@ -1,10 +1,10 @@
-/** What `quorate replay --json` prints: the replication, its outages, and the incidents and events that are told. */
+/** What `quorate replay --json` prints: the replication, and the selected outages, incidents and events. */
 
 import { withComponent } from "../../compat/results/old-columns.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../experiment/replay/replay.ts";
+import type { Selection } from "../../experiment/replay/selection.ts";
 import type { ReplaySource } from "../../experiment/replay/source.ts";
 import { ENGINE_VERSION } from "../../results/provenance.ts";
-import type { Told } from "../terminal/replay/told.ts";
 
 /** Fields may be added within a version. */
 const REPLAY_FORMAT = 1;
@@ -17,11 +17,11 @@ interface Fidelity {
 
 export function replayJson(
   { scenario, model, run }: ReplaySource,
-  told: Told,
+  selection: Selection,
   version: string,
   { matches, warning }: Fidelity,
 ): Record<string, unknown> {
-  const { overview, stories, history } = told;
+  const { overview, byIncident, history } = selection;
   return {
     version: REPLAY_FORMAT,
     quorate: version,
@@ -41,12 +41,12 @@ export function replayJson(
       downtime_s: downtime,
       outages,
     })),
-    outages: told.outages.map(outageRow),
-    incidents: stories.flatMap(({ incident }) =>
+    outages: selection.outages.map(outageRow),
+    incidents: byIncident.flatMap(({ incident }) =>
       incident === undefined ? [] : [withComponent(incidentRow(incident))],
     ),
-    timeline: told.events.map(eventRow).map(withComponent),
-    cut_at_s: told.cutAt ?? null,
+    timeline: selection.events.map(eventRow).map(withComponent),
+    cut_at_s: selection.cutAt ?? null,
   };
 }
 

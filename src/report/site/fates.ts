@@ -33,7 +33,7 @@ export function worseThan(before: Fates, now: Fates): Fates {
   return new Map([...now].map(([part, all]) => [part, all.filter((one) => wasBetter(part, one))]));
 }
 
-/** In words, what lasts first: "The loss of rack-1 interrupts api for up to 2 min." */
+/** Returns sentences such as "If rack-1 fails, api is down for up to 2 min." Sustained outages come first. */
 export function fateSentences({ model, names }: SitePlan, fates: Fates): { text: string; lasts: boolean }[] {
   const all = [...fates].flatMap(([part, own]) => own.map((one) => ({ ...one, part })));
   return [true, false].flatMap((lasts) => {
@@ -48,11 +48,12 @@ export function fateSentences({ model, names }: SitePlan, fates: Fates): { text:
       );
       const parts = alike[0][1].map(({ part }) => names[part]);
       const longest = alike.flatMap(([, own]) => own).reduce((most, { down }) => Math.max(most, down), 0);
-      const lost = `${parts.length > 1 ? "any one of " : ""}${nameList(parts, NAMES_MAX)}`;
-      const outcome = lasts
-        ? `leaves ${services} down an hour later`
-        : `interrupts ${services} for up to ${formatDuration(longest)}`;
-      return { text: `The loss of ${lost} ${outcome}.`, lasts };
+      const failed = `${parts.length > 1 ? "any one of " : ""}${nameList(parts, NAMES_MAX)}`;
+      const subject = `${services} ${alike.length > 1 ? "are" : "is"}`;
+      const text = lasts
+        ? `Single point of failure: if ${failed} fails, ${subject} still down 1 h later.`
+        : `If ${failed} fails, ${subject} down for up to ${formatDuration(longest)}.`;
+      return { text, lasts };
     });
   });
 }

@@ -44,7 +44,7 @@ export class Host extends Component<HostProps> {
           {guests[host].map((part) => cell(view, guests, part))}
         </span>
         {isInService(moment, host) && lacking.length > 0 && (
-          <span class="condition">no {plan.names[lacking[0]]}</span>
+          <span class="condition">{plan.names[lacking[0]]} down</span>
         )}
       </Part>
     );
@@ -75,7 +75,7 @@ function cell(view: View, guests: Guests, part: number) {
   const isNeeded = live?.needed?.has(part) || live?.needed?.has(inner);
   const classes = ["cell", condition, role, inner >= 0 && "nest", isNeeded && "needed"];
   const label = inner >= 0 ? endOf(plan.names[part]) : role && abbreviated(plan.names[part]);
-  const title = `${plan.names[part]} ${CONDITION_WORDS[condition]}`.trim();
+  const title = [plan.names[part], CONDITION_WORDS[condition]].filter(Boolean).join(": ");
   return (
     <i key={part} class={classes.filter(Boolean).join(" ")} data-part={live && part} title={title}>
       {plan.scale === "rows" && label}

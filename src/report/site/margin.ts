@@ -18,13 +18,13 @@ export function needsOf(plan: SitePlan, service: number): Need[] {
     const stems = new Set(numbers.map((part) => names[part].replace(/-\d+$/, "")));
     return all.length === 0
       ? []
-      : [{ need, parts: numbers, what: called ?? (stems.size === 1 ? [...stems][0] : "parts") }];
+      : [{ need, parts: numbers, what: called ?? (stems.size === 1 ? [...stems][0] : "components") }];
   };
   const isMadeOfOthers = ({ kind }: Part) => kind === "service" || kind === "quorum";
   const behind = ({ kind, index }: Part): Need[] => {
     if (kind === "service") return needsOf(plan, index);
     const { members, name } = model.quorums[index];
-    return some(Math.floor(members.length / 2) + 1, members, `${name} voters`);
+    return some(Math.floor(members.length / 2) + 1, members, `${name} members`);
   };
   return model.services[service].terms.flatMap(({ need, parts: all }) => {
     if (need < all.length) return some(need, all);

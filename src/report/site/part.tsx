@@ -20,23 +20,23 @@ export const CONDITION_WORDS: Readonly<Record<Condition, string>> = {
   up: "",
   slow: "slow",
   isolated: "unmanaged",
-  emptying: "emptied",
-  migrating: "migrates",
+  emptying: "draining",
+  migrating: "migrating",
   down: "down",
-  booting: "boots",
+  booting: "booting",
   maintenance: "maintenance",
-  absent: "not yet here",
-  "cut-off": "cut off",
+  absent: "not added yet",
+  "cut-off": "unreachable",
   stalled: "no storage",
-  off: "off",
-  lost: "lost",
-  queued: "waits",
-  stranded: "finds no host",
-  "needs-people": "needs people",
-  starting: "starts",
+  off: "powered off",
+  lost: "down, recovery not started",
+  queued: "queued for restart",
+  stranded: "waiting for a host",
+  "needs-people": "waiting for an operator",
+  starting: "starting",
 };
 
-const LETTERS_MAX = 3;
+export const LETTERS_MAX = 3;
 
 interface PartProps {
   readonly view: View;
@@ -72,9 +72,9 @@ function Letters({ view: { plan, fates }, part }: Pick<PartProps, "view" | "part
   const shown = all.length > LETTERS_MAX ? all.slice(0, LETTERS_MAX - 1) : all;
   const each = all.map(
     ({ service, down, lasts }) =>
-      `${plan.model.services[service].name} for ${lasts ? "long" : formatDuration(down)}`,
+      `${plan.model.services[service].name} ${lasts ? "still down 1 h later" : `down for ${formatDuration(down)}`}`,
   );
-  const words = `its loss interrupts ${each.join(", ")}`;
+  const words = `Blast radius: ${each.join(", ")}`;
   return (
     <span class="fate" role="img" aria-label={words} title={words}>
       {shown.map(({ service, lasts }) => (

@@ -1,13 +1,14 @@
 /** The picture of a site at a moment: places as boxes, what hosts need as bars, hosts with their instances. picture.css lays it out. */
 
+import type { VNode } from "preact";
 import { nameList } from "../../format/name-list.ts";
 import { isInService } from "../../model/moment.ts";
 import type { Bar } from "./bars.ts";
 import type { Box } from "./boxes.ts";
 import { type Guests, guestsOf, Host } from "./host.tsx";
 import { counted } from "./names.ts";
-import { Part, type View } from "./part.tsx";
-import { isFoldable, type SitePlan } from "./plan.ts";
+import { LETTERS_MAX, Part, type View } from "./part.tsx";
+import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
 
 export function Picture({ view }: { readonly view: View }) {
   const { plan, live } = view;
@@ -82,7 +83,8 @@ function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   const out = box.hosts.filter(isOut).length;
   const isFelt = box.hosts.some((host) => guests[host].some(isOut));
   const looks = `fold${isFelt ? " felt" : out > 0 ? " short" : ""}`;
-  const words = out > 0 ? `${out} of ${box.hosts.length} out` : counted(box.hosts.length, "host");
+  const words =
+    out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : counted(box.hosts.length, "host");
   if (live === undefined) return <div class={looks}>{words}</div>;
   return (
     <button
@@ -108,17 +110,19 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Bar
           return (
             <Part key={domain} view={view} part={plan.parts.firstDomain + domain} kind="bar">
               <Kind plan={plan} domain={domain} />
-              {place >= 0 && place !== box.domain && <small>needs {plan.model.domains[place].name}</small>}
+              {place >= 0 && place !== box.domain && (
+                <small>depends on {plan.model.domains[place].name}</small>
+              )}
               {hosts.length > 0 && hosts.length < box.all.length && (
                 <small>
-                  {hosts.length} of {box.all.length} hosts
+                  serves {hosts.length} of {box.all.length} hosts
                 </small>
               )}
             </Part>
           );
         })}
       </div>
-      {need < domains.length && <small>{need === 1 ? "one is" : `${need} are`} enough</small>}
+      {need < domains.length && <small>redundant {`(${need}\u00a0of\u00a0${domains.length})`}</small>}
     </div>
   );
 }
@@ -129,45 +133,40 @@ function Kind({ plan, domain }: { readonly plan: SitePlan; readonly domain: numb
   return name.includes(level) ? null : <small>{level}</small>;
 }
 
-function Legend({ plan: { model, letters } }: { readonly plan: SitePlan }) {
+function Legend({ plan }: { readonly plan: SitePlan }): VNode {
+  const { model, parts, roles, letters } = plan;
+  const hasInstances = model.instances.length > 0;
+  const isInstance = (part: number): boolean => part >= parts.firstInstance && part < parts.firstDomain;
+  const hasRequiredInstance = [...roles].some(([part, role]) => role === "single" && isInstance(part));
+  const hasNestedHosts = model.hosts.some(({ nestedIn }) => nestedIn !== undefined);
+  const hasServices = letters.length > 0;
+  const entries: [isShown: boolean, classes: string, sign: string, meaning: string][] = [
+    [hasInstances, "cell", "", "instance (VM or pod)"],
+    [hasInstances, "cell lost", "", "down"],
+    [hasInstances, "cell starting", "", "starting"],
+    [hasInstances, "cell stalled", "", "unreachable or without storage"],
+    [hasNestedHosts, "cell nest", "", "nested host, such as a Kubernetes node VM"],
+    [model.quorums.length > 0, "cell voter", "", "quorum member"],
+    [hasRequiredInstance, "cell single", "", "required instance (no redundancy)"],
+    [hasServices, "letter", letters[0], "blast radius: a failure here interrupts this service"],
+    [hasServices, "letter lasts", letters[0], "single point of failure: the service is still down 1 h later"],
+    [letters.length > LETTERS_MAX, "letter more", "+2", "more services affected"],
+  ];
   return (
     <p class="legend">
-      {model.instances.length > 0 && (
-        <>
-          <span>
-            <i class="cell" /> instance
-          </span>
-          <span>
-            <i class="cell lost" /> lost
-          </span>
-          <span>
-            <i class="cell starting" /> starts
-          </span>
-          <span>
-            <i class="cell stalled" /> out of reach
-          </span>
-        </>
+      {entries.map(
+        ([isShown, classes, sign, meaning]) =>
+          isShown && (
+            <span key={classes}>
+              <i class={classes}>{sign}</i> {meaning}
+            </span>
+          ),
       )}
-      {model.hosts.some(({ nestedIn }) => nestedIn !== undefined) && (
-        <span>
-          <i class="cell nest" /> instance that is a host
+      {abbreviationsOf(plan).map(({ label, name }) => (
+        <span key={name}>
+          <b>{label}</b> = {name}
         </span>
-      )}
-      {model.quorums.length > 0 && (
-        <span>
-          <i class="cell voter" /> votes
-        </span>
-      )}
-      {letters.length > 0 && (
-        <>
-          <span>
-            <i class="letter">{letters[0]}</i> its loss interrupts that service
-          </span>
-          <span>
-            <i class="letter lasts">{letters[0]}</i> still down an hour later
-          </span>
-        </>
-      )}
+      ))}
     </p>
   );
 }

@@ -1,10 +1,11 @@
 /** All of the picture of a site that does not change with time: what is in what, and what things are called. */
+import { grouped } from "../../format/grouped.ts";
 import type { Model } from "../../model/model.ts";
 import { hostsThatAreInstances } from "../../model/nesting.ts";
 import { Parts, partNames } from "../../model/parts.ts";
 import { addBars } from "./bars.ts";
 import { type Box, boxesOf, bundle } from "./boxes.ts";
-import { lettersFor, shortNames } from "./names.ts";
+import { abbreviated, endOf, lettersFor, shortNames } from "./names.ts";
 import { nest, SITE } from "./nesting.ts";
 
 export interface SitePlan {
@@ -67,6 +68,25 @@ function rolesOf({ services, quorums }: Model, parts: Parts): SitePlan["roles"] 
     ...singles.map((part) => [parts.of(part), "single"] as const),
     ...quorums.flatMap(({ members }) => members.map((part) => [parts.of(part), "voter"] as const)),
   ]);
+}
+
+/** One abbreviated label from each group of instances in the picture, with the name that it stands for. */
+export function abbreviationsOf({
+  scale,
+  parts,
+  roles,
+  names,
+  hostIn,
+}: SitePlan): { label: string; name: string }[] {
+  if (scale !== "rows") return [];
+  const labeled = names
+    .slice(parts.firstInstance, parts.firstDomain)
+    .filter((_, instance) => roles.has(parts.firstInstance + instance) && hostIn[instance] < 0)
+    .map(endOf);
+  return grouped(labeled, (name) => name.replaceAll(/\d/g, "")).map(([, [name]]) => ({
+    label: abbreviated(name),
+    name,
+  }));
 }
 
 /** Whether only the head of a box is drawn until it is unfolded. */

@@ -28,6 +28,6 @@ export function stillOf(model: Model, history: History, time: number): Still {
 /** What a reader must know where a part without letters may not have been tried; otherwise empty. */
 export function untriedOf({ plan, fates }: Still): string {
   if (plan.scale !== "folded") return "";
-  if (fates.size === 0) return "Of so many hosts no loss was tried.";
-  return `Of so large a site only the loss of ${counted(fates.size, "domain")} was tried.`;
+  if (fates.size === 0) return "The topology is too large to simulate the failure of each host.";
+  return `Because the topology is large, failures were simulated for only ${counted(fates.size, "failure domain")}.`;
 }

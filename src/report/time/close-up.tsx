@@ -106,8 +106,8 @@ function labelOf(lane: readonly Span[], kind: string): string {
   const length = lengthOf(first);
   const howLong =
     length === Infinity
-      ? "from here on"
-      : `${first.length < lane.length ? "up to " : ""}${formatDuration(length)}`;
+      ? "(ongoing)"
+      : `for ${first.length < lane.length ? "up to " : ""}${formatDuration(length)}`;
   return `${nameList(
     lane.map(({ part }) => part),
     1,

@@ -35,7 +35,9 @@ describe("draw", () => {
   it("writes the same SVG to a file named after the scenario and to standard output", async () => {
     const { code, stdout } = await call("draw site.yaml");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^trio\.svg: \d+ kB\n! The loss of rack-1 leaves two down/);
+    expect(stdout).toMatch(
+      /^trio\.svg: \d+ kB\n! Single point of failure: if rack-1 fails, two is still down/,
+    );
     const svg = readFileSync(inFolder("trio.svg"), "utf8");
     expect((await call("draw site.yaml -o -")).stdout).toBe(svg);
     expect(elementsOf(svg)[0]).toMatchObject({ tag: "svg", xmlns: "http://www.w3.org/2000/svg" });
@@ -75,8 +77,8 @@ describe("draw", () => {
   });
 
   it.each([
-    ["-k 1", "--replication goes with --at"],
-    ["--at 2y", "after the beginning of a replication"],
+    ["-k 1", "--replication requires --at"],
+    ["--at 2y", "but a replication ends after"],
     ["-o missing/site.svg", "the parent folder does not exist"],
   ])("refuses %s", async (flags, message) => {
     const { code, stdout, stderr } = await call(`draw site.yaml ${flags}`);

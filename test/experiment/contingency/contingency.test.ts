@@ -4,7 +4,7 @@ import { contingencyModel } from "../../../src/experiment/contingency/model.ts";
 import { ContingencyRecord } from "../../../src/experiment/contingency/record.ts";
 import { setsOf } from "../../../src/experiment/contingency/sets.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { groupInWords, timesInWords } from "../../../src/report/terminal/contingency/words.ts";
+import { cutSetText, recoveryTimeText } from "../../../src/report/views/contingency.ts";
 import { type ContingencySetup, ContingencySimulator } from "../../../workers/contingency-task.ts";
 import { modelOf, type Part, vms, vsphere } from "../../timelines/story.ts";
 import { type Analysis, analyse, setsIn } from "../analyse.ts";
@@ -26,7 +26,7 @@ function site(cluster: Part, more: Part = {}): Model {
 }
 
 function wordsOf(analysis: Analysis, effect: "losing" | "interrupting", service = 0): string[] {
-  return analysis.services[service][effect].map((group) => groupInWords(group, analysis.candidates));
+  return analysis.services[service][effect].map((group) => cutSetText(group, analysis.candidates));
 }
 
 describe("members that are restarted elsewhere", () => {
@@ -45,13 +45,13 @@ describe("members that are restarted elsewhere", () => {
     expect(leader.sets[0].seconds).toBeLessThan(ELECTION);
     expect(others.sets[0].seconds).toBeGreaterThan(RESTART);
     expect(others.sets[0].seconds).toBeLessThan(RESTART + ELECTION);
-    expect(timesInWords(others)).toMatch(/^1 min (29|3\d) s$/);
+    expect(recoveryTimeText(others)).toMatch(/^1 min (29|3\d) s$/);
   });
 
   it("lose it for good when there is no room left", () => {
     const etcd = vms(3, { memory: "40GiB", reserved: { memory: "40GiB" } });
     const full = { hosts: { host: { count: 3 } }, instances: { etcd } };
-    expect(wordsOf(analyse(site(full), 2), "losing")).toEqual(["any 2 of the 3 hosts prod/host-01 … -03"]);
+    expect(wordsOf(analyse(site(full), 2), "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
   });
 
   it("are only interrupted when they are killed themselves", () => {
@@ -69,7 +69,7 @@ describe("members with their disks in their hosts", () => {
 
   it("lose the majority with any two of the three hosts", () => {
     const analysis = analyse(members, 3);
-    expect(wordsOf(analysis, "losing")).toEqual(["any 2 of the 3 hosts prod/host-01 … -03"]);
+    expect(wordsOf(analysis, "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
     expect(analysis.services[0].counts).toEqual([
       { size: 1, sets: 4, interrupted: 1, lost: 0 },
       { size: 2, sets: 6, interrupted: 1, lost: 3 },
@@ -105,7 +105,9 @@ describe("domains", () => {
     const services = { api: { quorum: { corosync: ["host", "small-site"] } } };
     const hosts = { host: { count: 2 } };
     const analysis = analyse(site({ hosts }, { domains: { "small-site": {} }, services }), 2);
-    expect(wordsOf(analysis, "losing")).toEqual(["any 2 of the 3 parts prod/host-01, -02, small-site"]);
+    expect(wordsOf(analysis, "losing")).toEqual([
+      "any 2 of 3 components (prod/host-01, host-02, small-site)",
+    ]);
   });
 
   it("are tried if something is in them; only the smallest sets are named", () => {
@@ -130,7 +132,9 @@ describe("domains", () => {
         "prod/a-02 + rack B",
       ].sort(),
     );
-    expect(wordsOf(analysis, "losing")).toContain("one of prod/a-01, -02 and one of prod/b-01, rack B");
+    expect(wordsOf(analysis, "losing")).toContain(
+      "any 1 of 2 hosts (prod/a-01, a-02) and any 1 of 2 components (prod/b-01, rack B)",
+    );
   });
 
   it("can be tried alone, and hosts of a cluster without instances too", () => {
@@ -141,7 +145,7 @@ describe("domains", () => {
     });
     expect(wordsOf(analyse(hostsOnly, 2, ["domains"]), "losing")).toEqual([
       "room",
-      "any 2 of the 3 domains rack-1 … -3",
+      "any 2 of 3 domains (rack-1 to rack-3)",
     ]);
     expect(wordsOf(analyse(hostsOnly, 2, ["hosts"]), "losing")).toEqual([]);
     // Nine with the room, three pairs of racks.

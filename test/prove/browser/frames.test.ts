@@ -29,10 +29,10 @@ test.skipIf(browserIsMissing("chromium")).each([
   const { page, choose, press, sees } = await player(browser, inFolder(), ["site.yaml"]);
   const [seen, live] = await page.evaluate<number[]>(`[${FIRST_SIGHT}, performance.now()]`);
   await choose("rack-1");
-  await press("Break it");
-  await sees("article", "You broke rack-1");
+  await press("Inject failure");
+  await sees("article", "Injected failure of rack-1");
   const inFailure = await page.evaluate<number>(FRAMES_A_SECOND);
-  await page.getByLabel("Time in the whole history").fill("0.04");
+  await page.getByLabel("Position in the full timeline").fill("0.04");
   await press("Play");
   const inYear = await page.evaluate<number>(FRAMES_A_SECOND);
   found(

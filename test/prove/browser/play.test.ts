@@ -4,6 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ReplayedEvent } from "../../../src/experiment/replay/replay.ts";
 import { formatAvailability, formatDuration } from "../../../src/format/format.ts";
+import { inBrackets } from "../../../src/format/rough.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { Story } from "../../../src/report/account/story.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
@@ -50,20 +51,20 @@ describe.each(BROWSERS)("in %s", (name) => {
       await press("Play");
       await sees(".clock", /day [1-9]/);
       await press("Pause");
-      await page.getByLabel("Time in the whole history").fill("0.01");
-      await sees(".whole", "The whole history");
-      await select("Speed", "10×");
+      await page.getByLabel("Position in the full timeline").fill("0.01");
+      await sees(".whole", "Full timeline");
+      await select("Playback speed", "10×");
       await choose("rack-1");
-      await sees(".forecast", / down \d/);
+      await sees(".forecast", / down for \d/);
       const foreseen = await page.locator(".forecast li").allTextContents();
       await page.evaluate(LISTEN);
-      await press("Break it");
+      await press("Inject failure");
       await sees(".outcome", "down");
       await watches();
       const [longest] = (await textOf(".outcome")).split(", ");
       expect(foreseen).toContain(longest);
-      await sees(".whole", "The whole history");
-      await press("Copy as script");
+      await sees(".whole", "Full timeline");
+      await press("Export as script");
       const script = page.getByLabel("Script", { exact: true });
       await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
       await press("Copy");
@@ -85,47 +86,47 @@ describe.each(BROWSERS)("in %s", (name) => {
 
   test("vCenter is broken and mended, two hosts at once, one is maintained; all is undone", async () => {
     const { page, press, choose, sees, select, watches } = await open(REFERENCE);
-    await select("History", "only what I break");
-    await select("Speed", "10×");
+    await select("Timeline", "injected failures only");
+    await select("Playback speed", "10×");
     await page.locator('.cell[title="vcenter-1"]').click();
-    await press("until I mend it");
-    await press("Break it");
+    await press("until repaired");
+    await press("Inject failure");
     await watches();
-    await page.getByLabel("Time in the whole history").fill("0.002");
+    await page.getByLabel("Position in the full timeline").fill("0.002");
     await sees(".service.down", "management-plane");
-    await press("Mend prod/vcenter-1");
-    await sees(".outcome", `management-plane down ${formatDuration(0.002 * 365 * 86_400)}`);
+    await press("Repair prod/vcenter-1");
+    await sees(".outcome", `management-plane down for ${formatDuration(0.002 * 365 * 86_400)}`);
     await watches();
     await choose("host-01");
-    await page.getByLabel("How long").fill("5 GB");
+    await page.getByLabel("Failure duration").fill("5 GB");
     await sees(".forecast", /duration|time/);
-    await page.getByLabel("How long").fill("90m");
-    await press("Break it, and choose another");
+    await page.getByLabel("Failure duration").fill("90m");
+    await press("Inject and stay paused");
     await choose("host-02");
-    await press("Break it");
-    await sees("article", /You broke prod\/host-01, -02.*\+1 h 30 min/);
+    await press("Inject failure");
+    await sees("article", /Injected failure of prod\/host-01, host-02.*\+1 h 30 min/);
     await watches();
     await choose("host-07");
-    await press("Maintain it");
-    await sees("article", /migrated.*back from maintenance/);
+    await press("Start maintenance");
+    await sees("article", /finish(es)? migrating.*returns from maintenance/);
     for (let i = 0; i < 5; i++) await page.keyboard.press("u");
-    await sees(".whole", "The whole history 0 failures; no outage");
+    await sees(".whole", "Full timeline: 0 failures; no outages");
   });
 
   test("the same rack costs vSphere minutes, and KubeVirt without fencing hours", async () => {
     const { press, choose, sees, select } = await open(REFERENCE);
-    await select("Beside it", "on kubevirt");
+    await select("Compare with", "platform kubevirt");
     await choose("rack-1");
-    await sees(".forecast", /vsphere.*api down \d min.*kubevirt.*api down \d h/);
-    await press("Break it");
-    await sees(".close-up", /vsphere.*api down \d min.*kubevirt.*api down \d h/);
+    await sees(".forecast", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
+    await press("Inject failure");
+    await sees(".close-up", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
   });
 
   test("a change gives the answer of a run of the changed scenario; a wrong one is told and changes nothing", async () => {
     const { page, press, sees, textOf } = await open(REFERENCE);
-    await press("Change and see");
+    await press("Edit scenario");
     const type = async (text: string) => {
-      await page.getByLabel("array outage, every").selectText();
+      await page.getByLabel("array outage: MTBF").selectText();
       await page.keyboard.type(text);
       await page.keyboard.press("Tab");
     };
@@ -137,9 +138,9 @@ describe.each(BROWSERS)("in %s", (name) => {
       readFileSync(REFERENCE, "utf8").replace("array: {}", "array: {failures: {outage: {mtbf: 5y}}}"),
     );
     const { services } = await run(loadScenario(inFolder("changed.yaml")));
-    await sees(".progress", /changed: \d+ histories, as quorate run says/);
-    const expected = services.map(({ metrics }) =>
-      Object.values(formatAvailability(metrics.availability)).join(" "),
+    await sees(".progress", /edited: \d+ replications, same result as quorate run/);
+    const expected = services.map(
+      ({ metrics }) => `availability ${inBrackets(formatAvailability(metrics.availability))}`,
     );
     expect(await textOf(".long-run")).toBe(expected.join("\n"));
   });
@@ -148,19 +149,22 @@ describe.each(BROWSERS)("in %s", (name) => {
     const text = `${readFileSync(REFERENCE, "utf8")}script: [{at: 1h, fail: array, for: 1h}]\n`;
     writeFileSync(inFolder("scripted.yaml"), text);
     const { page, press, choose, sees, select, settles } = await open("scripted.yaml");
-    await select("History", "only what I break");
-    await sees(".whole", "The whole history 0 failures; no outage");
+    await select("Timeline", "injected failures only");
+    await sees(".whole", "Full timeline: 0 failures; no outages");
     await choose("rack-1");
-    await press("Break it, and choose another");
-    await press("Change and see");
-    await page.getByLabel("control-plane: never two in a").selectOption("rack");
+    await press("Inject and stay paused");
+    await press("Edit scenario");
+    await page.getByLabel("control-plane: anti-affinity by").selectOption("rack");
     await settles();
-    await page.getByText("Anything else").click();
-    await page.getByLabel("Text of the scenario").fill(text.replace("at: 1h", "at: 2h"));
-    await press("Use this text, instead of the fields");
+    await page.getByText("Edit as YAML").click();
+    await page.getByLabel("Scenario YAML").fill(text.replace("at: 1h", "at: 2h"));
+    await press("Apply YAML and reset the fields");
     await settles();
     await page.evaluate(KEEP_SAVED);
-    await page.locator(".changes").getByRole("button", { name: /^Save/ }).click();
+    await page
+      .locator(".changes")
+      .getByRole("button", { name: /^Download/ })
+      .click();
     const saved = await page.evaluate<string>("saved");
     expect(saved).toContain("{at: 2h, fail: array");
     expect(saved).not.toMatch(/rack-1|only:|apart: rack/);
@@ -177,17 +181,17 @@ describe.each(BROWSERS)("in %s", (name) => {
     await keys("Escape");
     await sees(":focus", /^rack-2/);
     await keys("Enter", "Tab", "Tab", "Tab", "Tab", "Enter");
-    await sees("article", /You broke rack-2.*declared dead/);
+    await sees("article", /Injected failure of rack-2.*declared dead/);
     await keys("k", "p");
     await sees(".clock", "day 0 00:00:00.0");
-    await sees(".pane > [role=status]", "Down: worker-capacity, management-plane");
+    await sees(".pane > [role=status]", "services down: worker-capacity, management-plane");
   });
 
   test("names with markup are text, and the policy lets no other script run", async () => {
     writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
     const { page, press, sees, textOf } = await open("hostile.yaml");
-    await press("Change and see");
-    await sees(".whole", "The whole history");
+    await press("Edit scenario");
+    await sees(".whole", "Full timeline");
     await press("Next outage");
     for (const text of Object.values(NAMES)) expect(await textOf("#page")).toContain(text);
     expect(await page.locator("#page :is(script, img)").count()).toBe(0);
@@ -214,11 +218,11 @@ describe.each(BROWSERS)("in %s", (name) => {
     await choose("rack-1");
     await sees(".forecast", "down");
     await expectClean();
-    await press("Break it, and choose another");
+    await press("Inject and stay paused");
     await sees(".service.down", "down");
     await expectClean();
-    await select("Beside it", "on kubevirt");
-    await press("Change and see");
+    await select("Compare with", "platform kubevirt");
+    await press("Edit scenario");
     await expectClean();
   });
 });

@@ -36,8 +36,8 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
       const { page, choose, press, sees } = await open(motion);
       await page.evaluate("window.flights = 0; Element.prototype.animate = () => flights++; 0");
       await choose("rack-1");
-      await press("Break it");
-      await sees("article", "run again");
+      await press("Inject failure");
+      await sees("article", "instances come back up");
       expect(await page.evaluate("flights > 0")).toBe(motion === undefined);
     },
   );
@@ -45,7 +45,7 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
   test("is what the program writes now, and each of its sites opens", async () => {
     const { select, sees } = await open();
     for (const site of SITES.toReversed()) {
-      await select("Site", site);
+      await select("Scenario", site);
       await sees("h1", /^title: "?(.*?)"?$/m.exec(readFileSync(scenarioFile(site), "utf8"))![1]);
     }
     if (UPDATES) copyFileSync(inFolder("site.html"), `${DOCS}/playground.html`);
@@ -57,17 +57,17 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     const { page, choose, press, select, sees, textOf } = await open("reduce");
     const picture = async (name: string, until: RegExp) => {
       while (!until.test(await textOf(".now"))) await press("Next event");
-      await sees(".long-run", /^[^a-z]+$/);
+      await sees(".long-run", /^(availability [^a-z]+)+$/);
       await page.waitForTimeout(3000);
       await page.screenshot({ path: `${DOCS}/images/${name}.png` });
     };
-    await select("History", "by chance, no. 0");
+    await select("Timeline", "replication 0");
     await choose("rack-1");
-    await press("Break it, and choose another");
+    await press("Inject and stay paused");
     await sees(".service.down", "down");
-    await picture("play", /Being started: \d\d/);
-    await select("Beside it", "on kubevirt");
-    await sees(".whole", "The whole history");
-    await picture("play-beside", /5 hosts\n.*People are called/);
+    await picture("play", /Starting: \d\d/);
+    await select("Compare with", "platform kubevirt");
+    await sees(".whole", "Full timeline");
+    await picture("play-beside", /5 hosts\n.*Waiting for an operator/);
   });
 });

@@ -1,6 +1,7 @@
 /** Events become lines: what is one thing is one line, many alike are one line, and nothing is told twice. */
 import { describe, expect, it } from "vitest";
 import type { ReplayedEvent } from "../../../src/experiment/replay/replay.ts";
+import { BY_HAND } from "../../../src/model/levers.ts";
 import { everyLine, foldedLines } from "../../../src/report/account/event-text.ts";
 
 type Given = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
@@ -49,10 +50,10 @@ describe("one instant", () => {
         ...lost(0, "prod/vm-3", "prod/vm-1", "prod/vm-2", "prod/db-1"),
       ]),
     ).toEqual([
-      "0 prod/host-15 down: host crash",
-      "0 4 instances lost (prod/vm-1 … -3, db-1)",
-      "0 etcd without a majority",
-      "0 api down",
+      "0 prod/host-15 goes down: host crash",
+      "0 4 instances go down (prod/vm-1 to vm-3, db-1)",
+      "0 etcd loses quorum",
+      "0 api goes down",
     ]);
   });
 
@@ -64,7 +65,7 @@ describe("one instant", () => {
         { time: 2, event: "service up", part: "api", duration: 2 },
         { time: 2, event: "leader elected", part: "etcd" },
       ]),
-    ).toEqual(["0 etcd without a leader", "2 etcd has a leader again", "2 api up again after 2.0 s"]);
+    ).toEqual(["0 etcd loses its leader", "2 etcd has a leader again", "2 api comes back up after 2.0 s"]);
   });
 
   it("says why hosts are down: reset, each cause on its own line", () => {
@@ -75,7 +76,15 @@ describe("one instant", () => {
         { time: 0, event: "host lost", part: "a-2" },
         { time: 0, event: "host lost", part: "a-3" },
       ]),
-    ).toEqual(["0 a-1 down: reset", "0 2 hosts down (a-2, -3)"]);
+    ).toEqual(["0 a-1 goes down: reset by fencing", "0 2 hosts go down (a-2, a-3)"]);
+  });
+
+  it("calls a failure from the playground an injected failure", () => {
+    const failed = { time: 0, event: "process failed", part: "rack-1", detail: BY_HAND } as const;
+    expect(folded([failed])).toEqual(["0 rack-1 fails: injected failure"]);
+    expect(folded([failed, { time: 0, event: "domain down", part: "rack-1" }])).toEqual([
+      "0 rack-1 goes down: injected failure",
+    ]);
   });
 
   it("does not tell of the network of what is down anyway", () => {
@@ -94,7 +103,12 @@ describe("one instant", () => {
         { time: 0, event: "host lost", part: "a-2" },
         { time: 0, event: "instance lost", part: "vm-2", at: "a-2", detail: "with its host" },
       ]),
-    ).toEqual(["0 a-1 cut off from all networks", "0 a-2 down", "0 vm-1 cannot be reached", "0 vm-2 lost"]);
+    ).toEqual([
+      "0 a-1 loses all network connectivity",
+      "0 a-2 goes down",
+      "0 vm-1 becomes unreachable",
+      "0 vm-2 goes down",
+    ]);
   });
 });
 
@@ -111,11 +125,11 @@ describe("what goes on for a while", () => {
         ...running(91, "vm-4"),
       ]),
     ).toEqual([
-      "0 prod/host-15 down: host crash",
-      "0 4 instances lost (vm-1 … -4)",
-      "60 2 of 4 instances run again within 2.0 s (vm-1, -3)",
-      "62 api up again after 1 min 2 s",
-      "90 2 instances run again within 1.0 s (vm-2, -4)",
+      "0 prod/host-15 goes down: host crash",
+      "0 4 instances go down (vm-1 to vm-4)",
+      "60 2 of 4 instances come back up within the next 2.0 s (vm-1, vm-3)",
+      "62 api comes back up after 1 min 2 s",
+      "90 2 instances come back up within the next 1.0 s (vm-2, vm-4)",
     ]);
   });
 
@@ -129,23 +143,23 @@ describe("what goes on for a while", () => {
     expect(
       folded([starting(10, "vm-1"), ...running(20, "vm-1"), starting(21, "vm-2"), ...running(30, "vm-2")]),
     ).toEqual([
-      "10 2 instances start within 11 s (vm-1, -2)",
-      "20 2 instances run again within 10 s (vm-1, -2)",
+      "10 2 instances start within the next 11 s (vm-1, vm-2)",
+      "20 2 instances come back up within the next 10 s (vm-1, vm-2)",
     ]);
   });
 
   it("ends with a long pause", () => {
     expect(folded([...running(60, "vm-1"), ...running(3600, "vm-2")])).toEqual([
-      "60 vm-1 runs again",
-      "3600 vm-2 runs again",
+      "60 vm-1 comes back up",
+      "3600 vm-2 comes back up",
     ]);
   });
 
   it("names many only where they are told of for the first time", () => {
     const names = Array.from({ length: 40 }, (_, i) => `prod/vm-${i + 1}`);
     expect(folded([...lost(0, ...names), ...running(60, ...names)])).toEqual([
-      "0 40 instances lost (prod/vm-1 … -40)",
-      "60 40 instances run again",
+      "0 40 instances go down (prod/vm-1 to vm-40)",
+      "60 40 instances come back up",
     ]);
   });
 });
@@ -156,16 +170,16 @@ it("the time since the beginning is said where it is another than that on the li
       { time: 100, event: "host back", part: "a-1", duration: 100 },
       { time: 1000, event: "host back", part: "a-2", duration: 60 },
     ]),
-  ).toEqual(["100 a-1 back", "1000 a-2 back after 1 min"]);
+  ).toEqual(["100 a-1 returns to service", "1000 a-2 returns to service after 1 min"]);
 });
 
 it("every event has a line of its own when all are asked for, but for the opening", () => {
   const given = events([...crash, ...lost(0, "vm-1", "vm-2"), ...running(60, "vm-1")]);
   expect(everyLine(given, 0).map(({ text }) => text)).toEqual([
     "prod/host-15 fails: host crash",
-    "prod/host-15 down",
-    "vm-1 lost",
-    "vm-2 lost",
-    "vm-1 runs again",
+    "prod/host-15 goes down",
+    "vm-1 goes down",
+    "vm-2 goes down",
+    "vm-1 comes back up",
   ]);
 });

@@ -20,16 +20,16 @@ const at = (time: number) => stillOf(model, { seed: "1", replication: 0 }, time)
 test("at first only the array matters, although another rack is about to fail", () => {
   const { plan, fates } = at(590);
   expect(fateSentences(plan, fates)).toEqual([
-    { text: "The loss of array leaves api down an hour later.", lasts: true },
+    { text: "Single point of failure: if array fails, api is still down 1 h later.", lasts: true },
   ]);
 });
 
 test("while a rack is lost there is nothing to spare", () => {
   const { plan, moment } = at(660);
-  expect(marginOf(needsOf(plan, 0), moment)).toMatchObject({ have: 2, need: 2, what: "etcd voters" });
+  expect(marginOf(needsOf(plan, 0), moment)).toMatchObject({ have: 2, need: 2, what: "etcd members" });
   expect(troublesAt(plan, moment)).toEqual([
     { what: "Down", who: "rack-1, host-01" },
-    { what: "Being started", who: "vm-1" },
+    { what: "Starting", who: "vm-1" },
   ]);
 });
 
@@ -39,7 +39,7 @@ test("afterwards two voters share a host: all is up, and more fragile", () => {
   expect(fateSentences(plan, worseThan(at(0).fates, fates))).toEqual([
     {
       text: expect.stringMatching(
-        /^The loss of any one of rack-2, host-02 interrupts api for up to 1 min [23]\d s/,
+        /^If any one of rack-2, host-02 fails, api is down for up to 1 min [23]\d s/,
       ),
       lasts: false,
     },

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Model } from "../../../src/model/model.ts";
 import type { Box } from "../../../src/report/site/boxes.ts";
 import { lettersFor } from "../../../src/report/site/names.ts";
-import { partsInSight, planOf } from "../../../src/report/site/plan.ts";
+import { abbreviationsOf, partsInSight, planOf } from "../../../src/report/site/plan.ts";
 import { compile, loadScenario, parseScenario } from "../../../src/scenario/index.ts";
 
 function site(domains: string, hosts: string, count = 4): Model {
@@ -72,6 +72,13 @@ test("every domain and physical host of every scenario has a place", () => {
       new Set(all.map(({ name }) => name)),
     );
   }
+});
+
+test("the legend explains one abbreviation for each group of labeled instances", () => {
+  expect(abbreviationsOf(planOf(compile(loadScenario("scenarios/opencenter-vsphere.yaml"))))).toEqual([
+    { label: "cp1", name: "control-plane-1" },
+    { label: "vc1", name: "vcenter-1" },
+  ]);
 });
 
 test("each service has letters of its own", () => {

@@ -6,15 +6,15 @@ import type { DrawOptions } from "./draw.ts";
 export function registerDraw(program: Command): void {
   program
     .command("draw", { hidden: true })
-    .description("draw the site as an SVG picture (deprecated: use quorate play)")
-    .argument("<run|file>", "folder of a run, or scenario file")
-    .option("-o, --out <file>", "where the picture goes; -: standard output (default: <scenario>.svg)")
+    .description("draw the topology as an SVG picture (deprecated: use quorate play)")
+    .argument("<run|file>", "results folder of a run, or scenario file")
+    .option("-o, --out <file>", "output file, or - for standard output (default: <scenario>.svg)")
     .option(
       "--at <time>",
-      'draw the state at this moment of a replication: 34d, "day 34 07:12"',
+      'draw the state at this simulated time, such as 34d or "day 34 07:12"',
       parseDayTime,
     )
-    .option("-k, --replication <number>", "number of the replication, from 0 (default: 0)", parseNumber)
-    .option("-s, --seed <text>", "seed, for a scenario file (default: 1)", parseSeed)
+    .option("-k, --replication <number>", "replication to draw, numbered from 0 (default: 0)", parseNumber)
+    .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .action(async (path: string, options: DrawOptions) => (await import("./draw.ts")).draw(path, options));
 }

@@ -4,12 +4,14 @@ import { fidelityWarning } from "../../../experiment/replay/fidelity.ts";
 import { replaySource } from "../../../experiment/replay/source.ts";
 import { formatDayTime } from "../../../format/day-time.ts";
 import { formatDuration } from "../../../format/format.ts";
-import { type Still, stillOf } from "../../../report/site/still.ts";
-import { widthOf } from "../../../report/terminal/appearance.ts";
-import { wrap } from "../../../report/terminal/wrap.ts";
+import { text } from "../../../report/document/document.ts";
+import { renderBlocks } from "../../../report/document/terminal.ts";
+import { stillOf } from "../../../report/site/still.ts";
+import { appearanceOf } from "../../../report/terminal/appearance.ts";
+import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
 import { fileName } from "../../../results/file-name.ts";
 import { UsageError } from "../../../usage-error.ts";
-import { findingsOf, siteSvg, troublesOf } from "./svg.ts";
+import { siteSvg } from "./svg.ts";
 
 export interface DrawOptions {
   readonly out?: string;
@@ -22,17 +24,17 @@ export interface DrawOptions {
 export function draw(path: string, options: DrawOptions): void {
   const { at, out, replication = 0 } = options;
   if (at === undefined && options.replication !== undefined)
-    throw new UsageError("--replication goes with --at, which names the moment to draw");
+    throw new UsageError("--replication requires --at; specify the time to draw");
   const { model, seed, run } = replaySource(path, options.seed);
   if (at !== undefined && at > model.horizon)
     throw new UsageError(
-      `--at is ${formatDuration(at)} after the beginning of a replication, which ends after ${formatDuration(model.horizon)}`,
+      `--at is ${formatDuration(at)}, but a replication ends after ${formatDuration(model.horizon)}; specify an earlier time`,
     );
   const clock = at === undefined ? undefined : formatDayTime(at).replace(/\.0$/, "");
   const still = stillOf(model, { seed, replication }, at ?? 0);
   const warning = run && clock !== undefined ? fidelityWarning(run, undefined) : undefined;
   const svg = siteSvg(still, [
-    ...(clock === undefined ? [] : [`Replication ${replication} of seed ${seed} at ${clock}.`]),
+    ...(clock === undefined ? [] : [`Replication ${replication} (seed ${seed}) at ${clock}.`]),
     ...(warning === undefined ? [] : [warning]),
   ]);
   if (out === "-") {
@@ -43,14 +45,7 @@ export function draw(path: string, options: DrawOptions): void {
     clock === undefined ? "" : `-${seed}-replication-${replication}-${clock.replaceAll(/[ :]/g, "-")}`;
   const file = out ?? `${fileName(model.name + moment)}.svg`;
   writeNamedFile(file, svg);
-  process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n${summaryOf(still)}`);
-}
-
-function summaryOf(still: Still): string {
-  const width = widthOf(process.stdout);
-  const troubles = troublesOf(still);
-  const findings = findingsOf(still).flatMap(({ text, lasts }) =>
-    wrap(text, width - 2).map((line, i) => `${i > 0 ? " " : lasts ? "!" : "~"} ${line}`),
-  );
-  return [...(troubles === "" ? [] : wrap(troubles, width)), ...findings].map((line) => `${line}\n`).join("");
+  const summary = text(stateText(still) || undefined, ...impactLines(still), impactRemark(still));
+  process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n`);
+  process.stdout.write(renderBlocks(summary, appearanceOf(process.stdout)));
 }

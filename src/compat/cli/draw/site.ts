@@ -60,12 +60,12 @@ function barBlock(view: View, box: Box, { domains, need, hosts }: Bar, width: nu
     const isPartial = hosts.length > 0 && hosts.length < box.all.length;
     const notes = [
       ...kindOf(view, domain),
-      ...(isPartial ? [`${hosts.length} of ${box.all.length} hosts`] : []),
+      ...(isPartial ? [`serves ${hosts.length} of ${box.all.length} hosts`] : []),
     ];
     return frame(label(view, part, notes), `bar ${stateOf(view, part)}`, 4);
   });
   const needed =
-    need < domains.length ? [text(`${need} of these ${domains.length} needed`, "muted", 11)] : [];
+    need < domains.length ? [text(`redundant (${need} of ${domains.length} required)`, "muted", 11)] : [];
   return column([flow(blocks, width, GAP, true), ...needed], 2);
 }
 
@@ -82,7 +82,7 @@ function hostBlock(view: View, host: number): Block {
   const bay = flow(cells, isTile ? BAY / 2 : BAY, 2);
   const lacking = plan.ownDomains[host]
     .map((domain) => plan.parts.firstDomain + domain)
-    .flatMap((part) => (isInService(view.moment, part) ? [] : `no ${plan.names[part]}`));
+    .flatMap((part) => (isInService(view.moment, part) ? [] : `${plan.names[part]} down`));
   const content = column([label(view, host, lacking, isTile ? 9 : 12), bay], 3);
   return frame(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
 }

@@ -1,10 +1,10 @@
 /** The standalone SVG document of a site: its title, services, plan, legend, and what single losses would interrupt. */
 import { isInService } from "../../../model/moment.ts";
-import { troublesAt } from "../../../report/account/troubles.ts";
-import { fateSentences } from "../../../report/site/fates.ts";
 import { counted } from "../../../report/site/names.ts";
-import { type Still, untriedOf } from "../../../report/site/still.ts";
+import { abbreviationsOf } from "../../../report/site/plan.ts";
+import type { Still } from "../../../report/site/still.ts";
 import { wrap } from "../../../report/terminal/wrap.ts";
+import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
 import { type Block, column, escaped, flow, frame, row, space, text } from "./layout.ts";
 import { letter, siteBlock } from "./site.ts";
 
@@ -34,35 +34,12 @@ const STYLE = [
   .map((rule) => `.quorate-site ${rule}`)
   .join("\n");
 
-export interface Finding {
-  readonly text: string;
-  /** A service is still down an hour after the loss. */
-  readonly lasts: boolean;
-}
-
-/** What is out of order at the moment, in sentences; empty if nothing is. */
-export function troublesOf({ plan, moment }: Still): string {
-  const down = plan.model.services.filter((_, i) => !isInService(moment, plan.parts.firstService + i));
-  const services =
-    down.length === 0 ? [] : [{ what: "Services down", who: down.map(({ name }) => name).join(", ") }];
-  return [...services, ...troublesAt(plan, moment)].map(({ what, who }) => `${what}: ${who}.`).join(" ");
-}
-
-/** What the loss of one domain or host would interrupt. */
-export function findingsOf(still: Still): Finding[] {
-  const found = fateSentences(still.plan, still.fates);
-  const none =
-    found.length === 0 ? "No loss of one domain or host adds 10 s of downtime within an hour." : "";
-  const remark = untriedOf(still) || none;
-  return remark === "" ? found : [...found, { text: remark, lasts: false }];
-}
-
 /** `captions` say which moment is drawn. */
 export function siteSvg(still: Still, captions: readonly string[]): string {
   const { name, title, domains, hosts, instances } = still.plan.model;
   const counts = `${counted(domains.length, "failure domain")}, ${counted(hosts.length, "host")} and ${counted(instances.length, "instance")}.`;
-  const above = [counts, ...captions, troublesOf(still)].filter((sentence) => sentence !== "");
-  const below = findingsOf(still).map((finding) => finding.text);
+  const above = [counts, ...captions, stateText(still)].filter((sentence) => sentence !== "");
+  const below = [...impactLines(still).map((line) => line.text), impactRemark(still) ?? []].flat();
   const content = [
     column(
       wrap(title || name, 70).map((line) => text(line, "bold", 20)),
@@ -111,18 +88,28 @@ function services({ plan, moment }: Still): Block {
   return flow(blocks, WIDTH, 6);
 }
 
-function legend({ plan: { model, letters } }: Still): Block {
+function legend({ plan }: Still): Block {
+  const { model, letters } = plan;
   const sample = (style: string) => frame(space(12, 12), style, 2);
   const entries: [isShown: boolean, sign: Block, meaning: string][] = [
-    [model.instances.length > 0, sample("cell"), "instance"],
+    [model.instances.length > 0, sample("cell"), "instance (VM or pod)"],
     [model.quorums.length > 0, sample("cell voter"), "quorum member"],
     [true, sample("impaired"), "impaired"],
     [true, sample("out"), "out of service"],
-    [letters.length > 0, letter(letters[0] ?? "", false), "its loss interrupts that service"],
-    [letters.length > 0, letter(letters[0] ?? "", true), "still down an hour later"],
+    [
+      letters.length > 0,
+      letter(letters[0] ?? "", false),
+      "blast radius: a failure here interrupts this service",
+    ],
+    [
+      letters.length > 0,
+      letter(letters[0] ?? "", true),
+      "single point of failure: the service is still down 1 h later",
+    ],
   ];
   const blocks = entries.flatMap(([isShown, sign, meaning]) =>
     isShown ? row([sign, text(meaning, "muted")], 4) : [],
   );
-  return flow(blocks, WIDTH, 10);
+  const labels = abbreviationsOf(plan).map(({ label, name }) => text(`${label} = ${name}`, "muted"));
+  return flow([...blocks, ...labels], WIDTH, 10);
 }

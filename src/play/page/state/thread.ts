@@ -13,7 +13,11 @@ export function startThread(design: Design, signal: AbortSignal): Promise<Remote
   signal.addEventListener("abort", () => worker.terminate());
   return new Promise((resolve, reject) => {
     worker.onerror = ({ message }) =>
-      reject(new Error(message || "this browser does not let the page start a thread"));
+      reject(
+        new Error(
+          message || "The browser blocked the web worker that runs the simulation. Try another browser.",
+        ),
+      );
     new (wrap<typeof Simulator>(worker))(design).then(resolve, reject);
   });
 }

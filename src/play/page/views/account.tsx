@@ -7,7 +7,9 @@ import { grouped } from "../../../format/grouped.ts";
 import { foldedLines } from "../../../report/account/event-text.ts";
 import { type Chapter, downtimeText, headingOf } from "../../../report/account/story.ts";
 import { repairsOf, troublesAt } from "../../../report/account/troubles.ts";
+import { unbroken } from "../../../report/document/document.ts";
 import { fateSentences, worseThan } from "../../../report/site/fates.ts";
+import { counted } from "../../../report/site/names.ts";
 import { countUpTo } from "../../../report/time/film.ts";
 import { KEYS_TOLD } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
@@ -33,7 +35,7 @@ export function Account({ site }: Of) {
     text === opening.written.text &&
     Object.keys(changes).length === 0;
   return (
-    <section class="account" aria-label={`Account of ${nameOf(site)}`}>
+    <section class="account" aria-label={`Event log of ${nameOf(site)}`}>
       <div tabIndex={0}>
         <Acts site={site} />
         <Now site={site} />
@@ -65,11 +67,12 @@ function Now({ site }: Of) {
   const troubles = [...repairs, ...troublesAt(plan, site.moment.value)];
   return (
     <div class="now">
-      <h2>Now</h2>
+      <h2>Current state</h2>
       <ul>
         {troubles.length === 0 && (
           <li>
-            All parts work. To break something, choose it in the picture: a rack, a host, a feed, the storage.
+            All components are up. To inject a failure, select a component in the topology, such as a rack or
+            a host.
           </li>
         )}
         {troubles.map(({ what, who }) => (
@@ -87,8 +90,9 @@ function Worse({ site }: Of) {
   if (sentences.length === 0) return null;
   return (
     <p class="worse">
-      <b>More fragile than at the beginning.</b> {sentences.slice(0, WORSE_MAX).map(({ text }) => `${text} `)}
-      {sentences.length > WORSE_MAX && "The letters show more."}
+      <b>The blast radius has grown since the start.</b>{" "}
+      {sentences.slice(0, WORSE_MAX).map(({ text }) => `${unbroken(text)} `)}
+      {sentences.length > WORSE_MAX && "The letters in the topology show the rest."}
     </p>
   );
 }
@@ -107,7 +111,7 @@ function Next({ site }: Of) {
   if (next === undefined) return null;
   return (
     <button type="button" class="main" onClick={() => clock.watch(next.start)}>
-      Watch the next failure
+      Play the next failure
     </button>
   );
 }
@@ -131,11 +135,11 @@ function Told({ site, chapter }: Of & { readonly chapter: Chapter }) {
     <article ref={article}>
       <h2>{headingOf(chapter)}</h2>
       <p class="quiet">
-        {count === 0 && "about to happen, "}
+        {count === 0 && "Starts at "}
         {formatDayTime(start)}
       </p>
       {lines.length > LINES_MAX && (
-        <p class="quiet">{lines.length - LINES_MAX} earlier lines are left out.</p>
+        <p class="quiet">{counted(lines.length - LINES_MAX, "earlier line")} omitted</p>
       )}
       <ol class="lines">
         {grouped(lines.slice(-LINES_MAX), ({ time }) =>
@@ -169,7 +173,7 @@ function Earlier({ site, atHand }: Of & { readonly atHand: Chapter | undefined }
   if (earlier.length === 0) return null;
   return (
     <>
-      <h2>Other failures so far</h2>
+      <h2>Other recent failures</h2>
       <ol class="lines">
         {earlier.map((chapter) => (
           <li key={chapter}>

@@ -32,7 +32,7 @@ export function Acts({ site }: { readonly site: Site }) {
             isCopying.value = true;
           }}
         >
-          Copy as script
+          Export as script
         </button>
       </p>
       {isCopying.value && (
@@ -52,21 +52,21 @@ function Done({ site, act }: { readonly site: Site; readonly act: Act }) {
   const isHeld = useComputed(() => session.holding(part) === act);
   const what =
     verb === "maintain"
-      ? "maintained"
+      ? "drained for maintenance"
       : mendedAfter === undefined
-        ? "broken"
-        : `broken for ${formatDuration(mendedAfter / 1000)}`;
+        ? "failed until repaired"
+        : `failed for ${formatDuration(mendedAfter / 1000)}`;
   return (
     <li>
       <button type="button" class="link" onClick={() => clock.watch(secondsOf(at))}>
         {formatDayMinute(at / 1000)}
       </button>
       <span>
-        {part} {site.plan.fullNames.includes(part) ? what : "is not here"}
+        {part} {site.plan.fullNames.includes(part) ? what : "does not exist in this configuration"}
       </span>
       {isHeld.value && (
-        <button type="button" aria-label={`Mend ${part}`} onClick={() => session.mend(act)}>
-          Mend
+        <button type="button" aria-label={`Repair ${part}`} onClick={() => session.mend(act)}>
+          Repair
         </button>
       )}
     </li>
@@ -84,7 +84,7 @@ export function Save({ text }: { readonly text: () => Promise<string> }) {
   };
   return (
     <button type="button" onClick={save}>
-      Save the scenario
+      Download scenario
     </button>
   );
 }
@@ -100,12 +100,12 @@ function Script({ site, onClose }: { readonly site: Site; readonly onClose: () =
       await navigator.clipboard.writeText(texts?.script ?? "");
       outcome.value = "Copied.";
     } catch {
-      outcome.value = "Selected: copy it yourself.";
+      outcome.value = "Selected. Press Ctrl+C or ⌘C to copy.";
     }
   };
   return (
-    <Dialog title="As a script" onClose={onClose}>
-      <p>Put this into the scenario, or save all of it, with what you have changed.</p>
+    <Dialog title="Fault injection script" onClose={onClose}>
+      <p>Add these lines to the scenario, or download the whole scenario with the script and your edits.</p>
       <textarea ref={area} readOnly rows={6} aria-label="Script" value={texts?.script ?? ""} />
       <p class="buttons">
         <button type="button" class="main" onClick={copy}>
@@ -114,15 +114,19 @@ function Script({ site, onClose }: { readonly site: Site; readonly onClose: () =
         <Save text={async () => (await textsOf(site)).scenario} />
         <span role="status">{outcome}</span>
       </p>
-      <p>The same outages on the command line:</p>
+      <p>To reproduce the same outages on the command line:</p>
       <pre>
         quorate replay {FILE} --seed {shellWord(seed)} --replication {replication}
       </pre>
       {branch !== undefined && (
-        <p class="warning">But for the rare failure that the run made happen in this history.</p>
+        <p class="warning">
+          The script omits the rare failure that importance sampling forced in this timeline.
+        </p>
       )}
       {texts?.losesRecord && (
-        <p class="warning">But for the recorded outages: a script is either lines or a file.</p>
+        <p class="warning">
+          The script replaces the file of recorded outages, because a scenario cannot have both.
+        </p>
       )}
     </Dialog>
   );

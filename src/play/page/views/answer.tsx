@@ -1,11 +1,12 @@
 /** What is to be expected in the long run, with its interval; what is broken by hand is no part of it. */
-import { objectiveOf } from "../../../experiment/metrics/service/objective.ts";
+import { objectiveOf, REPLICATIONS_TO_DECIDE_MIN } from "../../../experiment/metrics/service/objective.ts";
 import {
   formatAvailability,
   formatCount,
   formatDurationInterval,
   formatExactPercent,
 } from "../../../format/format.ts";
+import { VERDICTS } from "../../../report/brief/brief.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { YEAR } from "../../../text/units.ts";
@@ -23,11 +24,12 @@ export function ShortAnswer({
   readonly service: number;
 }) {
   const unavailability = longRun.answer.value?.unavailabilities[service];
-  if (unavailability === undefined) return longRun.isWorking.value ? "being simulated …" : "";
+  if (unavailability === undefined) return longRun.isWorking.value ? "estimating availability …" : "";
   const { estimate, interval } = formatAvailability(complementInterval(unavailability));
   return (
     <>
-      <b>{estimate}</b> <span>{interval}</span>
+      <span class="label">availability</span> <b>{estimate}</b>{" "}
+      <span title="95 % confidence interval">({interval})</span>
     </>
   );
 }
@@ -38,16 +40,16 @@ export function Answers() {
   const { asWritten } = session;
   const isChanged = asWritten !== undefined && asWritten !== sites[0].longRun;
   const designs = [
-    ...(isChanged ? [{ name: "as written", longRun: asWritten }] : []),
+    ...(isChanged ? [{ name: "original", longRun: asWritten }] : []),
     ...sites.map((site) => ({
-      name: sites.length > 1 ? nameOf(site) : isChanged ? "changed" : "as written",
+      name: sites.length > 1 ? nameOf(site) : isChanged ? "edited" : "original",
       longRun: site.longRun,
     })),
   ];
   return (
-    <section class="answers" tabIndex={0} aria-label="Answers">
+    <section class="answers" tabIndex={0} aria-label="Expected downtime">
       <h2>
-        Down in a year <small>with 95 % intervals</small>
+        Expected downtime per year <small>(95 % CI)</small>
       </h2>
       {sites[0].plan.model.services.map(({ name: service, objective }) => {
         const own = designs.map(
@@ -57,7 +59,7 @@ export function Answers() {
         return (
           <div key={service}>
             <h3>
-              {service} {objective > 0 && <small>objective {formatExactPercent(objective)}</small>}
+              {service} {objective > 0 && <small>SLO {formatExactPercent(objective)}</small>}
             </h3>
             {own.map(
               (one, i) =>
@@ -94,11 +96,19 @@ interface DowntimeProps {
 function Downtime({ name, share, most, objective }: DowntimeProps) {
   const { estimate, interval } = formatDurationInterval(scaleInterval(share, YEAR));
   const verdict = objectiveOf(objective, complementInterval(share))?.verdict;
+  const reason =
+    share.observations < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "the CI includes the target";
   return (
     <p class="downtime">
       <span>{name}</span>
       <span>
-        <b>{estimate}</b> <span class="quiet">({interval})</span> <span class={verdict}>{verdict}</span>
+        <b>{estimate}</b> <span class="quiet">({interval})</span>{" "}
+        {verdict && (
+          <span class={verdict}>
+            SLO {VERDICTS[verdict].estimate}
+            {verdict === "undecided" && `: ${reason}`}
+          </span>
+        )}
       </span>
       <i style={`left:${(100 * share.lower) / most}%;width:${(100 * (share.upper - share.lower)) / most}%`} />
     </p>
@@ -107,12 +117,14 @@ function Downtime({ name, share, most, objective }: DowntimeProps) {
 
 function Progress({ longRun }: { readonly longRun: LongRun }) {
   const { replications = 0, isFinal = false } = longRun.answer.value ?? {};
-  if (isFinal) return `${formatCount(replications)} histories, as quorate run says`;
+  if (isFinal) return `${formatCount(replications)} replications, same result as quorate run`;
   if (!longRun.isWorking.value)
     return (
       <button type="button" onClick={() => longRun.start()}>
-        Simulate: this may take hours
+        Estimate (may take hours)
       </button>
     );
-  return replications === 0 ? "learning what is rare …" : `${formatCount(replications)} histories so far …`;
+  return replications === 0
+    ? "running pilot simulations …"
+    : `${formatCount(replications)} replications so far …`;
 }

@@ -39,20 +39,20 @@ export function Breaker({ site, part, choose }: BreakerProps) {
   return (
     <Dialog title={names[part]} onClose={() => choose(undefined)}>
       <p class="quiet">
-        {describe(site, part)}; {CONDITION_WORDS[condition] || "up"}
+        {describe(site, part)}. State: {CONDITION_WORDS[condition] || "up"}.
       </p>
       {isOver ? (
-        <p>The history ends here: go back in time to break something.</p>
+        <p>The timeline ends here. Go back in time to inject a failure.</p>
       ) : holding === undefined ? (
         <Failing part={fullNames[part]} canBeEmptied={canBeEmptied} />
       ) : (
         <p class="buttons">
           <button type="submit" class="main" onClick={() => session.mend(holding)}>
-            Mend it
+            Repair
           </button>
         </p>
       )}
-      {near.length > 0 && <h3>Or choose</h3>}
+      {near.length > 0 && <h3>Related components</h3>}
       <p class="buttons">
         {near.map((one) => (
           <button
@@ -73,10 +73,10 @@ export function Breaker({ site, part, choose }: BreakerProps) {
 }
 
 function describe({ plan: { model, parts, names }, moment }: Site, part: number): string {
-  if (part >= parts.firstDomain) return model.domains[part - parts.firstDomain].level;
-  if (part >= parts.firstInstance) return `instance on ${names[moment.value.hosts[part]]}`;
+  if (part >= parts.firstDomain) return `Failure domain (${model.domains[part - parts.firstDomain].level})`;
+  if (part >= parts.firstInstance) return `Instance on ${names[moment.value.hosts[part]]}`;
   const { name, platform } = model.clusters[model.hosts[part].cluster];
-  return `host of ${name} (${platform})`;
+  return `Host in cluster ${name} (${platform})`;
 }
 
 /** What is too small to be pressed in the picture: what is on a host and in it; the hosts that an instance is on, and is. */
@@ -97,7 +97,7 @@ function deedOf(part: string, text: string): Deed | string {
   const parsed = parseUnit(text, "duration");
   if ("problem" in parsed) return parsed.problem;
   const lasts = Math.round(1000 * Math.min(parsed.value, clock.horizon.value));
-  return lasts > 0 ? { verb: "fail", part, lasts } : "write a time of 1ms or more, such as 10m or 4h";
+  return lasts > 0 ? { verb: "fail", part, lasts } : "Enter a duration of at least 1ms, such as 10m or 4h.";
 }
 
 function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBeEmptied: boolean }) {
@@ -105,7 +105,7 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
   const isWrong = typeof deed === "string";
   return (
     <>
-      <h3>If it fails now, and you and chance do nothing more, for</h3>
+      <h3>Failure duration</h3>
       <p class="buttons">
         {USUAL.map((text) => (
           <button
@@ -116,13 +116,13 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
               howLong.value = text;
             }}
           >
-            {text || "until I mend it"}
+            {text || "until repaired"}
           </button>
         ))}
         <input
           type="text"
           size={5}
-          aria-label="How long"
+          aria-label="Failure duration"
           aria-invalid={isWrong}
           value={howLong.value}
           onInput={({ currentTarget }) => {
@@ -130,6 +130,9 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
           }}
         />
       </p>
+      <h3>
+        Impact if it fails now <small>(assuming no other new failures)</small>
+      </h3>
       <div class="forecast" aria-live="polite">
         {isWrong ? (
           <p class="bad">{deed}</p>
@@ -144,14 +147,14 @@ function Failing({ part, canBeEmptied }: { readonly part: string; readonly canBe
           disabled={isWrong}
           onClick={() => isWrong || session.do(deed, true)}
         >
-          Break it
+          Inject failure
         </button>
         <button type="submit" disabled={isWrong} onClick={() => isWrong || session.do(deed, false)}>
-          Break it, and choose another
+          Inject and stay paused
         </button>
         {canBeEmptied && (
           <button type="submit" onClick={() => session.do({ verb: "maintain", part }, true)}>
-            Maintain it
+            Start maintenance
           </button>
         )}
       </p>
@@ -165,8 +168,8 @@ function Forecast({ site, deed }: { readonly site: Site; readonly deed: Deed }) 
   const [outcome] =
     useAnswer(() => site.thread.lookAhead(clock.time.peek(), [deed], within), JSON.stringify(deed)) ?? [];
   const nothing = fullNames.includes(deed.part)
-    ? `It adds no downtime within ${formatDuration(within)}.`
-    : "There is no such part.";
+    ? `No additional downtime within ${formatDuration(within)}.`
+    : "This configuration does not have the component.";
   return (
     <ul>
       {session.sites.value.length > 1 && (
@@ -174,11 +177,11 @@ function Forecast({ site, deed }: { readonly site: Site; readonly deed: Deed }) 
           <b>{nameOf(site)}</b>
         </li>
       )}
-      {outcome === undefined && <li class="quiet">Looking ahead …</li>}
+      {outcome === undefined && <li class="quiet">Simulating …</li>}
       {outcome?.length === 0 && <li class="good">{nothing}</li>}
       {outcome?.map(({ service, down, lasts }) => (
         <li key={service} class="bad">
-          {model.services[service].name} down {lasts && "more than "}
+          {model.services[service].name} down for {lasts && "more than "}
           {formatDuration(down)}
         </li>
       ))}

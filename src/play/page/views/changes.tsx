@@ -12,7 +12,7 @@ export function Changes() {
   const area = useRef<HTMLTextAreaElement>(null);
   const isChanged = text !== opening.written.text || Object.keys(changes).length > 0;
   return (
-    <section class="changes" aria-label="Change and see">
+    <section class="changes" aria-label="Edit scenario">
       <Answers />
       <div class="knobs">
         {grouped(site.begun.knobs, ({ heading }) => heading).map(([heading, knobs]) => (
@@ -24,21 +24,21 @@ export function Changes() {
           </fieldset>
         ))}
         <details>
-          <summary>Anything else: the text</summary>
+          <summary>Edit as YAML</summary>
           <textarea
             key={text}
             ref={area}
             rows={16}
             wrap="off"
             spellcheck={false}
-            aria-label="Text of the scenario"
+            aria-label="Scenario YAML"
             defaultValue={text}
           />
           <button
             type="button"
             onClick={() => session.choose({ text: area.current?.value ?? text, changes: {} })}
           >
-            Use this text, instead of the fields
+            Apply YAML and reset the fields
           </button>
         </details>
         <p class="buttons">
@@ -47,7 +47,7 @@ export function Changes() {
             disabled={!isChanged}
             onClick={() => session.choose({ text: opening.written.text, changes: {} })}
           >
-            Back to as written
+            Discard edits
           </button>
           <Save text={() => site.longRun.text()} />
         </p>
@@ -83,7 +83,7 @@ function Field({ knob: { label, path, value, choices } }: { readonly knob: Knob 
         <select {...field}>
           {choices.map((choice) => (
             <option key={choice} value={choice}>
-              {choice || "–"}
+              {choice || "not set"}
             </option>
           ))}
         </select>

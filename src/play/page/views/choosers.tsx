@@ -6,7 +6,7 @@ import { CONTENTS } from "../state/thread.ts";
 /** Histories to choose from, besides the one that the page opened with. */
 const HISTORIES = 20;
 
-const BASE = "without the variant";
+const BASE = "baseline";
 
 interface Option {
   readonly label: string;
@@ -31,9 +31,9 @@ export function Choosers() {
   }));
   return (
     <>
-      <Chooser label="Site" options={sites} />
-      <Chooser label="History" options={historiesOf(choices)} />
-      <Chooser label="Beside it" options={othersOf(choices)} />
+      <Chooser label="Scenario" options={sites} />
+      <Chooser label="Timeline" options={historiesOf(choices)} />
+      <Chooser label="Compare with" options={othersOf(choices)} />
     </>
   );
 }
@@ -41,19 +41,19 @@ export function Choosers() {
 function historiesOf({ opening, history, isQuiet }: Choices): Option[] {
   const { seed, replication: first } = opening.history;
   const worst = {
-    label: "the worst of the run",
+    label: "worst case of the run",
     chosen: { history: opening.history, isQuiet: false },
     isChosen: history === opening.history,
   };
   return [
     ...(opening.why === undefined ? [] : [worst]),
     {
-      label: "only what I break",
+      label: "injected failures only",
       chosen: { history: { seed, replication: first }, isQuiet: true },
       isChosen: isQuiet,
     },
     ...[...new Set([...Array(HISTORIES).keys(), first])].map((replication) => ({
-      label: `by chance, no. ${replication}`,
+      label: `replication ${replication}`,
       chosen: { history: { seed, replication }, isQuiet: false },
       isChosen: replication === history.replication,
     })),
@@ -63,7 +63,7 @@ function historiesOf({ opening, history, isQuiet }: Choices): Option[] {
 function othersOf({ opening, beside }: Choices): Option[] {
   const { variants, platforms } = session.sites.value[0].begun;
   return [
-    { label: "nothing", chosen: { beside: undefined }, isChosen: beside === undefined },
+    { label: "none", chosen: { beside: undefined }, isChosen: beside === undefined },
     ...[undefined, ...variants]
       .filter((variant) => variant !== opening.written.variant)
       .map((variant) => ({
@@ -72,7 +72,7 @@ function othersOf({ opening, beside }: Choices): Option[] {
         isChosen: beside !== undefined && beside.platform === undefined && variant === beside.variant,
       })),
     ...platforms.map((platform) => ({
-      label: `on ${platform}`,
+      label: `platform ${platform}`,
       chosen: { beside: { platform } },
       isChosen: platform === beside?.platform,
     })),

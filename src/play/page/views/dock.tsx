@@ -2,7 +2,7 @@
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { formatDayTime } from "../../../format/day-time.ts";
-import { formatWait } from "../../../format/format.ts";
+import { formatExpected } from "../../../format/format.ts";
 import { downtimeText, headingOf } from "../../../report/account/story.ts";
 import { counted } from "../../../report/site/names.ts";
 import { CloseUp, filmOf } from "../../../report/time/close-up.tsx";
@@ -16,7 +16,9 @@ const SPEEDS = [0.5, 1, 3, 10, 30];
 const now = computed(() => formatDayTime(clock.time.value));
 const pace = computed(() => {
   if (clock.isWaiting.value || session.wanted.value !== undefined) return "simulating …";
-  return clock.rate.value > 0 ? `1 s shows ${formatWait(clock.rate.value)}` : "";
+  return clock.rate.value > 0
+    ? `(${formatExpected(Number(clock.rate.value.toPrecision(2)))}× real time)`
+    : "";
 });
 
 export function Dock() {
@@ -48,7 +50,8 @@ export function Dock() {
         </p>
         <p class="pace">
           <select
-            aria-label="Speed"
+            aria-label="Playback speed"
+            title="Playback speed"
             value={clock.speed.value}
             onChange={({ currentTarget }) => {
               clock.speed.value = Number(currentTarget.value);
@@ -96,7 +99,7 @@ function AtHand() {
   // Recording goes on, and mostly adds nothing to it.
   return useMemo(() => {
     if (courses.length === 0)
-      return <p class="at-hand quiet">Nothing has failed yet. Time will slow down when something does.</p>;
+      return <p class="at-hand quiet">No failure yet. Playback slows down when one occurs.</p>;
     const film = filmOf(courses);
     return (
       <div class="at-hand strip">
@@ -106,7 +109,7 @@ function AtHand() {
           lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
         />
         <Playhead
-          label={`Time in ${headingOf(courses[0])}`}
+          label={`Position in the current failure (${headingOf(courses[0])})`}
           shareOf={(time) => film.positionOf(time) / film.length}
           go={(share) => clock.scrub(film.timeAt(share * film.length))}
         />
@@ -134,13 +137,13 @@ function Whole() {
   return (
     <div class="whole">
       <p title={downtimes.join("\n")}>
-        <b>{until < horizon ? "Simulated so far" : "The whole history"}</b>{" "}
+        <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
         {counted(chapters.length, "failure")}; {downtimes.join("; ")}
       </p>
       <div class="strip">
         <Overview rows={rows} horizon={horizon} until={until} />
         <Playhead
-          label="Time in the whole history"
+          label="Position in the full timeline"
           shareOf={(time) => time / horizon}
           go={(share) => clock.seek(share * horizon)}
         />

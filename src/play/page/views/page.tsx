@@ -27,7 +27,7 @@ export function Page() {
             isChanging.value = !isChanging.value;
           }}
         >
-          Change and see
+          Edit scenario
         </button>
         <Problem />
         <Warning text={session.choices.value.opening.warning} />
@@ -79,13 +79,15 @@ function Pane({ site }: { readonly site: Site }) {
       {session.sites.value.length > 1 && (
         <h2>
           {nameOf(site)}{" "}
-          {Object.keys(session.choices.value.changes).length > 0 && <small>with your changes </small>}
-          {begun.leftOut.length > 0 && <small>with its own defaults for {begun.leftOut.join(", ")}</small>}
+          {Object.keys(session.choices.value.changes).length > 0 && <small>with your edits </small>}
+          {begun.leftOut.length > 0 && (
+            <small>with this platform's defaults for {begun.leftOut.join(", ")}</small>
+          )}
         </h2>
       )}
       <Services plan={plan} moment={moment} live={live} />
       <p class="unseen" role="status">
-        {down === "" ? "All services are up" : `Down: ${down}`} on {nameOf(site)}
+        {nameOf(site)}: {down === "" ? "all services are up" : `services down: ${down}`}
       </p>
       <Stage site={site} pointed={pointed.value} />
       <Account site={site} />

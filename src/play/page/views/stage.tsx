@@ -42,7 +42,7 @@ export function Stage({ site, pointed }: { readonly site: Site; readonly pointed
         class="stage"
         ref={element}
         tabIndex={0}
-        aria-label={`Site ${nameOf(site)}; arrow keys move among its parts`}
+        aria-label={`Topology of ${nameOf(site)}. Use the arrow keys to move between components.`}
         onClick={choose}
         onKeyDown={moveFocus}
       >

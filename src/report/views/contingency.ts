@@ -1,0 +1,157 @@
+/** The output of `quorate contingency`: a summary, then the minimal cut sets of each service. */
+import type { ContingencyOutcome } from "../../experiment/contingency/contingency.ts";
+import type { SetGroup } from "../../experiment/contingency/groups.ts";
+import type { Candidate, CandidateKind } from "../../experiment/contingency/model.ts";
+import type { ServiceContingencies, WorstCase } from "../../experiment/contingency/record.ts";
+import { formatCount, formatDuration, formatWait } from "../../format/format.ts";
+import { joined } from "../../format/joined.ts";
+import { nameList } from "../../format/name-list.ts";
+import { CONTINGENCIES } from "../../results/tables.ts";
+import {
+  type Blocks,
+  type Cell,
+  type Document,
+  groupedTable,
+  numeric,
+  quiet,
+  section,
+  type Tone,
+  table,
+  text,
+  warn,
+} from "../document/document.ts";
+import { counted } from "../site/names.ts";
+
+/** The most rows for each service and kind of outage. The Arrow table has every set. */
+const ROWS_MAX = 12;
+/** The most names or ranges of names that are listed for interchangeable components. */
+const NAMES_MAX = 4;
+
+const NOUNS: Readonly<Record<CandidateKind, string>> = {
+  hosts: "host",
+  domains: "failure domain",
+  instances: "instance",
+};
+
+const SIZES = ["alone (N-1)", "in pairs (N-2)", "in sets of three (N-3)"];
+
+type CutSets = SetGroup<WorstCase>;
+
+export function contingencyView(
+  outcome: ContingencyOutcome,
+  folder: string,
+  hasUncertainParameters: boolean,
+): Document {
+  const { scenario, services, interrupted, finished, asked, timing, seed } = outcome;
+  const cutSets = services.flatMap((service) => cutSetSection(service, outcome) ?? []);
+  const blocks = [
+    text(
+      quiet(setupOf(outcome)),
+      interrupted &&
+        warn(
+          `The analysis was interrupted after ${formatCount(finished)} of ${counted(asked, "set")}, so the results are incomplete.`,
+        ),
+      ...services.map(
+        ({ service, needsNoFailure }) =>
+          needsNoFailure &&
+          warn(
+            `${service} is not analyzed, because it goes down without any failure. Use quorate replay to see why.`,
+          ),
+      ),
+      hasUncertainParameters &&
+        warn(
+          "Uncertain parameters are fixed at their medians here. The run and compare commands sample them.",
+        ),
+    ),
+    summaryTable(services),
+    cutSets,
+    text(
+      cutSets.length > 0 &&
+        quiet(
+          "A minimal cut set is a smallest set of components whose failure causes the outage. An N-1 set with a sustained outage is a single point of failure.",
+        ),
+      quiet(`Recovery times and instance placement come from one sample (seed ${seed}).`),
+      quiet(
+        `Simulated ${counted(finished, "set")} in ${formatWait(timing.wall)} on ${counted(timing.workers, "thread")}.`,
+      ),
+      quiet(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
+    ),
+  ];
+  return { title: scenario.title, blocks };
+}
+
+function setupOf({ kinds, candidates, size, at, apart, duration }: ContingencyOutcome): string {
+  const components = kinds.map((kind) =>
+    counted(candidates.filter((candidate) => candidate.kind === kind).length, NOUNS[kind]),
+  );
+  const sequence = apart > 0 ? `, follow each other ${formatDuration(apart)} apart in every order,` : "";
+  return [
+    `Tested failures of ${joined(components)}, ${joined(SIZES.slice(0, size))}.`,
+    `The failures start ${formatDuration(at)} into the simulation${sequence} and last ${formatDuration(duration)}.`,
+    "Nothing else fails.",
+  ].join(" ");
+}
+
+function summaryTable(services: readonly ServiceContingencies[]): Blocks {
+  const rows = services.flatMap(({ service, needsNoFailure, counts }) =>
+    needsNoFailure ? [] : counts.map((count) => ({ service, ...count })),
+  );
+  const count = (sets: number, tone: Tone): Cell | string =>
+    sets === 0 ? "0" : { estimate: formatCount(sets), interval: "", tone };
+  const span = "sets by outcome";
+  return table("Outcomes by service", rows, [
+    ["service", ({ service }) => service],
+    ["contingency", ({ size }) => `N-${size}`],
+    [numeric("sets tested"), ({ sets }) => formatCount(sets)],
+    [numeric("sustained outage", span), ({ lost }) => count(lost, "bad")],
+    [numeric("temporary outage", span), ({ interrupted }) => count(interrupted, "warn")],
+    [numeric("no outage", span), ({ sets, lost, interrupted }) => formatCount(sets - lost - interrupted)],
+  ]);
+}
+
+function cutSetSection(
+  { service, losing, interrupting }: ServiceContingencies,
+  { candidates, duration }: ContingencyOutcome,
+): Blocks {
+  const rowsOf = (groups: readonly CutSets[]): { name: string; group?: CutSets }[] => {
+    const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
+    const rows = groups.slice(0, ROWS_MAX).map((group) => ({ name: cutSetText(group, candidates), group }));
+    return omitted === 0 ? rows : [...rows, { name: `and ${counted(omitted, "more set")}` }];
+  };
+  return section(
+    { title: service },
+    groupedTable(
+      `Minimal cut sets of ${service}`,
+      [
+        { title: `Sustained outage: still down after ${formatDuration(duration)}`, rows: rowsOf(losing) },
+        { title: "Temporary outage: recovers without repair", rows: rowsOf(interrupting) },
+      ],
+      [
+        ["minimal cut set", ({ name }) => name],
+        ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
+        ["recovery time", ({ group }) => group && !group.sets[0].isLost && recoveryTimeText(group)],
+      ],
+    ),
+  );
+}
+
+/** Describes a group of cut sets, for example `array and any 2 of 3 hosts (prod/host-01 to host-03)`. */
+export function cutSetText({ picks }: CutSets, candidates: readonly Candidate[]): string {
+  const namesOf = (parts: readonly number[]): string[] => parts.map((part) => candidates[part].name);
+  const required = picks.filter(({ need, of }) => need === of.length).flatMap(({ of }) => namesOf(of));
+  const interchangeable = picks
+    .filter(({ need, of }) => need < of.length)
+    .map(({ need, of }) => {
+      const { kind } = candidates[of[0]];
+      const noun = of.every((part) => candidates[part].kind === kind) ? kind : "components";
+      return `any ${need} of ${formatCount(of.length)} ${noun} (${nameList(namesOf(of), NAMES_MAX)})`;
+    });
+  return [...required, ...interchangeable].join(" and ");
+}
+
+/** The downtime of the service over a group of cut sets: `1 min 30 s` or `1 min to 2 min`. */
+export function recoveryTimeText({ sets }: CutSets): string {
+  const shortest = formatDuration(sets.reduce((least, { seconds }) => Math.min(least, seconds), Infinity));
+  const longest = formatDuration(sets.reduce((most, { seconds }) => Math.max(most, seconds), 0));
+  return shortest === longest ? shortest : `${shortest} to ${longest}`;
+}

@@ -1,0 +1,235 @@
+/** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
+import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../experiment/replay/replay.ts";
+import { EVENTS_MAX, type IncidentEvents, type Selection } from "../../experiment/replay/selection.ts";
+import { formatDayMinute, formatDayTime } from "../../format/day-time.ts";
+import { formatCount, formatDuration } from "../../format/format.ts";
+import { grouped } from "../../format/grouped.ts";
+import { formatSpan } from "../../format/span.ts";
+import type { Model } from "../../model/model.ts";
+import { YEAR } from "../../text/units.ts";
+import { everyLine, foldedLines, type Line } from "../account/event-text.ts";
+import {
+  type Blocks,
+  type Cell,
+  type Document,
+  numeric,
+  quiet,
+  table,
+  text,
+  unbroken,
+  warn,
+} from "../document/document.ts";
+import { renderBlocks, renderTerminal } from "../document/terminal.ts";
+import { counted } from "../site/names.ts";
+import type { Appearance } from "../terminal/appearance.ts";
+import { wrap } from "../terminal/wrap.ts";
+
+/** The most rows in the table of outages, and the most names in a line of an incident's summary. */
+const ROWS_MAX = 20;
+const NAMES_MAX = 4;
+
+/** An incident's start is printed if its first selected event comes more than this many seconds later. */
+const LATE_EVENT = 3600;
+
+const GAP = "  ";
+
+export interface Remarks {
+  /** Printed below the title. */
+  readonly warning?: string;
+  /** Printed at the end. */
+  readonly notes: readonly string[];
+}
+
+export function replayText(model: Model, selection: Selection, remarks: Remarks, style: Appearance): string {
+  const { warning, notes } = remarks;
+  const head = [
+    text(quiet(replicationLine(model, selection))),
+    warning !== undefined && text(warn(warning)),
+    outageTable(selection),
+    text(emptyResult(model, selection)),
+  ];
+  const timelines = selection.byIncident.map(({ incident, events }) => {
+    const start = incident?.start ?? events[0].time;
+    const lines = (selection.query.all ? everyLine : foldedLines)(events, start);
+    const summary = incidentSummary(incident, lines[0]?.time ?? Infinity, selection);
+    return renderTerminal(summary, style) + eventLines(lines, start, style);
+  });
+  return [
+    renderTerminal({ title: model.title, blocks: head }, style),
+    ...timelines,
+    renderBlocks(text(...[...omissions(selection), ...notes].map(quiet)), style),
+  ]
+    .filter((part) => part !== "")
+    .join("\n");
+}
+
+function replicationLine({ horizon }: Model, { history, overview }: Selection): string {
+  const { seed, replication, branch } = history;
+  if (branch !== undefined) {
+    const [from, to] = [branch.departures[0].time, branch.end].map(formatDayMinute);
+    return `Replication ${replication}, branch ${branch.number} (seed ${seed}): ${from} to ${to}.`;
+  }
+  const length = horizon < YEAR ? formatDuration(horizon) : formatSpan(horizon);
+  const counts = `${counted(overview.events, "event")} and ${counted(overview.incidents.length, "incident")}`;
+  return `Replication ${replication} (seed ${seed}): ${counts} in ${length}.`;
+}
+
+function outageTable({ outages, overview }: Selection): Blocks {
+  const rows = grouped(outages, ({ incident }) => incident).map(([number, caused]) => ({
+    incident: number === undefined ? undefined : overview.incidents[number],
+    caused,
+  }));
+  return [
+    table(
+      `${counted(outages.length, "outage")} caused by ${counted(rows.length, "incident")}`,
+      rows.slice(0, ROWS_MAX),
+      [
+        ["incident", ({ incident }) => (incident === undefined ? "none" : `#${incident.incident}`)],
+        ["start", ({ caused }) => formatDayMinute(caused[0].start)],
+        ["root cause", ({ incident }) => incident && rootCause(incident)],
+        [numeric("outages"), ({ caused }) => outages.length > rows.length && formatCount(caused.length)],
+        ["longest outage", ({ caused }) => outageCell(longestOf(caused))],
+      ],
+      { hasTitle: true },
+    ),
+    rows.length > ROWS_MAX &&
+      text(quiet(`The table omits ${counted(rows.length - ROWS_MAX, "later incident")}; --json lists all.`)),
+  ];
+}
+
+function outageCell({ service, duration, censored }: ReplayedOutage): Cell {
+  return { estimate: `${censored ? "> " : ""}${formatDuration(duration)}`, interval: service, tone: "bad" };
+}
+
+/** Explains an output without outages or events. Returns undefined if there is nothing to explain. */
+function emptyResult(model: Model, { query, outages, overview, byIncident }: Selection): string | undefined {
+  const { incident, part, all, from, to } = query;
+  const isAboutOutages =
+    incident === undefined && part === undefined && (!all || query.service !== undefined);
+  if (!isAboutOutages || outages.length > 0) {
+    if (byIncident.length > 0) return undefined;
+    return part === undefined ? "No events match the filters." : `No matching events involve ${part}.`;
+  }
+  const service = query.service ?? (model.services.length === 1 ? model.services[0].name : undefined);
+  const finding = service === undefined ? "No service had an outage" : `${service} had no outage`;
+  if (from !== undefined || to !== undefined) {
+    const [start, end] = [from ?? 0, to ?? model.horizon].map(formatDayTime);
+    return `${finding} between ${start} and ${end}. Use --all to show every event in that period.`;
+  }
+  const worst = `--worst ${service ?? model.services[0]?.name ?? "SERVICE"}`;
+  const alternative = overview.outages.length > 0 ? "" : ", or --all to show every event";
+  return `${finding} in this replication. Use ${worst} to find the replication with the most downtime${alternative}.`;
+}
+
+function omissions({ omittedIncidents, cutAt }: Selection): string[] {
+  return [
+    omittedIncidents > 0 &&
+      `Only the incidents with the longest outages are shown in detail. Use --incident NUMBER, --service NAME or --all to see the other ${formatCount(omittedIncidents)}.`,
+    cutAt !== undefined &&
+      `The output is limited to ${formatCount(EVENTS_MAX)} events and stops at ${formatDayTime(cutAt)}. Select a period with --from and --to, or write every event with --arrow FILE.`,
+  ].filter((note) => note !== false);
+}
+
+/** `firstEvent` is the time of the first event that is printed, in seconds. */
+function incidentSummary(
+  incident: IncidentEvents["incident"],
+  firstEvent: number,
+  { overview, history }: Selection,
+): Document {
+  if (incident === undefined) return { title: "Events outside any incident", blocks: [] };
+  const outages = overview.outages.filter((outage) => outage.incident === incident.incident);
+  const impact = impactOf(incident, outages);
+  const chain = outages.length === 0 ? [] : longestOf(outages).way;
+  const recovery =
+    incident.recovery === undefined
+      ? `not recovered by the end of the ${history.branch === undefined ? "replication" : "branch"}`
+      : formatDuration(incident.recovery);
+  const { contributing, concurrent } = relatedIncidents(incident, outages, overview);
+  const facts = {
+    Start: firstEvent > incident.start + LATE_EVENT ? formatDayTime(incident.start) : "",
+    Impact: impact,
+    "Time to full recovery": impact && recovery,
+    "Causal chain": chain.length > 2 ? chain.join(" › ") : "",
+    "Contributing incidents": incidentList(contributing),
+    "Other incidents in progress": incidentList(concurrent),
+  };
+  return {
+    title: `Incident #${incident.incident}, ${rootCause(incident)}`,
+    blocks: text(...Object.entries(facts).map(([name, value]) => value !== "" && quiet(`${name}: ${value}`))),
+  };
+}
+
+/** Returns, for example, `1 host, 4 instances, api (down for 8 min)`, or an empty string. */
+function impactOf(
+  { hostsLost, instancesLost }: ReplayedIncident,
+  outages: readonly ReplayedOutage[],
+): string {
+  const unlessZero = (count: number, noun: string): string[] => (count === 0 ? [] : [counted(count, noun)]);
+  const downtimes = grouped(outages, ({ service }) => service)
+    .map(([service, all]) => ({ service, downtime: all.reduce((sum, { duration }) => sum + duration, 0) }))
+    .sort((a, b) => b.downtime - a.downtime);
+  const named = downtimes.slice(0, NAMES_MAX);
+  return [
+    ...unlessZero(hostsLost, "host"),
+    ...unlessZero(instancesLost, "instance"),
+    ...named.map(({ service, downtime }) => `${service} (down for ${formatDuration(downtime)})`),
+    ...unlessZero(downtimes.length - named.length, "more service"),
+  ].join(", ");
+}
+
+/** The incidents that contributed to the outages, and those that only overlapped with them. */
+function relatedIncidents(
+  incident: ReplayedIncident,
+  outages: readonly ReplayedOutage[],
+  { incidents }: ReplayOverview,
+): Record<"contributing" | "concurrent", ReplayedIncident[]> {
+  const numbers = new Set(outages.flatMap(({ contributing }) => contributing));
+  const overlaps = ({ start: from, recovery = Infinity }: ReplayedIncident): boolean =>
+    recovery > 0 && outages.some(({ start, duration }) => from < start + duration && from + recovery > start);
+  return {
+    contributing: [...numbers].map((number) => incidents[number]),
+    concurrent: incidents.filter(
+      (other) => other !== incident && !numbers.has(other.incident) && overlaps(other),
+    ),
+  };
+}
+
+function incidentList(incidents: readonly ReplayedIncident[]): string {
+  const names = incidents
+    .slice(0, NAMES_MAX)
+    .map((incident) => `#${incident.incident} ${rootCause(incident)}`);
+  const more = incidents.length - names.length;
+  return `${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+}
+
+/** Prints the clock time, the time since `start` and the event. Simultaneous events are indented instead. */
+function eventLines(lines: readonly Line[], start: number, { colors, width }: Appearance): string {
+  const painters = { bad: colors.red, warning: colors.yellow, good: colors.green, plain: String };
+  const times = lines.map(({ time }, i) => (time === lines[i - 1]?.time ? "" : formatDayTime(time)));
+  const offsets = lines.map(({ time }, i) =>
+    times[i] === "" || time === start ? "" : `${time > start ? "+" : ""}${formatDuration(time - start)}`,
+  );
+  const [timeWidth, offsetWidth] = [times, offsets].map((texts) =>
+    texts.reduce((most, { length }) => Math.max(most, length), 0),
+  );
+  const printed = lines.flatMap((line, i) => {
+    const inset = times[i] === "" ? GAP : "";
+    const head = [times[i].padStart(timeWidth), offsets[i].padStart(offsetWidth), inset].join(GAP);
+    const hanging = " ".repeat(head.length) + GAP;
+    // A duration in two units, such as "8 min 14 s", stays on one line.
+    const sentence = unbroken(line.text).replaceAll(/(?<=\d\u00a0(?:d|h|min)) (?=\d)/g, "\u00a0");
+    return wrap(sentence, Math.max(20, width - hanging.length)).map(
+      (part, row) => `${row === 0 ? colors.dim(head) : hanging}${painters[line.tone](part)}\n`,
+    );
+  });
+  return printed.join("").replaceAll("\u00a0", " ");
+}
+
+/** Returns, for example, `prod/host-15: host crash`. A common-cause failure has only one name. */
+function rootCause({ part, cause }: ReplayedIncident): string {
+  return part === cause ? part : `${part}: ${cause}`;
+}
+
+function longestOf(outages: readonly ReplayedOutage[]): ReplayedOutage {
+  return outages.reduce((a, b) => (b.duration > a.duration ? b : a));
+}
