@@ -4,8 +4,8 @@ import type { Command } from "commander";
 export function register(program: Command): void {
   program
     .command("convert")
-    .description("print a scenario of version 0.1.0 as it is written now, comments kept")
-    .argument("<file>", "scenario file")
+    .description("convert a version 0.1.0 scenario to the current format and print it, keeping its comments")
+    .argument("<file>", "scenario file in the format of version 0.1.0")
     .action(async (file: string) => {
       const { convert } = await import("../compat/scenario/convert.ts");
       const { languageFor } = await import("./input/language.ts");

@@ -39,7 +39,7 @@ export function parseCsv(
   isHeader: (cells: readonly string[]) => boolean = () => true,
 ): Csv | CsvProblem {
   const top = linesAtTop(text);
-  if (top.length === 0) return { offset: 0, message: "the file is empty; a header line is needed" };
+  if (top.length === 0) return { offset: 0, message: "the file is empty; expected a header line" };
   const header = top.find(({ cells }) => isHeader(cells));
   if (header === undefined) return { text, header: { cells: top[0].cells, offsets: [], line: 1 }, rows: [] };
   const { offset, separator } = header;
@@ -52,7 +52,7 @@ export function parseCsv(
     const width = rows[0]?.cells.length ?? cells.length;
     const extra = cells.findIndex((cell, i) => i >= width && cell !== "");
     if (extra >= 0) {
-      const message = `this row has ${cells.length} cells, the header has ${width}; a cell with ${JSON.stringify(separator)} in it needs quotes`;
+      const message = `this row has ${cells.length} cells, but the header has ${width}; quote cells that contain ${JSON.stringify(separator)}`;
       return { offset: offsets[extra], message };
     }
     if (cells.some((cell) => cell !== "")) rows.push({ cells, offsets, line });
@@ -112,7 +112,7 @@ function readRow(
       if (close < 0) return { offset, message: "this quote is not closed" };
       cells.push(text.slice(at + 1, close).replaceAll('""', '"'));
       for (at = close + 1; isBlank(at); ) at++;
-      const message = `after a quoted cell comes ${JSON.stringify(separator)} or the end of the line`;
+      const message = `expected ${JSON.stringify(separator)} or the end of the line after a quoted cell`;
       if (!isEnd(at)) return { offset: at, message };
     } else {
       while (!isEnd(at)) at++;

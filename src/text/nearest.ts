@@ -23,9 +23,9 @@ export function suggestion(wrong: string, names: readonly string[]): string {
 
 /** The names there are, or the first of them. */
 export function listed(names: readonly string[]): string {
-  if (names.length === 0) return "there is none";
+  if (names.length === 0) return "none is defined";
   const shown = names.slice(0, 25).join(", ");
-  return `known here: ${shown}${names.length > 25 ? ", ..." : ""}`;
+  return `expected one of: ${shown}${names.length > 25 ? ", ..." : ""}`;
 }
 
 /** Insertions, deletions and substitutions (Levenshtein), a swap of neighbours counting as one; O(a b). */

@@ -73,7 +73,7 @@ const DIMENSIONS: Record<Dimension, DimensionInfo> = {
   },
   percentage: { name: "a percentage", example: "5%, 99.95%", usualUnit: "%", units: new Map([["%", 0.01]]) },
   eventRate: {
-    name: "a rate of events",
+    name: "an event rate",
     example: "0.04/y, 2/d",
     usualUnit: "/y",
     units: new Map(DURATIONS.map(([unit, seconds]): [string, number] => [`/${unit}`, 1 / seconds])),
@@ -142,14 +142,20 @@ export function parseUnit(text: string, dimension: Dimension, usualUnit?: string
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
   if (dimension === "duration" && hours !== undefined) {
     const instead = `${Number(hours)}h${minutes === "00" ? "" : `${minutes}m`}`;
-    return { problem: `write ${instead}: times count from the beginning, which is midnight`, instead };
+    return {
+      problem: `expected a duration, not a time of day (the simulation starts at midnight); write ${instead}`,
+      instead,
+    };
   }
   if (dimension === "duration" && /^\s*(mon|tues|wednes|thurs|fri|satur|sun)day\b/i.test(text))
-    return { problem: "times count from the beginning: for three days later write 3d" };
+    return {
+      problem:
+        "expected a duration, not a weekday (the simulation starts on a Monday); for Thursday, write 3d",
+    };
   const [, part, whole] = /^\s*(\d+)\s*(?:\/|in)\s*(\d+)\s*$/.exec(text) ?? [];
   if (dimension === "percentage" && Number(whole) > 0) return { value: Number(part) / Number(whole) };
   const match = NUMBER_AND_UNIT.exec(abbreviated(text));
-  const wanted = `${name} is a number and a unit: ${example}`;
+  const wanted = `expected a number with a unit: ${example}`;
   if (match === null) return { problem: `${quote(text)} is not ${name}; ${wanted}` };
   const [, number, unit] = match;
   if (unit === undefined) return bareNumber(Number(number), dimension, usualUnit);
@@ -199,10 +205,10 @@ function wrongUnit(text: string, number: string, unit: string, dimension: Dimens
   }
   for (const [other, info] of Object.entries(DIMENSIONS)) {
     if (other !== dimension && info.units.has(unit)) {
-      return { problem: `${quote(text)} is ${info.name}, but ${name} is needed: ${example}` };
+      return { problem: `${quote(text)} is ${info.name}, but ${name} is required: ${example}` };
     }
   }
-  return { problem: `${quote(text)} is not ${name}; write a number and a unit: ${example}` };
+  return { problem: `${quote(text)} is not ${name}; write a number with a valid unit: ${example}` };
 }
 
 function quote(text: string): string {

@@ -42,7 +42,9 @@ test("they are restarted elsewhere, unlike those that must be there", () => {
 
 test("what is no host, and no number, is told", () => {
   expect(() => modelFor(site("{in: {e: 1}}"), {})).toThrow(/instances\.vm\.in\.e: .*"e"/);
-  expect(() => modelFor(site("{in: {a: some}}"), {})).toThrow(/how many begin at each/);
+  expect(() => modelFor(site("{in: {a: some}}"), {})).toThrow(
+    /specify the initial number of instances per host/,
+  );
 });
 
 test("hosts in none have their names and need nothing", () => {

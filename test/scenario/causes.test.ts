@@ -15,31 +15,31 @@ const [HOST, VM, SHOP] = ["clusters.c.hosts.esx", "clusters.c.instances.vm", "se
 );
 
 test.each([
-  [{ "people.team": { onCall: "30m" } }, "say hours: Mon..Fri"],
+  [{ "people.team": { onCall: "30m" } }, "specify them, as in hours: Mon..Fri"],
   [{ "people.team": { hours: "Mon..Fri" } }, "response: 10m"],
-  [{ "changes.work.to": "vm", "changes.work.blocked": "wait" }, "only work on hosts"],
-  [{ [SHOP]: { bug: { mtbf: "1y", tested: "30d", repair: "1h" } } }, "say standby: true"],
-  [{ [HOST]: { "no-start": { count: 2 } } }, "multiplies a rate"],
+  [{ "changes.work.to": "vm", "changes.work.blocked": "wait" }, "applies only to changes to hosts"],
+  [{ [SHOP]: { bug: { mtbf: "1y", tested: "30d", repair: "1h" } } }, "specify standby: true"],
+  [{ [HOST]: { "no-start": { count: 2 } } }, "requires a constant failure rate"],
   [{ "changes.work.window": "Sat" }, "write `hours: Sat`"],
-  [{ "changes.work.pause": "1h" }, "a pause is between stages"],
-  [{ "changes.work.every": "1s" }, "is the unit right?"],
+  [{ "changes.work.pause": "1h" }, "applies between stages"],
+  [{ "changes.work.every": "1s" }, "check the unit"],
   [{ [SHOP]: "2x" }, "write 2x software-default"],
-  [{ [SHOP]: { bug: { mtbf: "1y" } } }, '"mttr" is missing'],
-  [{ [SHOP]: { bug: { chance: "1%", repair: "1h" } } }, 'needs a "when"'],
+  [{ [SHOP]: { bug: { mtbf: "1y" } } }, '"mttr" is required'],
+  [{ [SHOP]: { bug: { chance: "1%", repair: "1h" } } }, 'requires "when"'],
   [{ [SHOP]: { bug: { lifetime: "1d", repair: "1h", renewed: "restart" } } }, "repair, work"],
   [{ [VM]: { bug: { mtbf: "1y", effect: "cut-off" } } }, "unknown key"],
-  [{ [VM]: { bug: { mtbf: "1y", by: "team" } } }, 'is of a "repair"'],
-  [{ [VM]: { bug: { mtbf: "1y", renewed: "restart" } } }, 'is of a "lifetime"'],
+  [{ [VM]: { bug: { mtbf: "1y", by: "team" } } }, 'requires "repair"'],
+  [{ [VM]: { bug: { mtbf: "1y", renewed: "restart" } } }, 'requires "lifetime"'],
   [{ [VM]: { bug: { mtbf: "1y", hits: { "10%": "rack" } } } }, "write {10%: all}"],
-  [{ [VM]: { stuck: { noticed: "1h" } } }, "not for a start that gets stuck"],
-  [{ [VM]: "software-default", "clusters.c.platform": "plain" }, "nobody resets a guest on plain"],
+  [{ [VM]: { stuck: { noticed: "1h" } } }, "does not apply to a failure at instance startup"],
+  [{ [VM]: "software-default", "clusters.c.platform": "plain" }, "nothing resets a hung guest on plain"],
 ])("%j is refused: %s", (overrides, message) => {
   expect(() => compile(parseScenario(SITE, "s.yaml", overrides))).toThrow(message);
 });
 
 test.each([
   [{ lifetime: { weibull: { shape: 3, mean: "5y" } } }, "write renewed: repair"],
-  [{ mtbf: "5y", tested: "10y" }, "a history ends before the first test"],
+  [{ mtbf: "5y", tested: "10y" }, "Each replication ends before the first test"],
 ])("%j gets a warning: %s", (failure, message) => {
   const resolved = parseScenario(SITE, "s.yaml", { [HOST]: { own: { ...failure, repair: "1h" } } });
   expect(warningsOn(resolved, compile(resolved))).toMatchObject([
@@ -50,7 +50,7 @@ test.each([
 test.each([
   [
     { domains: { room: {}, feed: {}, site: { needs: "feed" } }, "services.shop.needs": "site" },
-    "name a host in it",
+    "depend on a host in site",
   ],
   [
     {

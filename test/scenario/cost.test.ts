@@ -19,23 +19,23 @@ describe("amounts of money", () => {
   });
 
   test.each([
-    ["180000", "180000 has no currency; did you mean 180000 USD/y, or 180000 USD if it is paid once?"],
+    ["180000", "180000 has no currency; did you mean 180000 USD/y, or 180000 USD for a one-time cost?"],
     ["180 KUSD/y", '"KUSD" is not a currency; did you mean "kUSD"?'],
-    ["10.000 EUR/h", "write 10000 EUR/h, without a dot"],
+    ["10.000 EUR/h", "thousands separators are not allowed; write 10000 EUR/h"],
     ["180 usd", '"usd" is not a currency; did you mean "USD"?'],
     ["180 dollars", "three capital letters"],
-    ["$180", "is not an amount of money; write a number, a currency and perhaps a time: 180 kUSD/y"],
+    ["$180", "is not an amount of money; write a number, a currency and optionally a period: 180 kUSD/y"],
     ["-5 USD", "is not an amount of money"],
     ["5 USD/m", "did you mean /month or /min?"],
     ["5 USD/yr", "did you mean /y?"],
-    ["5 USD/fortnight", "known: /min, /h, /d, /w, /month, /y"],
+    ["5 USD/fortnight", "expected one of: /min, /h, /d, /w, /month, /y"],
     [`${"9".repeat(400)} USD`, "is too large"],
   ])("%s is refused", (text, message) => {
     expect(() => parseMoney(text, "any")).toThrow(message);
   });
 
   test("what downtime costs is for a time", () => {
-    expect(() => parseMoney("10 kUSD", "per time")).toThrow("10 kUSD is paid once; write a number");
+    expect(() => parseMoney("10 kUSD", "per time")).toThrow("10 kUSD has no period; write a number");
     expect(parseMoney("10 kUSD/h", "per time")).toEqual({ currency: "USD", amount: 10_000, per: 3600 });
   });
 });
@@ -102,8 +102,8 @@ clusters:
 
   test.each([
     [site("cost: 1000"), /^s\.yaml:2:\d+ clusters\.site\.cost: .*1000 USD\/y/],
-    [site("cost: {a: 1 USD, b: 1 EUR}"), /EUR beside USD: all costs/],
-    [site("cost: 1 USD", ", downtime: 1 EUR/h"), /EUR beside USD: all costs/],
+    [site("cost: {a: 1 USD, b: 1 EUR}"), /one currency, but this is in EUR and the first is in USD/],
+    [site("cost: 1 USD", ", downtime: 1 EUR/h"), /one currency, but this is in EUR and the first is in USD/],
     [site("cost: 1 USD", ", downtime: 5"), /5 has no currency; did you mean 5 USD\/h\?/],
   ])("%s: %s", (text, message) => {
     expect(() => costOf(text)).toThrow(message);

@@ -18,7 +18,7 @@ describe("explain", () => {
       value: "18s",
       origin: "platform default",
       source: expect.stringContaining("T18"),
-      meaning: "from the death of a host until it is declared dead",
+      meaning: "time from a host failure until the host is declared dead",
     });
   });
 
@@ -80,7 +80,7 @@ test("names are told with what they stand for", () => {
   const racks = SMALL.replace("net: {kind: network, in: rack-1}", "net: {kind: network, count: 2, in: rack}");
   expect(Object.fromEntries(namesIn(parseScenario(racks, "s.yaml")))).toMatchObject({
     "domains.rack.needs": "feed-1, feed-2",
-    "clusters.prod.hosts.host.needs": "the nearest: net-1; net-2; ...",
+    "clusters.prod.hosts.host.needs": "the nearest in each case: net-1; net-2; ...",
     "services.api.quorum.etcd": "prod/cp-1, prod/cp-2, prod/cp-3",
     "services.web.needs.0": "any 2 of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
     "services.web.needs.1": "api",
@@ -92,7 +92,7 @@ test("names are told with what they stand for", () => {
   });
   const [row] = valuesOf(SMALL).filter(({ path }) => path === "clusters.prod.hosts.host.in");
   expect(explainReport([{ ...row, standsFor: "rack-1, rack-2" }], 120)).toContain(
-    "rack-1, rack-2: where they are",
+    "rack-1, rack-2: location: the enclosing domains",
   );
 });
 

@@ -42,8 +42,8 @@ describe("what is said lies over what there is by default", () => {
   });
 
   test.each([
-    ["0%", /failures\.crash\.afr: 0% is not allowed: it must be more than zero/],
-    ["[1%, 0%]", /failures\.crash\.afr\.1: 0% is not allowed: it must be more than zero/],
+    ["0%", /failures\.crash\.afr: 0% must be greater than zero/],
+    ["[1%, 0%]", /failures\.crash\.afr\.1: 0% must be greater than zero/],
     ["seldom", /failures\.crash\.afr: "seldom"/],
   ])("a rate that cannot be is told where it stands: %s", (afr, message) => {
     expect(() => model(`failures: {crash: {afr: ${afr}}}`)).toThrow(message);

@@ -114,7 +114,7 @@ describe("a problem is told where it is written", () => {
     ["cpu: 2", "cores: hunter2", /web: .*cpu/],
     ["cpu: 2", "cpu: [hunter2, {a: hunter2}]", /web\.cpu: /],
     ["cpu: 2", "in: {hunter2: 1}", /web\.in: .*"…"/],
-    ["cpu: 2", "start: {hunter2: 1}", /a map of … is no time/],
+    ["cpu: 2", "start: {hunter2: 1}", /a map with the keys … is not a duration or distribution/],
     ["cpu: 2", "start: hunter2..hunter2", /"…" is not a duration/],
     ["cpu: 2", "start: 4", /: … has no unit/],
     ["of web", "of hunter2", /"…"/],
@@ -154,13 +154,16 @@ describe("a problem is told where it is written", () => {
   });
 
   test.each([
-    ["include: [a.yaml, b.yaml]", /:1:10 include: the name of one file is needed/],
+    ["include: [a.yaml, b.yaml]", /:1:10 include: expected a single file name/],
     ["include: gone.yaml", /:1:10 include: "gone.yaml" /],
     [
       "include: estate.yaml\nvariants: {b: {include: b.yaml}}",
-      /variants\.b\.include: what is included is the same in all variants/,
+      /variants\.b\.include: "include" cannot be changed by a variant/,
     ],
-    ["include: mine.yaml\ndomains: {rack: 2}", /mine\.yaml:1:1 include: an included file has none/],
+    [
+      "include: mine.yaml\ndomains: {rack: 2}",
+      /mine\.yaml:1:1 include: this key is not allowed in an included file/,
+    ],
   ])("%s", (text, expected) => {
     writeFileSync(inFolder("estate.yaml"), ESTATE);
     writeFileSync(inFolder("mine.yaml"), text);
@@ -177,7 +180,7 @@ test.each([
   "clusters: [{name: hunter2}]\nhunter2: hunter2",
 ])("what is no scenario is refused without its content: %j", (secret) => {
   const message = messageOf(() => over("", secret));
-  expect(message).toMatch(/^site\/mine\.yaml:1:10 include: "estate.yaml" is no scenario: /);
+  expect(message).toMatch(/^site\/mine\.yaml:1:10 include: "estate.yaml" is not a scenario: /);
   expect(message).not.toContain("hunter2");
 });
 

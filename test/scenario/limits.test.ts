@@ -43,27 +43,33 @@ const rooms = (count: number, word: string) =>
   `r0: {kind: room}, ${many(count, (i) => `r${i + 1}: {kind: room, ${word}: r${i}}`)}`;
 
 const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
-  "aliases of aliases": [bomb((before) => `[${many(9, () => before)}]`), /aliases written out/],
-  "merges of merges": [bomb((before) => `{<<: [${many(9, () => before)}]}`), /aliases written out/],
-  "an alias of what it is in": ["a: &a [*a]", /nothing above has this name/],
+  "aliases of aliases": [
+    bomb((before) => `[${many(9, () => before)}]`),
+    /500,000 values after YAML aliases are expanded/,
+  ],
+  "merges of merges": [
+    bomb((before) => `{<<: [${many(9, () => before)}]}`),
+    /500,000 values after YAML aliases are expanded/,
+  ],
+  "an alias of what it is in": ["a: &a [*a]", /this alias has no anchor/],
   "depth by aliases": [bomb((before) => `[[${before}]]`), /nested too deeply/],
   "deep brackets": [`a: ${"[".repeat(20_000)}`, /nested too deeply/],
   "deep lists that end": [`a:\n ${"- ".repeat(20_000)}x\nb: 1`, /nested too deeply/],
-  "a long value": [site({ top: `warmUp: ${"1h".repeat(600)}` }), /at most 1,000 characters/],
+  "a long value": [site({ top: `warmUp: ${"1h".repeat(600)}` }), /the maximum is 1,000 characters/],
   "a long amount": [site({ top: `warmUp: ${"1h".repeat(400)}` }), /too long for a duration/],
-  "what is no map or list": [site({ top: "title: !!binary aGk=" }), /take the tag/],
+  "what is no map or list": [site({ top: "title: !!binary aGk=" }), /tag \(!!\) is not supported/],
   "a key that maps have": [site({ top: "only: {toString: 1}" }), /cannot be a key/],
   "many variants": [site({ top: `variants: {${many(101, (i) => `v${i}: {}`)}}` }), /at most 100 variants/],
-  "a horizon of aeons": [site({ top: "horizon: 1e9y" }), /at most 10000y/],
+  "a horizon of aeons": [site({ top: "horizon: 1e9y" }), /the maximum is 10000y/],
   "a count": [site({ hosts: "count: 1e9" }), /too large/],
   "a count in a place": [site({ hosts: "in: {rack-1: 1e9}" }), /50,000 hosts/],
   "two hosts of one name": [
     site({ hosts: "in: {rack-1: a, rack-2: a}, failures: none" }),
-    /two hosts would be called "a"/,
+    /two hosts would be named "a"/,
   ],
   "none of what is needed": [
     site({ domains: "rack: {count: 2, needs: tor}, tor: {in: {}}" }),
-    /none in any place/,
+    /"in" creates no domains/,
   ],
   "a row of names": [site({ hosts: "in: {rack-1: a1..a999999999999}" }), /250,000 names/],
   "a product of counts": [site({ domains: "row: 10000, rack: {count: 10000, per: row}" }), /200,000 domains/],
@@ -75,23 +81,29 @@ const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
     site({ domains: many(14, (i) => `r${i}: {kind: rack, per: rack}`) }),
     /200,000 domains/,
   ],
-  "a chain of places": [site({ domains: rooms(120, "in") }), /one after the other/],
+  "a chain of places": [site({ domains: rooms(120, "in") }), /chain is more than 100 levels deep/],
   "a chain of services": [
     site({ services: `s0: {needs: vm}, ${many(120, (i) => `s${i + 1}: {needs: s${i}}`)}` }),
-    /one after the other/,
+    /chain is more than 100 levels deep/,
   ],
   "failures without end": [
     site({ hosts: "count: 1000, failures: {f: {mtbf: 1m, mttr: 1s}}" }),
-    /failures in a history/,
+    /failures per replication/,
   ],
-  "failures in no time": [site({ hosts: "count: 2, failures: {f: {mtbf: 0s, mttr: 0s}}" }), /more than zero/],
-  "rounds in no time": [site({ top: "changes: {p: {to: c, every: 1ms}}" }), /a million rounds/],
+  "failures in no time": [
+    site({ hosts: "count: 2, failures: {f: {mtbf: 0s, mttr: 0s}}" }),
+    /greater than zero/,
+  ],
+  "rounds in no time": [site({ top: "changes: {p: {to: c, every: 1ms}}" }), /a million rollouts/],
 };
 
 /** These take seconds. */
 const LARGE: typeof IMPOSSIBLE = {
-  "a million words": [`#\n`.repeat(500_001), /too long from here on/],
-  "all needing all": [site({ domains: "feed: 5000, tor: {count: 5000, needs: 1 of feed}" }), /ties/],
+  "a million words": [`#\n`.repeat(500_001), /exceeds the size limit here/],
+  "all needing all": [
+    site({ domains: "feed: 5000, tor: {count: 5000, needs: 1 of feed}" }),
+    /dependencies between components/,
+  ],
 };
 
 function isRefused(_: string, [text, message]: [string, RegExp]): void {
@@ -153,6 +165,8 @@ provedTest("a history with too many events is given up early, by the worker thre
   const { code, stderr } = await quorate(["run", "s.yaml", "-q", "-n", "2", "--method", "plain"], inFolder());
   expect([code, stderr]).toEqual([
     2,
-    expect.stringMatching(/^s: a history has 2 million events in .* % of its time/),
+    expect.stringMatching(
+      /^s: a replication has too many events: 2 million events in the first .* % of its simulated time/,
+    ),
   ]);
 });

@@ -87,7 +87,7 @@ describe("what cannot be", () => {
     ["one of several unknown", "outer/vm}", "[outer/small, «vmm]}", /"vmm"/],
     ["a group named twice", "outer/vm}", "[vm, «vm]}", /already/],
     ["itself", "{node: {instances: outer/vm}}", "«{node: {instances: inner/pod}}", /runs on itself/],
-    ["more than the instance has", "outer/vm}", "vm, cpu: «5}", /cannot have more than/],
+    ["more than the instance has", "outer/vm}", "vm, cpu: «5}", /cannot be larger than the instance/],
     ["joining later", "outer/vm}", "vm, joins: «3d}", /cannot join later/],
     ["both", "outer/vm}", "vm, count: «3}", /instances/],
     ["apart over what they are in", "memory: 1GiB, apart: host", "memory: 1GiB, apart: «rack", /rack/],
@@ -95,7 +95,7 @@ describe("what cannot be", () => {
       "what does not fit",
       "cpu: 1, memory: 1GiB",
       "cpu: «4, memory: 1GiB",
-      /4 vCPUs are more than any host has \(3 cores\)/,
+      /4 vCPUs exceed the capacity of the largest host \(3 cores\)/,
     ],
   ];
 

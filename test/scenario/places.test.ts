@@ -50,7 +50,7 @@ describe("so many for each", () => {
       "down berlin",
       "down ulm",
     ]);
-    expect(() => hostsOf("rack: {}", "esx: {per: rack, in: rack}")).toThrow(/take "in" away/);
+    expect(() => hostsOf("rack: {}", "esx: {per: rack, in: rack}")).toThrow(/remove "in"/);
   });
 
   test("hosts have power supplies of their own, each on a feed near the host", () => {
@@ -75,7 +75,9 @@ clusters: {prod: {platform: plain, hosts: {old: {count: 1}, esx: {count: 2, in: 
 
   test("fewer than there are places is an error that says so", () => {
     const domains = "rack: {count: 4}, switch: {count: 2, in: rack}";
-    expect(() => hostsOf(domains, "esx: {in: rack}")).toThrow(/2 are too few for 4 of "rack".*per: rack/);
+    expect(() => hostsOf(domains, "esx: {in: rack}")).toThrow(
+      /a count of 2 cannot cover the 4 domains of "rack".*per: rack/,
+    );
     expect(() => hostsOf("rack: {}, switch: {per: rcak}", "esx: {}")).toThrow(/there is no domain "rcak"/);
     const nested = `
 domains: {psu: {per: node}}
@@ -84,7 +86,7 @@ clusters:
   inner: {platform: plain, hosts: {node: {instances: outer/vm}}}
 `;
     expect(() => compile(parseScenario(nested, "s.yaml"))).toThrow(/there is no domain "node"/);
-    expect(() => hostsOf("rack: {}, switch: {per: rack, in: rack}", "esx: {}")).toThrow(/take "in" away/);
+    expect(() => hostsOf("rack: {}, switch: {per: rack, in: rack}", "esx: {}")).toThrow(/remove "in"/);
   });
 });
 
@@ -111,8 +113,8 @@ clusters: {prod: {platform: plain, hosts: {esx: {in: rack, needs: 1 of feed + ba
     const two = (more: string) => () =>
       hostsOf(`feed-a: {lasts: 10m}, feed-b: {${more}}`, "esx: {needs: 1 of feed-a + feed-b}");
     expect(two("lasts: 10m")).not.toThrow();
-    expect(two("lasts: 5m")).toThrow(/must last alike/);
-    expect(two("lasts: 10m, recharge: 3")).toThrow(/must last alike/);
+    expect(two("lasts: 5m")).toThrow(/must have the same "lasts", "recharge"/);
+    expect(two("lasts: 10m, recharge: 3")).toThrow(/must have the same "lasts", "recharge"/);
   });
 
   test("names are found as people write them", () => {

@@ -59,7 +59,7 @@ describe("a choice is its name", () => {
   });
 
   test("one that the platform lacks is an error with those it has", () => {
-    expect(() => model("proxmox", "recovery: masakari")).toThrow(/known here: ha-manager, none, people/);
+    expect(() => model("proxmox", "recovery: masakari")).toThrow(/expected one of: ha-manager, none, people/);
   });
 });
 

@@ -22,13 +22,13 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
   ["bare size", "memory: 128GiB", "memory: «128", /128 has no unit; did you mean 128GiB\?/],
   ["bare percentage", "objective: 99.9%", "objective: «0.999", /did you mean 99.9%\?/],
   ["bare number for a time", "repair: 10m", "repair: «600", /600 has no unit; did you mean 600s\?/],
-  ["wrong dimension", "mtbf: 1y", "mtbf: «1GiB", /is a size, but a duration is needed/],
+  ["wrong dimension", "mtbf: 1y", "mtbf: «1GiB", /is a size, but a duration is required/],
   ["unit of Kubernetes", "memory: 128GiB", "memory: «128Gi", /did you mean 128GiB/],
-  ["a range for one number", "mtbf: 1y", "mtbf: «1y..2y", /is a range; one number is needed here/],
-  ["percentage over 100", "50% of web", "«150% of web", /150% is not how many are needed/],
-  ["negative", "mttr: 4h", "mttr: «-4h", /is negative/],
-  ["zero that must be positive", "mtbf: 1y", "mtbf: «0s", /must be more than zero/],
-  ["count 0", "count: 4\n", "count: «0\n", /too small: at least 1/],
+  ["a range for one number", "mtbf: 1y", "mtbf: «1y..2y", /is a range, but this key takes a single value/],
+  ["percentage over 100", "50% of web", "«150% of web", /150% is not a valid amount/],
+  ["negative", "mttr: 4h", "mttr: «-4h", /must not be negative/],
+  ["zero that must be positive", "mtbf: 1y", "mtbf: «0s", /must be greater than zero/],
+  ["count 0", "count: 4\n", "count: «0\n", /too small; the minimum is 1/],
   ["count that is no whole number", "count: 4\n", "count: «2.5\n", /2.5 is not a whole number/],
   ["text for a number", "cpu: 16", "cpu: «many", /"many" is not a number/],
   ["unknown key", "        cpu: 16\n", "        «cpuu: 16\n", /unknown key; did you mean "cpu"\?/],
@@ -37,7 +37,7 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
     "unknown key far from any",
     "{count: 1}",
     "{count: 1, «zzzzzz: 1}",
-    /unknown key; known here: count, hours, response, onCall, alarms, cost/,
+    /unknown key; expected one of: count, hours, response, onCall, alarms, cost/,
   ],
   ["another word for a key", "memory: 128GiB", "«ram: 128GiB", /unknown key; write `memory: 128GiB`/],
   [
@@ -56,24 +56,34 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
     "a battery's data sheet",
     "  feed: {count: 2}",
     "  feed: {count: 2, lasts: 10m, recharge: «3h}",
-    /say how many times as long as "lasts": 10, not 3h/,
+    /a multiple of "lasts", not a duration; specify a number such as 10 instead of 3h/,
   ],
   [
     "no battery to recharge",
     "  feed: {count: 2}",
     "  feed: {count: 2, «recharge: 10}",
-    /without "lasts" there is nothing to recharge/,
+    /"recharge" requires "lasts"/,
   ],
-  ["a text for a map", "{count: 1}", "«often", /"often" is not a map of count/],
+  ["a text for a map", "{count: 1}", "«often", /"often" is not a map with the keys count/],
   ["a list for domains", "  feed: {count: 2}", "  feed: «[a, b]", /a: {kind: feed}, b: {kind: feed}/],
   ["a number in quotes", "cpu: 16", 'cpu: «"16"', /write 16 without quotes/],
   ["no blank after a colon", "{count: 1}", "{«count:1}", /write `count: 1`/],
-  ["unknown alias", "  feed: {count: 2}", "  feed: «*f", /nothing above has this name/],
-  ["two documents", "people:\n", "«---\npeople:\n", /one scenario: take this line away/],
-  ["a list behind of", "1 of feed", "1 of «[feed, net]", /write 1 of feed \+ battery, without/],
+  ["unknown alias", "  feed: {count: 2}", "  feed: «*f", /this alias has no anchor/],
+  ["two documents", "people:\n", "«---\npeople:\n", /a single YAML document; remove this line/],
+  [
+    "a list behind of",
+    "1 of feed",
+    "1 of «[feed, net]",
+    /brackets are not allowed after "of".* 1 of feed \+ battery/,
+  ],
   ["all without of", "50% of web, api", "«all web, api", /write all of web/],
   ["a majority", "50% of web, api", "«majority of cp, api", /quorum: {voters: cp}/],
-  ["how long it can be missing", "needs: net", "needs: «net for 20m", /as `lasts: 20m`, and here write net/],
+  [
+    "how long it can be missing",
+    "needs: net",
+    "needs: «net for 20m",
+    /set `lasts: 20m` on the domain, and here write net/,
+  ],
   ["any of several", "[50% of web, api]", "«{anyOf: [web, cp]}", /write 1 of web \+ cp/],
   [
     "a family by its name",
@@ -81,8 +91,13 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
     "repair: «{family: gamma, shape: 2, mean: 3h}",
     /{gamma: {shape: 2, mean: 3h}}/,
   ],
-  ["several times", "repair: 10m", "repair: «[4m, 5h]", /say the shares: {50%: 4m, rest: up to 5h}/],
-  ["two equal shares", "repair: 10m", "repair: {50%: 4m, «50%: 5h}", /call the last one rest/],
+  [
+    "several times",
+    "repair: 10m",
+    "repair: «[4m, 5h]",
+    /specify the probability of each duration: {50%: 4m, rest: up to 5h}/,
+  ],
+  ["two equal shares", "repair: 10m", "repair: {50%: 4m, «50%: 5h}", /use "rest" for the last one/],
   ["a time of day", "repair: 10m", "repair: «12:30", /write 12h30m/],
   ["so many times as often", "{from: none, crash", "«{times: 3, crash", /write `from: 3x`/],
   [
@@ -118,13 +133,13 @@ const CASES: [what: string, original: string, replacement: string, message: RegE
     "a witness at no place",
     "management: none",
     "management: none\n    storage: {vsan: {witness: «attic}}",
-    /there is no host, group of hosts or domain "attic"/,
+    /there is no host, host group or domain "attic"/,
   ],
   [
     "a witness at several hosts",
     "management: none",
     "management: none\n    storage: {vsan: {witness: «prod/host}}",
-    /4 hosts .* name one of them, or a domain without hosts/,
+    /covers 4 hosts, .* name one of them, or a domain without hosts/,
   ],
   [
     "a witness at several places",
@@ -136,19 +151,19 @@ clusters:
     platform: vsphere
     storage: {vsan: {witness: «far}}
 `,
-    /stands for 2 domains; name one \(far-1\)/,
+    /refers to 2 domains; name one \(far-1\)/,
   ],
   [
     "more copies and witnesses than places",
     "management: none",
     "management: none\n    storage: «{vsan: {copies: 3}}",
-    /3 copies and 2 witnesses need 5 places of their own, and there are 4; .* witness: small-site/,
+    /3 replicas and 2 witnesses need 5 separate failure domains, but the cluster has only 4; .* witness: small-site/,
   ],
   [
     "more copies than places",
     "management: none",
     "management: none\n    storage: «{vsan: {copies: 5, witness: 0}}",
-    /5 copies need 5 places of their own, and there are 4$/m,
+    /5 replicas need 5 separate failure domains, but the cluster has only 4$/m,
   ],
   [
     "another host without work",
@@ -160,16 +175,21 @@ clusters:
     "another host than the one that failed",
     "{mtbf: 1y, repair: 10m,",
     "{chance: 1%, when: feed, hits: «another, repair: 10m,",
-    /only a change fails another/,
+    /"another" applies only if "when" names a change/,
   ],
-  ["a delay after nothing", "{mtbf: 1y, repair", "«{mtbf: 1y, after: 5m, repair", /"after" needs a "chance"/],
+  [
+    "a delay after nothing",
+    "{mtbf: 1y, repair",
+    "«{mtbf: 1y, after: 5m, repair",
+    /"after" requires "chance"/,
+  ],
   ["unknown platform", "platform: vsphere", "platform: «vshpere", /did you mean "vsphere"\?/],
-  ["empty value", "platform: vsphere", "«platform:", /is empty: write a value, or take the key away/],
+  ["empty value", "platform: vsphere", "«platform:", /the value is empty; write a value or remove the key/],
   [
     "two kinds of lifetime",
     "{mtbf: 1y, repair",
     "«{mtbf: 1y, afr: 4%, repair",
-    /only one of mtbf and afr can be given/,
+    /only one of mtbf and afr can be set/,
   ],
   [
     "more failures in a year than there are parts",
@@ -183,24 +203,34 @@ clusters:
     "{afr: [1%, «500%, 2%], repair",
     /less than 100%.*mtbf: 73d/,
   ],
-  ["no repair", "crash: {mtbf: 1y, repair: 10m,", "crash: «{mtbf: 1y,", /one of "repair", "mttr" is missing/],
-  ["hosts without a name", "    hosts:\n", "    «hosts:\n      count: 4\n", /a name is missing: .*{esx: 8}/],
-  ["unknown family", "repair: 10m", "repair: «{lognorm: 1h}", /is no time; write 4h, 10m..15m/],
+  [
+    "no repair",
+    "crash: {mtbf: 1y, repair: 10m,",
+    "crash: «{mtbf: 1y,",
+    /one of "repair", "mttr" is required/,
+  ],
+  ["hosts without a name", "    hosts:\n", "    «hosts:\n      count: 4\n", /a name is missing; .*{esx: 8}/],
+  [
+    "unknown family",
+    "repair: 10m",
+    "repair: «{lognorm: 1h}",
+    /is not a duration or distribution; write 4h, 10m..15m/,
+  ],
   ["impossible lognormal", "repair: 10m", "repair: «{mean: 24h, p90: 3d}", /at most 2.27/],
   ["percentile below median", "repair: 10m", "repair: «{median: 2h, p95: 1h}", /below the median/],
-  ["range upside down", "repair: 10m", "repair: «2h..1h", /2h is more than 1h/],
+  ["range upside down", "repair: 10m", "repair: «2h..1h", /2h is longer than 1h/],
   ["chances that are not all", "repair: 10m", "repair: «{50%: 1h, 40%: 2h}", /add up to 90%/],
   [
     "a failure without a name",
     "  feed: {count: 2}",
     "  feed: {count: 2, failures: «{rate: once in 5 years, repair: 2h}}",
-    /failures: a name is missing: write {outage: {mtbf: once in 5 years, repair: 2h}}/,
+    /failures: a name is missing; write {outage: {mtbf: once in 5 years, repair: 2h}}/,
   ],
   [
     "people without a name",
     "people:\n  engineers: {count: 1}",
     "people: «{response: 1h}",
-    /a name is missing: write {engineers: {response: 1h}}/,
+    /a name is missing; write {engineers: {response: 1h}}/,
   ],
   [
     "a share that fails in a year",
@@ -210,63 +240,78 @@ clusters:
   ],
   ["unknown domain", "in: rack\n", "in: «rcak\n", /there is no domain "rcak"; did you mean "rack"\?/],
   ["unknown domain that is needed", "1 of feed", "«1 of feeds", /did you mean "feed"\?/],
-  ["more needed than there are", "1 of feed", "«3 of feed", /3 cannot be there of 2/],
-  ["things unlike each other", "1 of feed", "«1 of feed + net", /must have one effect, not down and cut-off/],
+  [
+    "more needed than there are",
+    "1 of feed",
+    "«3 of feed",
+    /requires 3 components, but the number available is only 2/,
+  ],
+  [
+    "things unlike each other",
+    "1 of feed",
+    "«1 of feed + net",
+    /must have the same effect, not down and cut-off/,
+  ],
   [
     "domain in a network",
     "  feed: {count: 2}",
     "  feed: «{count: 2, in: net}",
-    /no domain can hang on it; let the hosts need/,
+    /a domain cannot depend on "net", .* "needs" of the hosts/,
   ],
-  ["domain in a counted one", "in: rack-1", "in: «rack", /stands for 2 domains; name one/],
+  ["domain in a counted one", "in: rack-1", "in: «rack", /refers to 2 domains; name one/],
   ["domain in itself", "  feed: {count: 2}", "  feed: {count: 2, in: «feed}", /in itself/],
   [
     "domain of no kind",
     "{kind: network, in: rack-1}",
     "{kind: network, in: rack-1}\n  «thing: {}",
-    /what is a thing\? Say its kind/,
+    /the kind of "thing" cannot be inferred from its name; specify it/,
   ],
-  [
-    "unknown people",
-    "by: engineers",
-    "by: «enginers",
-    /there is no group of people.*did you mean "engineers"/,
-  ],
+  ["unknown people", "by: engineers", "by: «enginers", /there is no team.*did you mean "engineers"/],
   ["unknown pool", "pool: gold", "pool: «glod", /there is no pool "glod"; did you mean "gold"/],
   [
     "apart over an unknown place",
     "apart: host",
     "apart: «racks",
-    /there is no kind of place .*did you mean "rack"/,
+    /there is no enclosing domain or domain kind .*did you mean "rack"/,
   ],
   [
     "too many to be apart",
     "apart: host",
     "apart: «rack",
-    /3 instances must be apart, but there are only 2 places/,
+    /a separate rack for each of 3 instances, but the cluster has only 2/,
   ],
-  ["two wishes in one", "apart: host", "apart: «{host: required}", /a wish is `spread: room`/],
-  ["on no host", "apart: host", "in: [«rack-3]", /there is no host, group of hosts or domain "rack-3"/],
-  ["instance too big", "cpu: 2, ", "cpu: «64, ", /64 vCPUs are more than any host has/],
-  ["too much memory", "memory: 4GiB}", "memory: «1TiB}", /more than any host has \(128GiB\)/],
+  [
+    "two wishes in one",
+    "apart: host",
+    "apart: «{host: required}",
+    /`spread: room` for preferred anti-affinity/,
+  ],
+  ["on no host", "apart: host", "in: [«rack-3]", /there is no host, host group or domain "rack-3"/],
+  ["instance too big", "cpu: 2, ", "cpu: «64, ", /64 vCPUs exceed the capacity of the largest host/],
+  [
+    "too much memory",
+    "memory: 4GiB}",
+    "memory: «1TiB}",
+    /exceeds the capacity of the largest host \(128GiB\)/,
+  ],
   [
     "reservation above size",
     "memory: 4GiB}",
     "memory: 4GiB, reserved: «{memory: 8GiB}}",
-    /more than the instance's own size/,
+    /exceeds the size of the instance/,
   ],
   [
     "pools above the cluster",
     "    pools:\n      gold: {shares: high, reserved: {cpu: 4",
     "    «pools:\n      gold: {shares: high, reserved: {cpu: 400",
-    /400 cores are reserved, but the cluster has 64/,
+    /400 cores are reserved, but the cluster has only 64/,
   ],
   ["no host is new enough", "cpu: 2, ", "cpu: 2, generation: «2, ", /no host offers CPU generation 2/],
   [
     "too many spare hosts",
     "    pools:\n",
     "    spare: «4\n    pools:\n",
-    /a cluster of 4 cannot do without 4/,
+    /less than the number of hosts \(4\), but is 4/,
   ],
   [
     "unknown management",
@@ -278,28 +323,38 @@ clusters:
     "another platform's choice",
     "management: none",
     "management: none\n    recovery: «masakari",
-    /"masakari" is not known here; known here: ha, people, none/,
+    /"masakari" is not valid here; expected one of: ha, people, none/,
   ],
   [
     "a setting of another choice",
     "management: none",
     "management: none\n    recovery: {ha: {«atOnce: 3}}",
-    /known here: isolation, storageLoss, monitoring, keepApart, takes/,
+    /expected one of: isolation, storageLoss, monitoring, keepApart, takes/,
   ],
   [
     "a clock of the platform",
     "management: none",
     "management: none\n    recovery: «{deadAfter: 5m}",
-    /the platform's. If you measured the whole: {ha: {takes: 8m}}/,
+    /determined by the platform; to set a measured recovery time, write {ha: {takes: 8m}}/,
   ],
   ["a misspelt kind of voters", "{etcd: cp}", "{«gallera: cp}", /did you mean "galera"/],
   ["unknown group", "50% of web", "«50% of wbe", /did you mean "web"/],
   ["quorum of nobody", "{etcd: cp}", "{etcd: «[]}", /the list is empty/],
-  ["quorum of unknown", "{etcd: cp}", "{etcd: «pc}", /no group of instances or hosts, or domain "pc"/],
-  ["member twice", "{etcd: cp}", "{etcd: «[cp, cp]}", /named twice/],
-  ["at least too many", "50% of web", "«5 of web", /5 cannot be there of 4/],
+  ["quorum of unknown", "{etcd: cp}", "{etcd: «pc}", /no instance group, host group or domain "pc"/],
+  ["member twice", "{etcd: cp}", "{etcd: «[cp, cp]}", /listed twice/],
+  [
+    "at least too many",
+    "50% of web",
+    "«5 of web",
+    /requires 5 components, but the number available is only 4/,
+  ],
   ["service in itself", "{etcd: cp}, ", "{etcd: cp}, needs: «[web], ", /needs itself/],
-  ["service that needs nothing", "{needs: [50% of web, api]}", "«{objective: 99%}", /say what it needs/],
+  [
+    "service that needs nothing",
+    "{needs: [50% of web, api]}",
+    "«{objective: 99%}",
+    /has no dependencies; specify them/,
+  ],
   ["set off by nothing", "{mtbf: 1y, repair", "{chance: 5%, when: «fed, repair", /did you mean "feed"/],
   ["set off by some", "{mtbf: 1y, repair", "{chance: 5%, when: «1 of feed, repair", /change "1 of feed"/],
   ["warm-up too long", "title: small", "title: small\nwarmUp: «1y", /shorter than the horizon/],
@@ -308,7 +363,7 @@ clusters:
     "slash in a name",
     "  engineers: {count: 1}",
     "  engineers: {count: 1}\n  «a/b: {count: 1}",
-    /holds "\/" or "\|"/,
+    /contains "\/" or "\|"/,
   ],
   [
     "line break in a name",
@@ -409,8 +464,8 @@ describe("the printed text", () => {
     expect(problemsOf(text).problems.map(({ line, message }) => `${line} ${message}`)).toEqual([
       expect.stringMatching(/^6 unknown key; write `people: {engineers: 3}`/),
       '14 unknown key; did you mean "cpu"?',
-      '17 nothing is called "wires"',
-      '25 nothing is called "cpp"',
+      '17 the name "wires" is not defined',
+      '25 the name "cpp" is not defined',
     ]);
   });
 
@@ -424,7 +479,7 @@ describe("the printed text", () => {
       line: 29,
       column: 3,
       path: "changes.patches.every",
-      message: '"every" is missing: time between rounds',
+      message: '"every" is missing (interval between rollouts)',
     });
   });
 
@@ -438,18 +493,21 @@ services: {all: {requires: [{hosts: prod, atLeast: 1}]}}
 `;
     const { problems } = problemsOf(text);
     expect(problems).toHaveLength(6);
-    expect(problems[0].message).toBe("write `only: script`");
-    expect(problems[5].message).toContain('"quorate convert s.yaml" prints it as it is written now');
+    expect(problems[0].message).toBe("this key is from version 0.1.0; write `only: script`");
+    expect(problems[5].message).toContain('upgrade it with "quorate convert s.yaml"');
     const alone = problemsOf(
       "clusters: {prod: {platform: plain, hosts: {a: {}}}}\nservices: {all: {requires: [{hosts: prod, atLeast: 1}]}}",
     );
-    expect(alone.problems[0]).toMatchObject({ line: 2, message: "write `needs: 1 of prod`" });
+    expect(alone.problems[0]).toMatchObject({
+      line: 2,
+      message: "this key is from version 0.1.0; write `needs: 1 of prod`",
+    });
   });
 
   test.each([
     ["", /the file is empty/],
     ["# nothing\n", /the file is empty/],
-    ["- a\n- b\n", /a scenario is a map/],
+    ["- a\n- b\n", /a scenario must be a YAML map/],
     ["a: &x [*x]\n", /s\.yaml:1/],
     ["a: *nowhere\n", /nowhere/],
     ["a: {b: 1\n", /s\.yaml:2/],
@@ -478,6 +536,6 @@ describe("overrides", () => {
       /s\.yaml:14:.*too small/,
     );
     expect(problemsOf(SMALL, { "clusters..count": 1 }).message).toMatch(/is not a path/);
-    expect(problemsOf(SMALL, { "title.first": "x" }).message).toMatch(/no map/);
+    expect(problemsOf(SMALL, { "title.first": "x" }).message).toMatch(/one of its parents is not a map/);
   });
 });

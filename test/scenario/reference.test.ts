@@ -23,21 +23,21 @@ function settingsAt(path: string): Settings {
 
 function keysTable(settings: Settings): string {
   const rows = Object.entries(settings).map(([key, { meaning, otherwise, isOptional, isRequired }]) => {
-    const unsaid = isOptional ? "" : isRequired ? "is needed" : "by kind or platform";
-    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? unsaid : `\`${shortText(otherwise.value)}\``} |`;
+    const withoutValue = isOptional ? "" : isRequired ? "required" : "varies";
+    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${shortText(otherwise.value)}\``} |`;
   });
-  return ["| key | means | default |", "|---|---|---|", ...rows].join("\n");
+  return ["| Key | Description | Default |", "|---|---|---|", ...rows].join("\n");
 }
 
 const LOSSES = {
-  down: "all is down",
-  "cut-off": "no network",
-  stall: "disks hang",
-  isolate: "no management network",
+  down: "down",
+  "cut-off": "network loss",
+  stall: "storage stall",
+  isolate: "management network loss",
 };
 
 function startText({ chance, after }: Facts): string {
-  return isFact(after) ? `running, after ${shortText(after.value)}` : `${chance.value} of its starts`;
+  return isFact(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
 }
 
 /** Kinds that are alike share a row. */
@@ -48,13 +48,13 @@ function kindsTable(): string {
       const rate = isFact(failure) ? failure : (failure.mtbf ?? failure.afr);
       const value = isFact(rate) ? String(rate.value) : "";
       if (value === "") return startText(failure as Facts);
-      return value.endsWith("%") ? `${value} a year` : `every ${value}`;
+      return value.endsWith("%") ? `AFR ${value}` : `MTBF ${value}`;
     });
-    const row = `${LOSSES[effect as keyof typeof LOSSES]} | ${rates.join(", ")}`;
+    const row = `${LOSSES[effect as keyof typeof LOSSES]} | ${rates.join("; ") || "none"}`;
     rows.set(row, [...(rows.get(row) ?? []), `\`${kind}\``]);
   }
   const lines = [...rows].map(([row, kinds]) => `| ${kinds.join(" ")} | ${row} |`);
-  return ["| kind | without it | fails unless told |", "|---|---|---|", ...lines].join("\n");
+  return ["| Kind | Effect on dependents | Default failures |", "|---|---|---|", ...lines].join("\n");
 }
 
 const TABLES: Readonly<Record<string, () => string>> = {

@@ -52,7 +52,7 @@ function checkRemedy(at: Path, key: string, value: unknown): string | undefined 
   const wrong = findingsOf(tree).find(
     ({ path, atKey }) => atKey && pathText(path) === pathText([...at, key]),
   );
-  const [, line, beside] = /write `(.*?)`( beside the clusters)?/.exec(wrong?.message ?? "") ?? [];
+  const [, line, beside] = /write `(.*?)`( at the top level)?/.exec(wrong?.message ?? "") ?? [];
   // Of words of 0.1.0 `quorate convert` knows more.
   if (wrong === undefined || line === undefined || wrong.isOld) return undefined;
   delete place[key];
@@ -177,8 +177,9 @@ describe("what no single line says is said in words, each of which is right", ()
 
   test("a cluster for each office", () => {
     const [, first, second] =
-      /by its name: (.*), then (.*})$/m.exec(wrong(`${offices}clusters: {edge: {per: office, ${edge}}}`)) ??
-      [];
+      /entry for each: (.*), then (.*})$/m.exec(
+        wrong(`${offices}clusters: {edge: {per: office, ${edge}}}`),
+      ) ?? [];
     const model = compile(parseScenario(`${offices}clusters:\n  ${first}\n  ${second}\n`, "s.yaml"));
     const places = model.hosts.map(({ requirements }) => model.domains[requirements[0].domains[0]].name);
     expect(places).toEqual(["office-1", "office-1", "office-2", "office-2"]);
@@ -194,7 +195,7 @@ describe("what no single line says is said in words, each of which is right", ()
       wrong(
         `${offices}clusters: {edge: {${edge}}}\nservices: {s: {quorum: {corosync: pve, witness: small-site}}}`,
       ),
-    ).toMatch(/stand in a list/);
+    ).toMatch(/list all members together/);
   });
 
   test("what a platform offers, beside where it is chosen", () => {
@@ -224,7 +225,7 @@ describe("what no single line says is said in words, each of which is right", ()
       wrong(
         `domains: {mains: {}, ups: {needs: mains}}\nclusters: {edge: {platform: proxmox, hosts: {pve: {needs: ${needs}}}}}`,
       );
-    const [, both] = /something else: (.*)$/m.exec(power("ups")) ?? [];
+    const [, both] = /that it backs up: (.*)$/m.exec(power("ups")) ?? [];
     expect(both).toBe("1 of mains + ups");
     expect(power(both)).toBe("");
   });
@@ -248,7 +249,7 @@ describe("what no single line says is said in words, each of which is right", ()
     const power = (value: string) =>
       wrong(`domains: {rack: {power: ${value}}, feed: {}}\nclusters: {edge: {${edge}}}`);
     expect(power("feed")).toMatch(/write `needs: feed`/);
-    expect(power("2 feeds")).toMatch(/the word is needs/);
+    expect(power("2 feeds")).toMatch(/the key for this is `needs`/);
   });
 
   test("instances per place", () => {

@@ -10,7 +10,7 @@ test("the schema requires what has no default, and describes units", () => {
   expect("2.5y").toMatch(new RegExp(properties.horizon.pattern));
   expect("1h30m").toMatch(new RegExp(properties.horizon.pattern));
   expect("2.5 fortnights").not.toMatch(new RegExp(properties.horizon.pattern));
-  expect(properties.horizon.description).toContain("length of one simulated history");
+  expect(properties.horizon.description).toContain("simulated time per replication");
 });
 
 test("every scenario of the repository is right and names its schema", () => {

@@ -51,14 +51,16 @@ const notes = (text: string) => {
 
 test("the size of instances that nobody said is said aloud, as room hangs on it", () => {
   expect(notes(SHORT.replace("worker: 5", "worker: {count: 5, cpu: 2}"))).toEqual([
-    "by default each has: worker 16GB, single 4 vCPUs and 16GB",
+    "these instance groups use the default size: worker (16GB), single (4 vCPUs, 16GB)",
   ]);
   expect(notes(LONG)).toEqual([]);
 });
 
 test("a variant that loses HA with its platform is told, unless it says so itself", () => {
   const openstack = `${LONG}variants: {other: {clusters.prod.platform: openstack}}\n`;
-  expect(notes(openstack)).toEqual([expect.stringMatching(/^other: openstack restarts nothing.*masakari/)]);
+  expect(notes(openstack)).toEqual([
+    expect.stringMatching(/^variant other: openstack does not restart.*masakari/),
+  ]);
   expect(notes(openstack.replace("openstack}", "openstack, clusters.prod.recovery: none}"))).toEqual([]);
   expect(notes(openstack.replace("openstack}", "nutanix}"))).toEqual([]);
 });

@@ -39,9 +39,9 @@ test.each([
   [{ median: "2h", p95: "1h" }, "below the median"],
   [{ "80%": "5m", "10%": "12h" }, "add up to 90%"],
   [{ "80%": "5m", "20%": "12h", rest: "1h" }, "add up to 100%"],
-  ["20m..10m", "20m is more than 10m"],
+  ["20m..10m", "20m is longer than 10m"],
   [600, "600 has no unit; did you mean 600s?"],
-  [{ lognormal: "1h" }, "is no time; write 4h, 10m..15m"],
+  [{ lognormal: "1h" }, "is not a duration or distribution; write 4h, 10m..15m"],
 ])("%j is refused", (written, message) => {
   expect(read(written).messages.join("; ")).toContain(message);
 });

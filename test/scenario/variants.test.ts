@@ -81,9 +81,9 @@ test.each([
   ["a path is none", "  a:\n    clusters..count: 5\n", 16, "is not a path"],
   ["it has variants", "  a:\n    variants: {}\n", 16, "variants"],
   ["it has more clusters", "  a:\n    clusters: {site: {count: 2}}\n", 16, "quorate compare"],
-  ["it is no map", "  a: 5\n", 15, "a map is needed"],
-  ["it is empty", "  a:\n", 15, "a map is needed"],
-  ["it is named as the scenario is", "  base: {}\n", 15, "a name of its own"],
+  ["it is no map", "  a: 5\n", 15, "expected a map of paths"],
+  ["it is empty", "  a:\n", 15, "expected a map of paths"],
+  ["it is named as the scenario is", "  base: {}\n", 15, "is the name of the baseline"],
   ["it takes away what is needed", "  a:\n    clusters.site.platform: null\n", 16, "is missing"],
 ])("says where the fault is when %s", (_, variants, line, message) => {
   const problems = problemsOf(`variants:\n${variants}`);
@@ -103,7 +103,7 @@ it.each(["{clusters: {site: {hosts: {machine: {count: 5}}}}}", "{clusters.site.h
   "says by which path a value in maps is changed, rather than drop what else they hold: %s",
   (changes) => {
     expect(() => parseVariants(`${BASE}variants: {more: ${changes}}`, "base.yaml")).toThrow(
-      "by its path: clusters.site.hosts.machine.count: 5",
+      "with its full path: clusters.site.hosts.machine.count: 5",
     );
   },
 );
@@ -116,13 +116,13 @@ test("what is wrong in the scenario and in any variant is told at once, each thi
   const problems = problemsOf(variants, BASE.replace("99%", "99"));
   expect(problems.map(({ line }) => line)).toEqual([12, 15, 16]);
   const text = `${BASE.replace("99%", "99")}${variants}`;
-  expect(() => parseVariants(text, "base.yaml")).not.toThrow("in the variant");
+  expect(() => parseVariants(text, "base.yaml")).not.toThrow("in variant");
 });
 
 test("what only a variant makes wrong elsewhere names it", () => {
   const text = `${BASE.replace("plain", "vsphere\n    recovery: ha")}variants: {other: {clusters.site.platform: openstack}}\n`;
   expect(() => parseVariants(text, "base.yaml")).toThrow(
-    /^base\.yaml:5:15 in the variant other: clusters\.site\.recovery: "ha" is not known here/,
+    /^base\.yaml:5:15 in variant other: clusters\.site\.recovery: "ha" is not valid here/,
   );
 });
 

@@ -102,7 +102,7 @@ describe("problems, with their place", () => {
     ["nothing", "", /empty/, 1, 1],
     ["a quote that is not closed", 'a,b\n1,"2\n3,4\n', /not closed/, 2, 3],
     ["text after a quoted cell", 'a\n"1"2\n', /after a quoted cell/, 2, 4],
-    ["one cell too many", "a\n1\n1,5\n", /2 cells, the header has 1/, 3, 3],
+    ["one cell too many", "a\n1\n1,5\n", /2 cells, but the header has 1/, 3, 3],
     ["lines that end as on old Macs", "a\r1\r1,5\r", /2 cells/, 3, 3],
   ])("%s", (_, text, message, line, column) => {
     const csv = parseCsv(text);

@@ -14,7 +14,7 @@ export function languageFor(file: string): Language {
       const written = { text, fileName: file, ownName, overrides: {}, files: {}, variant };
       const resolved = readScenario(written, { textOf, forConversion: true });
       const { legacy, scenario } = resolved;
-      if (legacy === undefined) throw new Error(`${file} is not a scenario of 0.1.0`);
+      if (legacy === undefined) throw new Error(`${file} is not a version 0.1.0 scenario`);
       return { legacy, model: compile({ ...resolved, scenario: { ...scenario, only: undefined } }) };
     },
     modelOf: (scenario) => modelOf(scenario, file),

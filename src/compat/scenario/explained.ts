@@ -54,7 +54,7 @@ export function valuesInForce(
       put(
         [...path, "policies", policy, key],
         written === undefined
-          ? { value: byDefault, origin: "default", source: "as in 0.1.0", meaning }
+          ? { value: byDefault, origin: "default", source: "the default of version 0.1.0", meaning }
           : { value: shortText(written), origin: "set by you", meaning },
       );
       policies.add(pathText([...path, policy, key]));
@@ -89,7 +89,7 @@ export function valuesInForce(
       });
     }
   if (legacy.settings.demandStep !== undefined)
-    put(["demandStep"], { value: "1h", origin: "default", source: "the engine has no other step" });
+    put(["demandStep"], { value: "1h", origin: "default", source: "demand always changes hourly" });
   return [...rows.values()].filter(({ path }) => !isRepeated(parsePath(path)));
 }
 

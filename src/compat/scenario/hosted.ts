@@ -25,7 +25,11 @@ export function expandHosted(old: Old): Expansion {
 
   function add(path: readonly string[], value: Old, from: Path, isRepeated = false): void {
     if (valueAt(expanded, path) !== undefined)
-      errors.push({ path: from.slice(0, 2), message: `${pathText(path)} exists already`, atKey: true });
+      errors.push({
+        path: from.slice(0, 2),
+        message: `${pathText(path)} already exists; rename one of them`,
+        atKey: true,
+      });
     let parent = expanded;
     for (const key of path.slice(0, -1)) {
       parent[key] ??= {};

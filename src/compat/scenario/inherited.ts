@@ -46,7 +46,7 @@ export function storeDefaults(
       path: key,
       value: String(value),
       origin: "default",
-      source: "as in 0.1.0",
+      source: "the default of version 0.1.0",
     });
   return { values: { ...values, ...plain }, explained };
 }

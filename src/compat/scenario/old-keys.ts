@@ -2,54 +2,55 @@
 import { isMap } from "./old.ts";
 import { kindOf } from "./places.ts";
 
-const AT_RUN = "say it when you run the scenario";
+const AT_RUN = "specify it on the command line";
 
 const KEYS: Readonly<Record<string, string>> = {
-  name: "take it away: a scenario has the name of its file",
+  name: "remove it, because a scenario is named after its file",
   replications: `${AT_RUN}: quorate run FILE --replications 400`,
   precision: `${AT_RUN}: quorate run FILE --precision 10%`,
-  demandStep: "take it away: load changes every hour",
+  demandStep: "remove it, because demand always changes hourly",
   size: "write `count`",
   units: "write `count`",
-  ageing: "write `afr: [12%, 8%, 15%]`, by year of age",
+  ageing: "write `afr: [12%, 8%, 15%]`, with one rate per year of age",
   slow: "write `effect: {slow: {network: 50%}}`",
   commonCause: "write `hits: {beta: 10%}`",
-  commonCauses: "say it of the failure: `chance: 10%, when: feed`, or `hits: {10%: rack}`",
+  commonCauses: "specify it on the failure mode: `chance: 10%, when: feed`, or `hits: {10%: rack}`",
   probability: "write `chance`",
-  quorums: "say who votes at the service: `services: {kubernetes-api: {quorum: {etcd: control-plane}}}`",
-  members: "write the group alone: `quorum: {etcd: control-plane}`",
-  atLeast: "write how many before the name: `needs: 80% of worker`",
+  quorums: "specify the quorum on the service: `services: {kubernetes-api: {quorum: {etcd: control-plane}}}`",
+  members: "name the instance group directly: `quorum: {etcd: control-plane}`",
+  atLeast: "put the amount before the name: `needs: 80% of worker`",
   hostedControlPlanes:
-    "write instances `per` a service: `{per: tenant, count: 3}`, and `services: {tenant: {count: 20}}`",
+    "define instances with `{per: tenant, count: 3}`, and add `services: {tenant: {count: 20}}`",
   traces: "write `script: outages.csv`",
-  groups: "leave `groups` out: hosts are named right below `hosts`",
+  groups: "remove this level, and put the host groups directly under `hosts`",
   cores: "write `cpu`",
-  clock: "take it away: reservations are in cores",
+  clock: "remove it, because reservations are now in cores",
   boot: "write `start`",
   numaNodes: "write `numa`",
   cpuClass: "write `generation`",
   dedicatedCpu: "write `pinned`",
   reservation: "write `reserved`",
-  limit: "take it away: instances use at most their CPU",
-  otherTraffic: "say what is left for migrations: `network: 5Gbps`",
-  storageNetwork: "take it away: rebuilds use the network of migrations",
-  mistake: "say it of what fails: `{wrong-cable: {chance: 1%, when: patches, repair: 10m}}`",
-  whenBack: "take it away: what is back in time spares what it has not hit yet",
-  accessMode: "write `migration: none` if it cannot move while it runs",
-  workingSet: "take it away: a fifth of the memory is taken to be written again and again",
-  rules: "say it of the instances: `apart: host`, `spread: rack`, `in: compute`",
+  limit: "remove it, because instances can always use all of their vCPUs",
+  otherTraffic: "specify the bandwidth that remains for migration: `network: 5Gbps`",
+  storageNetwork: "remove it, because rebuilds share the migration network",
+  mistake:
+    "specify operator errors as failure modes of the component: `{wrong-cable: {chance: 1%, when: patches, repair: 10m}}`",
+  whenBack: "remove it, because pending failures are always canceled when their trigger recovers",
+  accessMode: "write `migration: none` if the instance cannot be live-migrated",
+  workingSet: "remove it, because the working set is always 20% of memory",
+  rules: "specify placement rules on the instances: `apart: host`, `spread: rack`, `in: compute`",
   admission: "write `spare: 1`",
   placement: "write `overcommit: {cpu: 4, memory: 1}`",
   maintenance:
-    "of hosts write `changes: {patches: {to: prod, every: 30d}}`, beside the clusters; of anything else `failures: {work: {lifetime: 180d, repair: 10m}}`",
+    "for hosts, add `changes: {patches: {to: prod, every: 30d}}` at the top level; for other components, add `failures: {work: {lifetime: 180d, repair: 10m}}`",
 };
 
-const IS_DEFAULT = "remove it: this is the default";
+const IS_DEFAULT = "remove it, because this is the default";
 
 /** Keys whose replacement depends on their value. */
 const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
   requires: (terms) => `write \`needs: ${needsOf(terms)}\``,
-  level: (level) => `write \`kind: ${kindOf({ level })}\`, or nothing if the name says it`,
+  level: (level) => `write \`kind: ${kindOf({ level })}\`, or omit it if the name implies the kind`,
   randomFaults: (isOn) => (isOn === true ? IS_DEFAULT : "write `only: script`"),
   losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : "write `effect: destroyed`"),
   crew: (name) => `write \`by: ${typeof name === "string" ? name : "nobody"}\``,
@@ -60,7 +61,7 @@ const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
   },
   diskLoss: (share) =>
     `write \`effect: {${typeof share === "string" ? share : "10%"}: destroyed, rest: down}\``,
-  method: (name) => `write its name alone: \`recovery: ${name}\``,
+  method: (name) => `write \`recovery: ${name}\``,
 };
 
 /** What to write for a key that 0.1.0 had; undefined for any other. Examples refer to `cluster`. */

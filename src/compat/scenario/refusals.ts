@@ -15,14 +15,14 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
       .map(([group]) =>
         removal(
           ["clusters", name, "instances", group, "limit"],
-          "an instance can use all of its vCPUs; remove it, and lower cpu or demand instead",
+          'instances can always use all of their vCPUs; remove it, and lower "cpu" or "demand" instead',
         ),
       );
     if (randomFaults && maintained.has(name) && (cluster.maintenance?.mistake?.probability ?? 0) > 0)
       refusals.push(
         removal(
           ["clusters", name, "maintenance", "mistake"],
-          'mistakes happen in rounds of maintenance, but not in "maintain" lines of a script; remove it, or these lines',
+          'operator errors occur in recurring maintenance, but not in "maintain" events of a script; remove either this setting or those events',
         ),
       );
     return refusals;
@@ -31,6 +31,6 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
 
 /** Settings that only traded resolution for speed. The file runs at the engine's own resolution. */
 export function supersededIn({ demandStep = HOUR }: OldScenario): Finding[] {
-  const message = "demand now changes once an hour, so this longer step is not used; remove it";
+  const message = "demand now changes hourly, so this longer step is ignored; remove it";
   return demandStep > HOUR ? [{ path: ["demandStep"], message, atKey: true }] : [];
 }

@@ -32,7 +32,7 @@ export function withObservations(old: Old, textAt: TextAt, errors: Finding[]): O
     if (path.at(-1) !== "empirical" || typeof file !== "string" || value.values !== undefined)
       return mapValues(value, (child, key) => visit(child, [...path, key]));
     if (typeof column !== "string" || typeof unit !== "string") {
-      errors.push({ path: [...path, "file"], message: 'a file also needs "column" and "unit"' });
+      errors.push({ path: [...path, "file"], message: '"file" also requires "column" and "unit"' });
       return value;
     }
     const rows = rowsOf(file, { column }, path, textAt, errors);
@@ -84,11 +84,11 @@ export function readTrace(trace: OldTrace, path: Path, textAt: TextAt, errors: F
 
 const MOST_ERRORS = 10;
 const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
-const NO_TIME = 'write a time such as 2026-03-01T12:00:00Z, or a number and give "unit" beside the columns';
+const NO_TIME = 'use a timestamp such as 2026-03-01T12:00:00Z, or a number together with the "unit" key';
 
 function problemOf({ component, start, duration }: Outage): string | undefined {
   if (component === "") return "the component is missing";
-  if (Number.isNaN(start + duration)) return `a time cannot be read; ${NO_TIME}`;
+  if (Number.isNaN(start + duration)) return `a time is not valid; ${NO_TIME}`;
   return duration < 0 ? "the outage ends before it starts" : undefined;
 }
 

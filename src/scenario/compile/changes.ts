@@ -29,16 +29,16 @@ function changeOf(compilation: Compilation, name: string, given: Given): Change 
   if (compilation.scenario.horizon / every > MOST_ROUNDS)
     compilation.report(
       [...path, "every"],
-      "these are over a million rounds within the horizon; is the unit right?",
+      "this interval gives more than a million rollouts within the horizon; check the unit",
     );
   if (pause > 0 && stages.length === 1)
     compilation.report(
       [...path, "pause"],
-      "a pause is between stages, and there is one: name several, to: [canary, others]",
+      '"pause" applies between stages, but this change has only one; specify several, as in to: [canary, others]',
       true,
     );
   if (whenBlocked !== undefined && stages.length > 0 && stages.every(({ kind }) => kind !== "host"))
-    compilation.report([...path, "blocked"], "only work on hosts can be blocked", true);
+    compilation.report([...path, "blocked"], '"blocked" applies only to changes to hosts; remove it', true);
   const withWork = (stage: Stage): Stage => {
     const { kind: owner, subjects } = stage;
     if (owner === "host" || owner === "instance" || takes === undefined || mean(takes) === 0) return stage;

@@ -110,7 +110,7 @@ export class Compilation {
   meanings(): Map<string, string> {
     const all = [...this.#meant, ...this.#nearest].map(([path, [first, ...others]]): [string, string] => [
       path,
-      others.length === 0 ? first : `the nearest: ${[first, ...others].join("; ")}; ...`,
+      others.length === 0 ? first : `the nearest in each case: ${[first, ...others].join("; ")}; ...`,
     ]);
     return new Map(all);
   }
@@ -154,7 +154,7 @@ export class Compilation {
   ): number {
     this.limits.take("ways to fail", 1, path);
     if (this.#processNames.has(process.name))
-      this.report(path, `two failures are called ${JSON.stringify(process.name)}`, true);
+      this.report(path, `two failure modes are named ${JSON.stringify(process.name)}; rename one`, true);
     this.#processNames.add(process.name);
     return this.processes.push({ lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0, ...process }) - 1;
   }
@@ -162,7 +162,11 @@ export class Compilation {
   /** Adds a common cause, whose name must be its own. */
   addCommonCause(path: Path, commonCause: CommonCause): void {
     if (this.#commonCauseNames.has(commonCause.name))
-      this.report(path, `two common causes are called ${JSON.stringify(commonCause.name)}`, true);
+      this.report(
+        path,
+        `two common-cause failures are named ${JSON.stringify(commonCause.name)}; rename one`,
+        true,
+      );
     this.#commonCauseNames.add(commonCause.name);
     this.limits.take("ties", commonCause.processes.length, path);
     this.commonCauses.push(commonCause);
@@ -170,7 +174,7 @@ export class Compilation {
 
   /** A mean time between failures must be above zero and plausible for the horizon. */
   checkLifetime(path: Path, meanLifetime: number): void {
-    if (meanLifetime === 0) this.report(path, "the time between failures must be more than zero");
+    if (meanLifetime === 0) this.report(path, "the time between failures must be greater than zero");
     else this.checkFailures(path, this.scenario.horizon / meanLifetime);
   }
 
@@ -179,7 +183,7 @@ export class Compilation {
     else
       this.report(
         path,
-        `this would fail ${failures.toPrecision(2)} times within the horizon; is the unit right?`,
+        `this would fail ${failures.toPrecision(2)} times within the horizon; check the unit`,
       );
   }
 
@@ -193,7 +197,7 @@ export class Compilation {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;
     if (by.name === "nobody") return -1;
     const index = this.#people.indexOf(by.name);
-    if (index < 0) this.reportUnknown(by.path, "group of people", by.name, ["nobody", ...this.#people]);
+    if (index < 0) this.reportUnknown(by.path, "team", by.name, ["nobody", ...this.#people]);
     return index;
   }
 }

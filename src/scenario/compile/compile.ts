@@ -83,7 +83,7 @@ function checkFrame(compilation: Compilation, scenario: Scenario): void {
     if (numberOf(scenario, given) === 0)
       compilation.report(
         ["domains", name, "in"],
-        "there is none in any place; say where they are: {rack-1: 2}",
+        '"in" creates no domains; specify at least one, as in {rack-1: 2}',
       );
   if (Object.keys(clusters).length === 0)
     compilation.report(["clusters"], "a scenario needs at least one cluster");
@@ -162,7 +162,7 @@ function addCluster(compilation: Compilation, name: string, given: Given): void 
   if (admission.policy !== "none" && hosts.length > 0 && admission.hosts >= hosts.length)
     compilation.report(
       [...path, "spare"],
-      `a cluster of ${hosts.length} cannot do without ${admission.hosts}; have more hosts, or spare: 0`,
+      `spare capacity must be less than the number of hosts (${hosts.length}), but is ${admission.hosts}; add hosts, or specify spare: 0`,
     );
   const services = serviceNames(compilation);
   if (management !== "none" && !services.includes(management))
@@ -207,7 +207,7 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
     if (store.kind === "external" && compilation.reachedOver.has(store.domain))
       compilation.report(
         storage.path,
-        `${JSON.stringify(storage.name)} needs a network, which only the hosts of a cluster that is on it can lose: say storage: ${storage.name} for the cluster`,
+        `${JSON.stringify(storage.name)} depends on a network, which is supported only for the storage of a whole cluster; specify storage: ${storage.name} on the cluster`,
       );
   }
 }

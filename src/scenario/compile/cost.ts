@@ -31,7 +31,10 @@ export function compileCost(compilation: Compilation): Cost | undefined {
   const { currency } = all[0].amount;
   for (const { path, amount } of all)
     if (amount.currency !== currency)
-      compilation.report(path, `${amount.currency} beside ${currency}: all costs have one currency`);
+      compilation.report(
+        path,
+        `all costs must be in one currency, but this is in ${amount.currency} and the first is in ${currency}`,
+      );
   return {
     currency,
     period,

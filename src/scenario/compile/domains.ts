@@ -3,6 +3,7 @@ import { mean } from "../../kernel/distributions.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { Domain as Given } from "../language/domains.ts";
+import { effectName } from "../language/effects.ts";
 import { KINDS } from "../language/kinds.ts";
 import { NO_PLACE, type Places } from "../language/places.ts";
 import type { Reference } from "../language/reference.ts";
@@ -39,7 +40,7 @@ export function addDomains(compilation: Compilation): void {
   for (const { name, members } of declared)
     for (const member of members) {
       if (taken.has(member.name))
-        compilation.report(["domains", name], "two domains would have the same name", true);
+        compilation.report(["domains", name], "two domains would have the same name; rename one", true);
       taken.add(member.name);
     }
   // A kind stands for all of it, unless some are called so.
@@ -55,7 +56,10 @@ export function addDomains(compilation: Compilation): void {
   checkDepth(domains.length, outerIn(domains), pathOf);
   for (const { name, indices } of declared) {
     if (indices.some((index) => allAround(domains, index).has(index)))
-      compilation.report(["domains", name, "in"], "the domain is in itself, directly or through others");
+      compilation.report(
+        ["domains", name, "in"],
+        "circular dependency: the domain is in itself, directly or indirectly",
+      );
   }
   for (const { name, given, indices } of declared)
     for (const index of indices) addProcesses(compilation, "domain", index, name, given, ["domains", name]);
@@ -100,7 +104,10 @@ export function effectOf({ kind, failures }: Given): Pick<Requirement, "effect" 
 function checkEffects(compilation: Compilation, name: string, { kind, failures }: Given): void {
   const all = Object.values(failures);
   if (new Set(all.map(({ effect = KINDS[kind].effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
-    compilation.report(["domains", name, "failures"], "its failures have one effect; make it two domains");
+    compilation.report(
+      ["domains", name, "failures"],
+      "all failure modes of a domain must have the same effect; split it into two domains",
+    );
 }
 
 /** Where the domains of one name are. */
@@ -113,7 +120,7 @@ function place(compilation: Compilation, { name, given, hosts, members, indices 
     if (there > members.length)
       compilation.report(
         ["domains", name, "count"],
-        `${members.length} are too few for ${there} of ${JSON.stringify(one.name)}; for ${count} in each write per: ${one.name}, else say where they are: {${compilation.domains[found[0]].name}: ${count}}`,
+        `a count of ${members.length} cannot cover the ${there} domains of ${JSON.stringify(one.name)}; for ${count} in each, write per: ${one.name}, or specify the location: {${compilation.domains[found[0]].name}: ${count}}`,
       );
   }
   members.forEach((member, i) => {
@@ -192,7 +199,7 @@ function addRequirements(
     const called = JSON.stringify(domains[outer[0]].name);
     compilation.report(
       ["domains", name],
-      `the loss of ${called} only has the effect ${effect}, so no domain can hang on it; let the hosts need networks and storage themselves`,
+      `a domain cannot depend on ${called}, whose failure has the effect ${effectName(effect)}; add networks and storage to the "needs" of the hosts instead`,
     );
   }
   for (const one of requirements) domains[domain].requirements.push(one);
@@ -215,11 +222,11 @@ export function placesOf(
     if (found === undefined) return [];
     if (found.length > 1 && !isCounted) {
       const remedy = found.every(suits)
-        ? `name one (${compilation.domains[found[0]].name}), have one per: ${one.name}, or say that it needs 1 of ${one.name}`
+        ? `name one (${compilation.domains[found[0]].name}), create one in each with per: ${one.name}, or make it depend on 1 of ${one.name}`
         : "this domain cannot be in them";
       compilation.report(
         one.path,
-        `${JSON.stringify(one.name)} stands for ${found.length} domains; ${remedy}`,
+        `${JSON.stringify(one.name)} refers to ${found.length} domains; ${remedy}`,
       );
       return [];
     }
@@ -268,7 +275,10 @@ export function needsOf(
       const both = [...carried, ...names].join(" + ");
       const isDeclared = carried.every((name) => known.has(name, ["domain"]));
       const missing = isDeclared ? "" : `; also add \`domains: {${carried[0]}: {kind: feed}}\``;
-      compilation.report(path, `a battery stands in for something else: 1 of ${both}${missing}`);
+      compilation.report(
+        path,
+        `a battery cannot be the only power source; combine it with the supply that it backs up: 1 of ${both}${missing}`,
+      );
       return [];
     }
     if (amount === undefined) return lasting.map((domain) => requirement(compilation, 1, [domain]));
@@ -314,10 +324,12 @@ function unlike({ givenDomains }: Compilation, some: readonly number[]): string[
   const problems: string[] = [];
   if (effects.size > 1)
     problems.push(
-      `domains that stand in for each other must have one effect, not ${[...effects].join(" and ")}`,
+      `redundant domains must have the same effect, not ${[...effects].map(effectName).join(" and ")}`,
     );
   if (new Set(given.map((one) => JSON.stringify([carriedBy(one), effectOf(one).slow]))).size > 1)
-    problems.push("domains that stand in for each other must last alike, and be slow alike");
+    problems.push(
+      'redundant domains must have the same "lasts", "recharge", "shutsDown" and "slow" settings',
+    );
   return problems;
 }
 
@@ -360,9 +372,12 @@ export function checkPlaced(
   const homeless = places.filter((place) => place === undefined).length;
   if (homeless === 0) return;
   if (homeless < places.length)
-    compilation.report(path, `${homeless} of ${places.length} ${things} are in no ${called}`);
+    compilation.report(
+      path,
+      `${homeless} of ${places.length} ${things} are not in any ${called}; set their location with "in"`,
+    );
   else
-    compilation.reportUnknown(path, `kind of place the ${things} are in called`, called, () =>
+    compilation.reportUnknown(path, "enclosing domain or domain kind", called, () =>
       withWords([things === "hosts" ? "host" : "all", ...kinds()]),
     );
 }

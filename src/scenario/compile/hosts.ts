@@ -29,11 +29,14 @@ export function addHosts(compilation: Compilation, clusterName: string, cluster:
       (number) => `${group}-${String(number).padStart(2, "0")}`,
     );
     if (given.count !== undefined && given.in?.told !== undefined && given.count !== members.length)
-      compilation.report([...at, "count"], `${given.count} hosts, but ${members.length} are told of`);
+      compilation.report(
+        [...at, "count"],
+        `"count" is ${given.count}, but "in" lists ${members.length} hosts; correct or remove "count"`,
+      );
     const indices = members.map((member, i) => {
       const name = `${clusterName}/${member.name}`;
       if (taken.has(name))
-        compilation.report(at, `two hosts would be called ${JSON.stringify(member.name)}`, true);
+        compilation.report(at, `two hosts would be named ${JSON.stringify(member.name)}; rename one`, true);
       taken.add(name);
       const own = ownDomains.get(hostKey(clusterName, group, i)) ?? [];
       const requirements = requirementsOf(compilation, cluster, given, member, own);
@@ -47,7 +50,7 @@ export function addHosts(compilation: Compilation, clusterName: string, cluster:
   const all = groups.flatMap(({ indices }) => indices);
   if (groups.length === 0) compilation.report(path, "a cluster needs at least one host");
   if (all.length > 0 && all.every((host) => hosts[host].joins !== undefined))
-    compilation.report(path, "all hosts join later; a cluster begins with at least one");
+    compilation.report(path, "all hosts join later; at least one must be present from the start");
   const oldest = all.reduce((least, host) => Math.min(least, hosts[host].cpuClass), Number.POSITIVE_INFINITY);
   if (cluster.evc) for (const host of all) hosts[host] = { ...hosts[host], cpuClass: oldest };
 
@@ -95,15 +98,18 @@ function makeHost(compilation: Compilation, given: Hosts, nest: Nest | undefined
   const size = { cpu: given.cpu ?? nest?.cpu ?? 0, memory: given.memory ?? nest?.memory ?? 0 };
   for (const kind of ["cpu", "memory"] as const) {
     if (nest !== undefined && size[kind] > nest[kind])
-      compilation.report([...path, kind], "a nested host cannot have more than its instance has");
+      compilation.report([...path, kind], "a nested host cannot be larger than the instance that it runs on");
     if (size[kind] <= (reserved?.[kind] ?? 0))
-      compilation.report([...path, kind], `nothing of the host's ${kind} is left for instances`);
+      compilation.report([...path, kind], `"reserved" leaves no ${kind} for instances`);
   }
   const memory = size.memory - (reserved?.memory ?? 0);
   if (hugePages > Math.max(memory, 0))
-    compilation.report([...path, "hugePages"], "more is set aside as huge pages than instances can have");
+    compilation.report(
+      [...path, "hugePages"],
+      '"hugePages" exceeds the memory that is available to instances',
+    );
   if (nest !== undefined && joins !== undefined)
-    compilation.report([...path, "joins"], "a nested host is there with its instance; it cannot join later");
+    compilation.report([...path, "joins"], 'a nested host cannot join later; remove "joins"');
   return {
     cores: size.cpu - (reserved?.cpu ?? 0),
     memory,

@@ -49,7 +49,7 @@ export function addInstances(
   const members = all.map((group, i) => {
     const path = ["clusters", name, "instances", group.key];
     if (Object.hasOwn(cluster.hosts, group.name))
-      compilation.report(path, "hosts have this name already", true);
+      compilation.report(path, "a host group already has this name; rename one of them", true);
     const { pool, per } = group.given;
     const pools = Object.keys(cluster.pools ?? {});
     if (pool !== undefined && !pools.includes(pool))
@@ -98,7 +98,7 @@ function addFailures(
   )
     compilation.report(
       [...path, "failures", crash],
-      `nobody resets a guest on ${cluster.on.name}: give it a "repair", or have people with a "response"`,
+      `nothing resets a hung guest on ${cluster.on.name}; specify a "repair" time, or a team with a "response" time`,
     );
 }
 
@@ -176,7 +176,7 @@ function reportUnknownService(
   else
     compilation.report(
       path,
-      `there is no service ${JSON.stringify(per)}; if it is a place and each has one write count: ${new Set(places).size}, apart: ${per}`,
+      `there is no service ${JSON.stringify(per)}; for one instance in each ${per}, write count: ${new Set(places).size}, apart: ${per}`,
     );
 }
 
@@ -232,12 +232,12 @@ function reservationsOf(
   const there = hosts.reduce((all, host) => all + (kind === "cpu" ? host.cores : host.memory), 0);
   // Whoever wrote vCPUs does not find their cores in the file.
   const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
-  const ratio = isRatio ? ` (overcommit: ${overcommit.cpu} vCPUs to a core)` : "";
+  const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
   const shown = kind === "cpu" ? cores : gib;
   if (total > there + TOLERANCE)
     compilation.report(
       ["clusters", name, cluster.pools === undefined ? "instances" : "pools"],
-      `${shown(total)} are reserved${ratio}, but the cluster has ${shown(there)}`,
+      `${shown(total)} are reserved${ratio}, but the cluster has only ${shown(there)}`,
       true,
     );
   return each;
@@ -250,14 +250,20 @@ function checkFits(compilation: Compilation, { hosts }: Frame, group: InstanceGr
   const mostMemory = hosts.reduce((most, host) => Math.max(most, host.memory), 0);
   const { cpu, memory, reservedCpu, reservedMemory, cpuClass } = group;
   if (cpu > mostCores)
-    compilation.report([...path, "cpu"], `${cpu} vCPUs are more than any host has (${cores(mostCores)})`);
+    compilation.report(
+      [...path, "cpu"],
+      `${cpu} vCPUs exceed the capacity of the largest host (${cores(mostCores)})`,
+    );
   if (memory > mostMemory)
-    compilation.report([...path, "memory"], `${gib(memory)} are more than any host has (${gib(mostMemory)})`);
+    compilation.report(
+      [...path, "memory"],
+      `${gib(memory)} exceeds the capacity of the largest host (${gib(mostMemory)})`,
+    );
   if (reservedCpu > cpu + TOLERANCE || reservedMemory > memory) {
-    compilation.report([...path, "reserved"], "the reservation is more than the instance's own size");
+    compilation.report([...path, "reserved"], "the reservation exceeds the size of the instance");
   } else if (!hosts.some((host) => host.cores >= reservedCpu && fitsEmptyHost(host, group))) {
-    const what = group.numaBound ? "NUMA node has the cores and the" : "host has the ordinary";
-    compilation.report(path, `no ${what} memory for one instance (see numa and hugePages of the hosts)`);
+    const what = group.numaBound ? "NUMA node has enough cores and" : "host has enough regular";
+    compilation.report(path, `no ${what} memory for one instance; check "numa" and "hugePages" on the hosts`);
   }
   if (!hosts.some((host) => host.cpuClass >= cpuClass))
     compilation.report([...path, "generation"], `no host offers CPU generation ${cpuClass}`);

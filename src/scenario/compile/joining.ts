@@ -11,7 +11,7 @@ export function checkJoining(compilation: Compilation): void {
     if (late !== undefined)
       compilation.report(
         ["services"],
-        `the host ${hosts[late.index].name} votes in ${name} and joins later, but voters must be there from the beginning`,
+        `host ${hosts[late.index].name} joins later, but members of the quorum ${name} must be present from the start`,
       );
   }
   for (const { name, hosts: members, admission } of clusters) {
@@ -19,7 +19,7 @@ export function checkJoining(compilation: Compilation): void {
     if (admission.policy !== "none" && admission.hosts >= first && first < members.length)
       compilation.report(
         ["clusters", name, "spare"],
-        `a cluster that begins with ${first} of its hosts cannot tolerate the loss of ${admission.hosts}`,
+        `the cluster starts with ${first} of its hosts, so it cannot tolerate the loss of ${admission.hosts}; lower "spare"`,
       );
   }
   for (const { name, terms } of services) {
@@ -28,7 +28,7 @@ export function checkJoining(compilation: Compilation): void {
       if (need > first && first < parts.length)
         compilation.report(
           ["services", name, "needs"],
-          `only ${first} of these hosts are there at the beginning; need ${first} of them, or less`,
+          `only ${first} of these hosts are present at the start; require at most ${first}`,
         );
     }
   }
@@ -48,12 +48,12 @@ function checkStores(compilation: Compilation, isThere: (part: Part) => boolean)
     if (need > first + (isVoting ? 1 : 0))
       compilation.report(
         path,
-        `${need} pieces cannot be reachable on the ${first} places there are at the beginning`,
+        `${need} replicas or witnesses must be reachable, but the number of failure domains at the start is only ${first}`,
       );
     else if (layout === "spread" && first < replicas)
       compilation.report(
         path,
-        `a store that is spread over all hosts needs room for its ${replicas} replicas from the beginning, not only ${first} places`,
+        `a datastore that is striped across all hosts needs ${replicas} failure domains for its replicas from the start, but has only ${first}`,
       );
   }
 }

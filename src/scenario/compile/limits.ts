@@ -21,6 +21,15 @@ export const MOST = {
   "failures in a history": 10_000_000,
 } as const;
 
+/** How error messages name the limits whose keys are internal terms. */
+const LABELS: Partial<Record<keyof typeof MOST, string>> = {
+  "groups of instances": "instance groups",
+  "ways to fail": "failure modes across all components",
+  ties: "dependencies between components",
+  searches: "dependency lookups",
+  "failures in a history": "failures per replication",
+};
+
 /** Things in each other, or each needing the next. */
 export const DEEPEST = 100;
 
@@ -41,12 +50,14 @@ export class Limits {
     const total = (this.#taken.get(what) ?? 0) + count;
     this.#taken.set(what, total);
     if (total <= MOST[what]) return;
-    const called =
-      what === "ties" || what === "searches" ? "ties between things and what they hang on" : what;
-    const remedy = what === "failures in a history" ? "shorten the horizon" : "simulate a part of the site";
+    const called = LABELS[what] ?? what;
+    const remedy =
+      what === "failures in a history"
+        ? "shorten the horizon"
+        : "simulate a smaller part of the infrastructure";
     throw new TooLarge(
       path,
-      `with this there are more than ${MOST[what].toLocaleString("en-US")} ${called}; is a number wrong? If not, ${remedy}`,
+      `this brings the scenario to more than ${MOST[what].toLocaleString("en-US")} ${called}; check the numbers, or ${remedy}`,
     );
   }
 }
@@ -64,10 +75,7 @@ export function checkDepth(
       depths[one] = next(one).reduce((most, other) => Math.max(most, 1 + depthOf(other, above + 1)), 0);
     }
     if (above + Math.max(0, depths[one]) <= DEEPEST) return depths[one];
-    throw new TooLarge(
-      pathOf(one),
-      `more than ${DEEPEST} things hang on each other here, one after the other`,
-    );
+    throw new TooLarge(pathOf(one), `this dependency chain is more than ${DEEPEST} levels deep`);
   };
   for (let one = 0; one < count; one++) depthOf(one, 0);
 }

@@ -30,7 +30,7 @@ const KINDS: Readonly<Record<PartKind, string>> = {
   host: "hosts",
   instance: "instances",
   domain: "a domain",
-  quorum: "voters",
+  quorum: "a quorum",
   service: "a service",
 };
 
@@ -76,7 +76,7 @@ export class Names {
   /** Voters are told as such, since they can be called like instances. */
   namesOf({ kind, indices }: Found): string[] {
     const names = indices.map((index) => this.#single.get(`${kind} ${index}`) ?? "");
-    return kind === "quorum" ? names.map((name) => `the voters ${name}`) : names;
+    return kind === "quorum" ? names.map((name) => `the quorum ${name}`) : names;
   }
 
   #find(
@@ -97,7 +97,10 @@ export class Names {
     const full = [...this.#known.keys()].filter((one) => one.endsWith(`/${name}`) && this.has(one, kinds));
     const which = full.length > 1 ? `write ${full.join(isSome ? " + " : " or ")}` : "rename one of them";
     const both = [...new Set(parts.map(({ kind }) => KINDS[kind]))].join(" and ");
-    this.#compilation.report(path, `${JSON.stringify(name)} is the name of ${both}; ${which}`);
+    this.#compilation.report(
+      path,
+      `${JSON.stringify(name)} is ambiguous, because it matches ${both}; ${which}`,
+    );
     return undefined;
   }
 
@@ -191,7 +194,11 @@ export class Names {
     if (amount === undefined) return all;
     // 80 % of 60 is 48, also when 0.8 * 60 is a little more in floating point.
     const need = amount.isShare ? Math.ceil(amount.value * all - 1e-9) : amount.value;
-    if (need > all) this.#compilation.report(path, `${need} cannot be there of ${all}`);
+    if (need > all)
+      this.#compilation.report(
+        path,
+        `this requires ${need} components, but the number available is only ${all}`,
+      );
     return need;
   }
 }

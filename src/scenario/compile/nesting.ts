@@ -66,9 +66,9 @@ export function checkNesting(compilation: Compilation): void {
         const known = [...nestGroups.keys()].filter(
           (name) => name.includes("/") && !name.startsWith(`${cluster}/`),
         );
-        compilation.reportUnknown(path, "group of instances", names[0], known);
+        compilation.reportUnknown(path, "instance group", names[0], known);
       } else if (user !== undefined) {
-        const message = `the instances of ${JSON.stringify(group.name)} are the hosts of ${user} already`;
+        const message = `the instances of ${JSON.stringify(group.name)} are already the hosts of cluster ${user}`;
         compilation.report(path, message);
       } else users.set(group, cluster);
     }
@@ -78,6 +78,6 @@ export function checkNesting(compilation: Compilation): void {
     if (reach(outer(cluster), outer).has(cluster))
       compilation.report(
         ["clusters", cluster, "hosts"],
-        "the cluster runs on itself, directly or through others",
+        "circular dependency: the cluster runs on itself, directly or indirectly",
       );
 }

@@ -17,13 +17,13 @@ export function compileCrews(compilation: Compilation): Crew[] {
       if (onCall !== undefined && hours === undefined)
         compilation.report(
           ["people", name, "onCall"],
-          "that is outside of their hours: say hours: Mon..Fri 08:00..18:00",
+          '"onCall" applies outside working hours; specify them, as in hours: Mon..Fri 08:00..18:00',
           true,
         );
       if (hours !== undefined && response === undefined)
         compilation.report(
           ["people", name, "hours"],
-          "say how soon they are there in these hours: response: 10m",
+          '"hours" requires a response time; specify one, as in response: 10m',
           true,
         );
       if (alarms !== undefined && !services.includes(alarms))

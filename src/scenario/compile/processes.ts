@@ -32,7 +32,7 @@ export function addProcesses(
   if (age > 0 && !Object.values(failures).some(({ isAgeing }) => isAgeing))
     compilation.report(
       [...path, "age"],
-      "the age matters to nothing: no failure has rates by year of age, such as afr: [12%, 8%, 15%]",
+      '"age" has no effect without failure rates by year of age; remove it, or specify rates such as afr: [12%, 8%, 15%]',
     );
   for (const [failure, given] of Object.entries(failures)) {
     const {
@@ -108,7 +108,7 @@ function renewalOf(
   const changes = Object.keys(compilation.scenario.changes ?? {});
   const word = words.find((one) => one === renewed);
   if (word === undefined && !changes.includes(renewed))
-    compilation.reportUnknown(path, `change, or renewal of a ${owner},`, renewed, [
+    compilation.reportUnknown(path, `change or ${owner} renewal event`, renewed, [
       "repair",
       ...words,
       ...changes,

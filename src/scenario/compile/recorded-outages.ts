@@ -18,9 +18,9 @@ export function compileOutages(compilation: Compilation, record: OutageRecord | 
   const { name, given, log, from, until } = record;
   const { byPart, unknown } = outagesByPart(log, placeFinder(compilation, record));
   if (unknown.length > 0 && given.others === undefined) {
-    const these = unknown.length === 1 ? "a name in it is" : `${unknown.length} names in it are`;
-    const remedy = "say what they are, names: {NAME: prod/esx-01}, or others: skipped";
-    compilation.report(FILE, `${these} no single host or domain: ${someQuoted(unknown)}; ${remedy}`);
+    const these = unknown.length === 1 ? "1 name in the log does" : `${unknown.length} names in the log do`;
+    const remedy = "specify names: {NAME: prod/esx-01}, or ignore them with others: skipped";
+    compilation.report(FILE, `${these} not match a single host or domain: ${someQuoted(unknown)}; ${remedy}`);
     return [];
   }
   const outages = [...byPart]
@@ -28,7 +28,7 @@ export function compileOutages(compilation: Compilation, record: OutageRecord | 
     .filter(({ start }) => start >= from && start < until)
     .sort((a, b) => a.start - b.start || a.place - b.place);
   if (outages.length === 0)
-    compilation.report(FILE, 'it has no outage of a host or domain between "from" and "until"');
+    compilation.report(FILE, 'the log has no outage of a host or domain between "from" and "until"');
   else checkLength(compilation, until - from, given.shuffled);
   const cause = compilation.cause(`trace ${name}`);
   const processes = new Map<number, number>();
@@ -67,14 +67,14 @@ function placeFinder(compilation: Compilation, { given, log }: OutageRecord) {
   for (const [key, meant] of Object.entries(told)) {
     const path = ["script", "names", key];
     if (!used.has(key))
-      compilation.report(path, `nothing in ${JSON.stringify(given.file)} is called so`, true);
+      compilation.report(path, `this name does not occur in ${JSON.stringify(given.file)}`, true);
     else if (
       placeOf(meant) === undefined &&
       names.find({ name: meant, path }, ["host", "domain"], "host or domain")
     )
       compilation.report(
         path,
-        `${JSON.stringify(meant)} stands for several; one single host or domain is needed`,
+        `${JSON.stringify(meant)} refers to several components; name a single host or domain`,
       );
   }
   const renamed = renaming(told);
@@ -88,7 +88,7 @@ function checkLength(compilation: Compilation, length: number, block = Infinity)
   if (length < least)
     compilation.report(
       ["script"],
-      `the record covers ${days(length)}, less than the ${days(least)} of ${isWhole ? "the horizon" : "a block"}: shorten that, say "until" when the record was kept, or put histories together anew: {shuffled: 7d}`,
+      `the log covers ${days(length)}, but ${isWhole ? "the horizon" : "a block"} is ${days(least)}; shorten it, specify the end of the observation period with "until", or resample the log with {shuffled: 7d}`,
       true,
     );
 }

@@ -42,7 +42,7 @@ export function compileRules(
     if (places.places > 0 && instances.length > places.places)
       compilation.report(
         [...path, "apart"],
-        `${instances.length} instances must be apart, but there are only ${places.places} places: ${apart}`,
+        `anti-affinity requires a separate ${apart} for each of ${instances.length} instances, but the cluster has only ${places.places}; use "spread" for a soft rule`,
       );
     add("apart", { kind: "separate", must: true, ...places });
   }
@@ -106,7 +106,7 @@ export function placesOf(
   if (hosts.some((host, i) => at[i] === undefined && compilation.hosts[host].nestedIn !== undefined))
     compilation.report(
       path,
-      `hosts that are instances move and are in no ${over}; keep the instances they are apart by ${over}, and these by host`,
+      `nested hosts can migrate, so they have no fixed ${over}; separate the VMs that act as hosts by ${over}, and these instances by host`,
     );
   else
     checkPlaced(compilation, at, over, path, "hosts", () =>
@@ -185,7 +185,7 @@ export function hostsAt(
   };
   const full = `${cluster}/${place.name}`;
   const inCluster = names.has(full, ["host"]) ? { ...place, name: full } : place;
-  const found = names.find(inCluster, ["host", "domain"], "host, group of hosts or domain", { suits: fits });
+  const found = names.find(inCluster, ["host", "domain"], "host, host group or domain", { suits: fits });
   if (found === undefined) return undefined;
   return {
     hosts: [...new Set(hostsOf(compilation, found))].filter(isOwn).sort((a, b) => a - b),

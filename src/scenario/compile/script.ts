@@ -31,16 +31,17 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const { at, fail, maintain, effect } = line;
     const things = fail ?? maintain;
     if (things === undefined || (fail !== undefined && maintain !== undefined)) {
-      compilation.report(path, 'say what happens: one of "fail" and "maintain"');
+      compilation.report(path, 'specify exactly one of "fail" and "maintain"');
       return [];
     }
     if (at >= horizon)
-      compilation.report([...path, "at"], "this is not before the end of the history: see horizon");
+      compilation.report(
+        [...path, "at"],
+        'the event must occur before the end of the horizon; move it, or increase "horizon"',
+      );
     const isFailure = fail !== undefined;
     const kinds: PartKind[] = isFailure ? ["domain", "host", "instance"] : ["host"];
-    const words = isFailure
-      ? "domain, host, group of hosts, cluster or instance"
-      : "host, group of hosts or cluster";
+    const words = isFailure ? "domain, host, host group, cluster or instance" : "host, host group or cluster";
     // Hosts that are called like a domain can be told by their cluster; the domain has no other name. A service is meant last.
     const kindsOf = ({ name }: Name): PartKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
@@ -133,11 +134,12 @@ function pathsOf(
 /** Fields that mean nothing for what is named. */
 function checkFields(compilation: Compilation, path: Path, line: ScriptLine, found: readonly Found[]): void {
   const refuse = (key: "for" | "effect", why: string) => {
-    if (line[key] !== undefined) compilation.report([...path, key], `"${key}" is for ${why}`, true);
+    if (line[key] !== undefined)
+      compilation.report([...path, key], `"${key}" applies only to ${why}; remove it`, true);
   };
-  if (line.maintain !== undefined) refuse("for", "what fails: work takes the time its change says");
+  if (line.maintain !== undefined) refuse("for", '"fail", because maintenance has a separate duration');
   if (line.maintain !== undefined || found.some(({ kind }) => kind === "instance" || kind === "service"))
-    refuse("effect", "domains and hosts that fail");
+    refuse("effect", "failures of domains and hosts");
 }
 
 function causeOf(compilation: Compilation, things: readonly Name[]): number {

@@ -56,7 +56,7 @@ export function addServices(compilation: Compilation): void {
         names.parts(within(names, service, reference), votersAmong(names, reference), VOTERS)?.parts ?? [],
     );
     if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
-      compilation.report(path, "a member is named twice");
+      compilation.report(path, "a member is listed twice");
     // What a person calls so is meant before a platform's own voters.
     if (!platforms.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
       names.add("quorum", name, [i]);
@@ -72,7 +72,7 @@ export function addServices(compilation: Compilation): void {
     if (needs.length === 0 && quorum === undefined)
       compilation.report(
         ["services", one.key],
-        `say what it needs: {needs: 80% of worker}, {quorum: {etcd: control-plane}}`,
+        "the service has no dependencies; specify them, as in {needs: 80% of worker} or {quorum: {etcd: control-plane}}",
       );
     return {
       name: one.name,
@@ -89,7 +89,10 @@ export function addServices(compilation: Compilation): void {
   checkDepth(all.length, next, (service) => ["services", all[service].key]);
   all.forEach(({ key }, service) => {
     if (reach(next(service), next).has(service))
-      compilation.report(["services", key, "needs"], "the service needs itself, directly or through others");
+      compilation.report(
+        ["services", key, "needs"],
+        "circular dependency: the service needs itself, directly or indirectly",
+      );
   });
   compilation.quorums.push(...quorums);
   compilation.services.push(...services);
@@ -98,7 +101,7 @@ export function addServices(compilation: Compilation): void {
       if (tested !== undefined && !standby)
         compilation.report(
           ["services", key, "failures", name, "tested"],
-          'a service in use hides nothing: say standby: true, or "noticed"',
+          '"tested" applies only to a standby service; specify standby: true, or use "noticed" instead',
           true,
         );
     addProcesses(compilation, "service", service, key, { failures }, ["services", key]);
@@ -111,7 +114,7 @@ export function finishedServices({ services, processes }: Compilation): Service[
   return services.map((one, service) => (failing.has(service) ? { ...one, failsItself: true } : one));
 }
 
-const VOTERS = "group of instances or hosts, or domain";
+const VOTERS = "instance group, host group or domain";
 
 /** A place stands for the voter in it that nobody described: a quorum device, a witness. Hosts of that name are meant before. */
 function votersAmong(names: Names, { names: voters }: Reference): PartKind[] {
@@ -128,7 +131,7 @@ function within(names: Names, { prefix }: Single, reference: Reference): Referen
 }
 
 function termOf(names: Names, service: Single, reference: Reference): Term[] {
-  const words = "service, group of instances, host, cluster or domain";
+  const words = "service, instance group, host, cluster or domain";
   const found = names.parts(
     within(names, service, reference),
     ["service", "quorum", "instance", "host", "domain"],
@@ -157,7 +160,7 @@ function promised(
   if (yearly.length > 0 && horizon - warmUp < YEAR)
     compilation.report(
       ["services", service, "objective"],
-      `\`years\` needs histories of a year at least, after any warm-up: horizon: ${1 + Math.ceil(warmUp / YEAR)}y`,
+      `"years" requires at least one simulated year after the warm-up; specify horizon: ${1 + Math.ceil(warmUp / YEAR)}y`,
     );
   return {
     objective: all.find((one) => typeof one === "number") ?? Number.NaN,

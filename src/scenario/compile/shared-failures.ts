@@ -59,13 +59,20 @@ function splitFailures(compilation: Compilation, shared: SharedGroup, group: Gro
   const members = group.processes.length;
   const { lifetime, aged, noticed, repair } = compilation.processes[group.processes[0]];
   if (!isExponential(lifetime) || aged !== undefined) {
-    compilation.report(path, `beta, alpha and mgl split a constant rate: give "mtbf", "afr" or "fit"`, true);
+    compilation.report(
+      path,
+      'beta, alpha and mgl require a constant failure rate; specify "mtbf", "afr" or "fit"',
+      true,
+    );
     return;
   }
   const shares = sharesByNumber(hits, members);
   if (shares.length > members) {
     const key = hits.alpha === undefined ? "mgl" : "alpha";
-    compilation.report([...path, key], `factors for ${shares.length} members, and there are ${members}`);
+    compilation.report(
+      [...path, key],
+      `these factors describe ${shares.length} members, but the group has only ${members}`,
+    );
     return;
   }
   const rates = ratesByNumber(shares, members, mean(lifetime), mean(repair));
@@ -164,7 +171,7 @@ function groupsOf(
   if (["instance", "service"].includes(compilation.processes[processes[0]].owner)) {
     const remedy =
       beta === undefined ? 'remove "among"' : `write {${Number((100 * beta).toPrecision(12))}%: all}`;
-    compilation.report(path, `instances and services have no place of their own: ${remedy}`);
+    compilation.report(path, `instances and services have no fixed location to group them by; ${remedy}`);
     return [];
   }
   const { domains, domainsOfHost } = compilation;
@@ -178,7 +185,7 @@ function groupsOf(
   const first = placesOf.map(([place]) => place);
   const torn = placesOf.filter((places) => places.length > 1).length;
   checkPlaced(compilation, first, among, at, "members", () => sharedKinds(compilation, around, true));
-  if (torn > 0) compilation.report(at, `${torn} of ${placesOf.length} members are in several of ${among}`);
+  if (torn > 0) compilation.report(at, `${torn} of ${placesOf.length} members are in more than one ${among}`);
   if (placesOf.some((places) => places.length !== 1)) return [];
   return [...positionsBy(placesOf, ([place]) => place)].map(([place, members]) => ({
     processes: members.map((i) => processes[i]),

@@ -28,8 +28,8 @@ export function reportUnknownStorage(compilation: Compilation, cluster: Cluster,
     });
   const redundant = isOfCluster ? redundantArrays(name, arrays) : undefined;
   if (redundant !== undefined) {
-    const remedy = `write \`storage: shared\`, and \`needs: ${redundant}\` on each group of hosts`;
-    compilation.report(path, `"storage" takes one name; for arrays that stand in for each other ${remedy}`);
+    const remedy = `write \`storage: shared\`, and \`needs: ${redundant}\` on each host group`;
+    compilation.report(path, `"storage" takes one name; for redundant arrays, ${remedy}`);
     return;
   }
   compilation.reportUnknown(path, "storage", name, () => withWords(words, arrays()));
@@ -70,14 +70,14 @@ export function witnessOf(compilation: Compilation, scope: RuleScope, { store }:
   if (hosts.length > 1)
     compilation.report(
       witness.path,
-      `${hosts.length} hosts are ${JSON.stringify(witness.name)} or in it, and one votes: name one of them, or a domain without hosts`,
+      `${JSON.stringify(witness.name)} covers ${hosts.length} hosts, but the witness is a single host; name one of them, or a domain without hosts`,
     );
   else if (host === undefined && domains.length !== 1)
     compilation.report(
       witness.path,
       domains.length === 0
         ? `no host of the cluster is in ${JSON.stringify(witness.name)}`
-        : `${JSON.stringify(witness.name)} stands for ${domains.length} domains; name one (${compilation.domains[domains[0]].name})`,
+        : `${JSON.stringify(witness.name)} refers to ${domains.length} domains; name one (${compilation.domains[domains[0]].name})`,
     );
   return host === undefined ? { kind: "domain", index: domains[0] } : { kind: "host", index: host };
 }
@@ -105,15 +105,17 @@ export function compileStore(
     const what =
       pieces === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
     const remedy =
-      pieces === replicas || replicas > places ? "" : "; is one elsewhere, say where: witness: small-site";
+      pieces === replicas || replicas > places
+        ? ""
+        : "; if the witness is external, specify its location, as in witness: small-site";
     compilation.report(
       path,
-      `${replicas} copies${what} need ${pieces} places of their own, and there are ${places}${remedy}`,
+      `${replicas} replicas${what} need ${pieces} separate failure domains, but the cluster has only ${places}${remedy}`,
     );
   } else if (places > 0 && need > places + (witnessAt === undefined ? 0 : 1))
     compilation.report(
       path,
-      `${need} pieces cannot be reachable on ${places} places; say copies: ${places}, or less`,
+      `${need} replicas or witnesses must be reachable, but the number of failure domains is only ${places}; specify copies: ${places} or fewer`,
     );
   return { ...common, kind: "replicated", placeOfHost, places, ...policy, ...(witnessAt && { witnessAt }) };
 }
@@ -123,7 +125,7 @@ function arrayOf(compilation: Compilation, array: Name): number {
   if (found.length > 1)
     compilation.report(
       array.path,
-      `${JSON.stringify(array.name)} stands for ${found.length} arrays; name one (${compilation.domains[found[0]].name})`,
+      `${JSON.stringify(array.name)} refers to ${found.length} arrays; name one (${compilation.domains[found[0]].name})`,
     );
   return found[0] ?? 0;
 }

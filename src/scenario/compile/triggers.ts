@@ -20,11 +20,15 @@ export function addTriggers(compilation: Compilation): void {
     const ownOf = processes.map((process) => perService(compilation, process, when.name));
     const found = ownOf[0].length > 0 ? { kind: "instance", indices: [] } : setOffBy(compilation, when);
     if (found === undefined) continue;
-    if (trigger.hitsAnother) compilation.report([...path, "hits"], "only a change fails another one");
+    if (trigger.hitsAnother)
+      compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
     const takesTime = after !== undefined && mean(after) > 0;
     // Two parts that set each other off and are repaired in no time would do so for ever, without time going on.
     if (!takesTime && processes.some((process) => mean(compilation.processes[process].repair) === 0))
-      compilation.report(path, 'set off at once and repaired in no time: give it a "repair", or say "after"');
+      compilation.report(
+        path,
+        'a triggered failure cannot have both zero delay and zero repair time; specify a longer "repair" or "after"',
+      );
     const owner = found.kind as Trigger["owner"];
     const subjectsOf = processes.map((process, i) =>
       owner === "domain"
@@ -54,7 +58,7 @@ export function addTriggers(compilation: Compilation): void {
 function setOffBy(compilation: Compilation, when: Name): Found | undefined {
   const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
-  const words = "domain, host, group of hosts, instance, cluster or change";
+  const words = "domain, host, host group, instance, cluster or change";
   const kinds: PartKind[] = isHardware ? ["domain", "host"] : ["domain", "host", "instance"];
   if (names.has(when.name, kinds)) return names.find(when, kinds, words);
   const changes = Object.keys(scenario.changes ?? {});

@@ -103,12 +103,12 @@ function rephrased(phrase: Phrase, path: Path, candidates: Candidates): string |
   const members = names.flatMap((name) => candidates.membersOf(name));
   if (key === "needs" && amount !== undefined) {
     if (amount === "majority" && path[0] === "services" && names.every(candidates.canVote))
-      return `a majority of voters is a quorum of the service: quorum: {voters: ${names.join(" + ")}}`;
+      return `to require a majority, specify a quorum on the service: quorum: {voters: ${names.join(" + ")}}`;
     const need = amount === "majority" ? String(Math.floor(members.length / 2) + 1) : amount;
     if (!candidates.accepts(names, true)) return undefined;
     const isValid = isAmount(need) && !(Number(need) > members.length);
     if (isValid) return `write ${need} of ${names.join(" + ")}`;
-    return `the amount can be 1 to ${members.length}, or a percentage; for all of them write all of ${names.join(" + ")}`;
+    return `the amount must be 1 to ${members.length} or a percentage; to require all, write all of ${names.join(" + ")}`;
   }
   const isList = LIST_KEYS.includes(key);
   const count = amount === "any" || amount === "one" ? 1 : Number(amount);
@@ -118,14 +118,14 @@ function rephrased(phrase: Phrase, path: Path, candidates: Candidates): string |
     return undefined;
   const [first] = chosen;
   if (duration !== undefined && "value" in parseUnit(duration, "duration") && chosen.length === 1) {
-    if (key === "fail") return `the duration has its own key: write \`fail: ${first}, for: ${duration}\``;
+    if (key === "fail") return `the duration is a separate key; write \`fail: ${first}, for: ${duration}\``;
     if (key === "needs" && path[0] !== "services")
-      return `set the duration on the domain, as \`lasts: ${duration}\`, and here write ${first}`;
+      return `set \`lasts: ${duration}\` on the domain, and here write ${first}`;
   }
   const rule = `${isList ? "only names are" : "only one name is"} allowed here`;
   if (chosen.length === 1) return `${rule}: write ${first}`;
   if (!isList || (count === 1 && key !== "quorum")) return `${rule}: write ${chosen.join(" or ")}`;
   return isItem
-    ? `each name is an item of the list: write ${chosen.join(", ")}`
+    ? `each name must be a separate list item: write ${chosen.join(", ")}`
     : `several names go in a list: write [${chosen.join(", ")}]`;
 }

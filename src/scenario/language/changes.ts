@@ -8,35 +8,40 @@ import { time } from "./time.ts";
 import { count, map, named, optional, required, setting, type ValueOf, word } from "./type.ts";
 
 const flaw = map({
-  chance: setting(percentage, "probability that a round is bad"),
-  after: setting(time, "from getting the change to the failure", fact("0s", "it shows at once")),
+  chance: setting(percentage, "change failure rate: probability that a rollout is bad"),
+  after: setting(
+    time,
+    "delay from receiving a bad change to failing",
+    fact("0s", "the failure is immediate"),
+  ),
   noticed: setting(
     time,
-    "from the first failure until the round is stopped",
-    fact("0s", "it is seen at once"),
+    "time to detect a bad change and stop the rollout (MTTD)",
+    fact("0s", "detection is immediate"),
   ),
-  repair: setting(time, "to roll back all that failed, once people are there; of hosts, to repair each"),
-  by: optional(name, "the people who do that, or nobody; the first people unless given"),
+  repair: setting(time, "rollback time once responders start work; for hosts, the repair time of each"),
+  by: optional(name, "team that rolls back, or `nobody`; by default the first team"),
 });
 
 export const change = map({
   to: required(
     names,
-    "what is worked on: clusters, hosts, instances, domains, services; several in stages, one after the other",
+    "target clusters, hosts, instances, domains or services; a list defines rollout stages",
   ),
-  every: required(interval, "time between rounds"),
-  first: optional(duration, "time of the first round; half of `every` unless given"),
-  hours: optional(hours, "nothing is begun at other times"),
-  atOnce: setting(count(), "so many at a time", fact(1, "one at a time")),
-  pause: optional(duration, "between two stages"),
-  takes: optional(
-    time,
-    "each is out of service so long: a host once it is empty, an instance besides its start",
+  every: required(interval, "interval between rollouts"),
+  first: optional(duration, "start of the first rollout; by default half of `every`"),
+  hours: optional(hours, "maintenance window in which work can start"),
+  atOnce: setting(
+    count(),
+    "number of targets changed concurrently (maxUnavailable)",
+    fact(1, "one target at a time"),
   ),
-  blocked: optional(word("wait", "power-off"), "what cannot leave a host is waited for, or powered off"),
+  pause: optional(duration, "bake time between stages"),
+  takes: optional(time, "downtime per target, excluding a host's drain and an instance's startup"),
+  blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
   failures: optional(
-    withFieldData(named(flaw, "failures by name"), "change"),
-    "what a round can bring to all that gets it",
+    withFieldData(named(flaw, "a map of failure modes by name"), "change"),
+    "bad changes, which can fail every target that they reach",
   ),
 });
 

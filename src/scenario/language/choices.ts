@@ -72,22 +72,26 @@ function chosenIn(
   if (said) {
     const choice = String(said);
     const inside = Object.fromEntries(Object.entries(written).filter(([, value]) => value !== said));
-    if (names.length === 1) throw new Wrong(`write ${choice}`);
+    if (names.length === 1) throw new Wrong(`an option is selected by its name alone; write ${choice}`);
     if (given.at(choice).accepts(types[choice], inside))
-      throw new Wrong(`write ${flowText({ [choice]: inside })}`);
+      throw new Wrong(
+        `settings go in a map under the option's name; write ${flowText({ [choice]: inside })}`,
+      );
     const keys = Object.keys(types[choice].settings ?? {});
     throw new Wrong(
-      `${keys.length === 0 ? "it has no settings" : `its settings (${keys.join(", ")}) go in a map below its name`}; without them write ${choice}`,
+      `${keys.length === 0 ? "this option has no settings" : `the settings of this option (${keys.join(", ")}) go in a map under its name`}; to use the defaults, write ${choice}`,
     );
   }
   const timed = known.find((choice) => types[choice].settings?.takes !== undefined);
   if (timed && isMap(written) && typeof name === "string" && Object.hasOwn(POLICY_SETTINGS.recovery, name))
-    throw new Wrong(`${shown(name)} is the platform's. If you measured the whole: {${timed}: {takes: 8m}}`);
+    throw new Wrong(
+      `${shown(name)} is determined by the platform; to set a measured recovery time, write {${timed}: {takes: 8m}}`,
+    );
   if (typeof name !== "string" || names.length !== 1)
     throw new Wrong(
-      `one of ${known.join(", ")} is needed, and what is set stands inside: {${known[0]}: {...}}`,
+      `expected exactly one option (${known.join(", ")}), with any settings under its name: {${known[0]}: {...}}`,
     );
-  if (!known.includes(name)) throw new Wrong(`${shown(name)} is not known here; ${suggestion(name, known)}`);
+  if (!known.includes(name)) throw new Wrong(`${shown(name)} is not valid here; ${suggestion(name, known)}`);
   given.tell(name);
   return { name, ...(isMap(written) && { inside: given.at(name) }) };
 }
@@ -95,7 +99,7 @@ function chosenIn(
 /** Of a way to recover that was measured as a whole. */
 const TAKES = optional(
   time,
-  "from the death of a host to the first restart, as measured: instead of what the platform takes",
+  "measured time from a host failure to the first instance restart; replaces the platform's timings",
 );
 
 /** One of these, with its settings. */
@@ -127,7 +131,10 @@ function measured(takes: FactValue, { recovery: { by } = {} }: Policies): Facts 
   const noticed = by?.value === "operator" ? "0s" : takes;
   const recovery = { deadAfter: noticed, primaryLostAfter: noticed, fencing: "0s", preparation: "0s" };
   const acting = noticed === takes ? {} : { operator: takes };
-  return withSource({ recovery: { ...recovery, ...acting } }, { source: "measured by you" });
+  return withSource(
+    { recovery: { ...recovery, ...acting } },
+    { source: "your measured recovery time (`takes`)" },
+  );
 }
 
 /** A name, or the name with what is set inside. */
@@ -164,28 +171,28 @@ function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: Ra
 export function platformType(platform: Platform): Type<Chosen> {
   return {
     ...choiceOf({ [platform.name]: { does: platform.title, settings: platform.options } }),
-    words: "a platform, or {openstack: {service_down_time: 120s}}",
+    words: "a platform name, optionally with settings: {openstack: {service_down_time: 120s}}",
   };
 }
 
 const witness = either(count(0, 100), name, (written) => typeof written === "number");
 
 const storeSettings = {
-  copies: optional(count(1, 100), "copies of the data, in different places"),
+  copies: optional(count(1, 100), "number of data replicas (replication factor)"),
   apart: setting(
     text,
-    "pieces are in different places of this kind: host, rack, room",
-    fact("host", "each piece on another host"),
+    "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
+    fact("host", "each replica is on a different host"),
   ),
-  awaits: optional(durationOrNever, "a lost piece is awaited so long before it is rebuilt elsewhere"),
-  rebuild: optional(time, "from the loss of all copies to a volume restored from backup"),
+  awaits: optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
+  rebuild: optional(time, "time to restore a volume from backup after all replicas are lost"),
 };
 
 const votingSettings = {
   ...storeSettings,
   witness: optional(
     witness,
-    "where one votes and holds no data: a domain, or a host; or how many do, anywhere",
+    "domain or host of the witness (tiebreaker), which votes but holds no data; or the number of witnesses, placed on any hosts",
   ),
 };
 
@@ -215,12 +222,12 @@ const PLACES = ["shared", "local", "empty"];
  * copies a third piece votes, or the loss of either would stop both: LINSTOR's diskless tiebreaker for DRBD.
  */
 const REPLICATED: Store = {
-  does: "volumes have copies on some of the hosts",
-  copies: assumed(2, "one copy can be lost"),
+  does: "each volume is replicated on several hosts",
+  copies: assumed(2, "tolerates the loss of one replica"),
   witnesses: (copies) => (copies === 2 ? 1 : 0),
   need: majority,
   store: {
-    maintenance: assumed("while-available", "no host is taken out that a volume cannot do without"),
+    maintenance: assumed("while-available", "a host enters maintenance only if all volumes stay available"),
   },
 };
 
@@ -233,7 +240,7 @@ export function storageOn(own: Readonly<Record<string, Store>>): Type<Storage> {
     ({ witnesses }): Type<StoreValues> => map(witnesses === undefined ? storeSettings : votingSettings),
   );
   return {
-    words: `an array by name; shared, local, empty; ${known.join(", ")}`,
+    words: `the name of an array, or one of shared, local, empty, ${known.join(", ")}`,
     schema: { anyOf: [{ type: "string", examples: [...PLACES, ...known] }, schemaOf(types)] },
     read: (given) => {
       const written = given.value;
@@ -243,7 +250,7 @@ export function storageOn(own: Readonly<Record<string, Store>>): Type<Storage> {
       const arrays = isMap(written) ? Object.keys(written).filter((key) => kindOfName(key) === "array") : [];
       if (arrays.length > 0)
         throw new Wrong(
-          `arrays are domains: \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`; here a name is enough: ${arrays[0]}`,
+          `arrays are domains: add \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`, and use only the name here: ${arrays[0]}`,
         );
       const { name, inside: chosen } = chosenIn(given, types);
       const values = (chosen ?? given.as({}).at(name)).read(types[name]);

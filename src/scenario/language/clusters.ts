@@ -31,91 +31,103 @@ import {
 
 /** A factor, or no limit. */
 const factor = value(
-  "a factor such as 1.5, or unlimited",
+  "a ratio such as 1.5, or unlimited",
   { anyOf: [{ type: "number", minimum: 1 }, { const: "unlimited" }] },
   (written) => {
     if (written === "unlimited") return Number.POSITIVE_INFINITY;
     if (typeof written === "number" && written >= 1) return written;
-    throw new Wrong(`${shown(written)} is no factor: 1 or more, or unlimited`);
+    throw new Wrong(`${shown(written)} is not a valid ratio; use a number of at least 1, or unlimited`);
   },
 );
 
 const pool = map({
   shares: setting(
     either(word("low", "normal", "high"), count(), (written) => typeof written === "string"),
-    "CPU shares of its instances per vCPU: low 500, normal 1000, high 2000, or a number",
-    fact("normal", "all pools alike"),
+    "CPU shares per vCPU: `low` (500), `normal` (1000), `high` (2000), or a number",
+    fact("normal", "all pools have equal shares"),
   ),
-  reserved: optional(capacity, "guaranteed to its instances together"),
+  reserved: optional(capacity, "CPU and memory reservation shared by the pool's instances"),
 });
 
 /** `1`: room for one lost host is kept free on all; `{dedicated: 1}`: one stands empty. */
 const spare = either(
   count(0),
   map({
-    dedicated: optional(count(), "so many hosts stand empty"),
-    slots: optional(count(), "room in slots as large as the largest reservation"),
+    dedicated: optional(count(), "number of dedicated failover hosts, which stay empty"),
+    slots: optional(
+      count(),
+      "host failures to tolerate under the slot policy, in which the largest reservation sets the slot size",
+    ),
   }),
   (written) => !isMap(written),
 );
 
 const GENERAL: Facts = {
-  eviction: fact("migrate", "what can move is moved before its host is worked on"),
+  eviction: fact("migrate", "instances are live-migrated before host maintenance where possible"),
   overcommit: {
-    cpu: fact("unlimited", "only reservations count"),
-    memory: fact("unlimited", "only reservations count"),
+    cpu: fact("unlimited", "only reservations limit placement"),
+    memory: fact("unlimited", "only reservations limit placement"),
   },
-  evc: fact(false, "each host offers the CPU generation it has"),
-  spare: fact(0, "nothing is kept free for lost hosts"),
-  proactive: fact("none", "announced failures change nothing by themselves"),
+  evc: fact(false, "each host exposes its native CPU generation"),
+  spare: fact(0, "no failover capacity is reserved"),
+  proactive: fact("none", "failure warnings trigger no action"),
 };
 
 const clusterOn = (platform: Platform) =>
   map({
-    platform: required(platformType(platform), "whose policies and defaults hold, and what is tuned of it"),
+    platform: required(
+      platformType(platform),
+      "platform that supplies the policies and defaults, with optional settings",
+    ),
     management: optional(
       text,
-      "the service without which nothing is restarted, moved or worked on; none: always there",
+      "management plane: the service required for restarts, migration and maintenance; `none` means always available",
     ),
-    hosts: required(named(counted(hostsOn(platform.hosts)), "hosts by name, such as {esx: 8}"), "its hosts"),
+    hosts: required(
+      named(counted(hostsOn(platform.hosts)), "a map of host groups by name, such as {esx: 8}"),
+      "host groups",
+    ),
     instances: optional(
       named(
         counted(instancesOn(platform)),
-        "instances by name, such as {worker: {count: 8, cpu: 8, memory: 32GB}}",
+        "a map of instance groups by name, such as {worker: {count: 8, cpu: 8, memory: 32GB}}",
       ),
-      "what runs on them",
+      "instance groups: VMs, or pods in a nested cluster",
     ),
-    spare: setting(spare, "room for so many lost hosts is kept free; {dedicated: 1}: one stands empty"),
+    spare: setting(
+      spare,
+      "HA admission control (N+1): host failures to reserve capacity for; also `spare: {dedicated: 1}` or `spare: {slots: 1}`",
+    ),
     overcommit: setting(
       map({
         cpu: setting(factor, "vCPUs per core"),
-        memory: setting(factor, "memory of instances per memory of hosts"),
+        memory: setting(factor, "ratio of instance memory to host memory"),
       }),
-      "what placement allows",
+      "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",
     ),
-    recovery: setting(choiceOf(platform.recovery), "how instances come back when a host is lost"),
-    rebalancing: setting(
-      choiceOf(platform.rebalancing),
-      "whether instances are moved to where they fare better",
-    ),
+    recovery: setting(choiceOf(platform.recovery), "HA policy that restarts instances after a host failure"),
+    rebalancing: setting(choiceOf(platform.rebalancing), "automatic load balancing, such as DRS"),
     storage: setting(
       storageOn(platform.storage),
-      "where disks are: an array by name; shared; local: only their host can start them; empty: made anew elsewhere; or a store on the hosts",
+      "an array's name; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",
     ),
-    diskTimeout: optional(durationOrNever, "guests bear hanging disks so long; then each needs a reset"),
+    diskTimeout: optional(
+      durationOrNever,
+      "guest I/O (SCSI) timeout; after a longer storage stall, guests need a reset",
+    ),
     eviction: setting(
       word(...EVICTIONS),
-      "when a host is emptied for work, instances are migrated or restarted elsewhere",
+      "eviction strategy when a host is drained: `migrate`, `migrate-if-possible` or `restart`",
     ),
-    migration: optional(word("none"), "none: nothing can move while it runs"),
-    demand: setting(demand, "what CPU instances ask for"),
-    pools: optional(named(pool), "resource pools"),
-    evc: setting(flag, "all hosts offer the CPU generation of the oldest"),
+    migration: optional(word("none"), "`none` disables live migration"),
+    demand: setting(demand, "CPU utilization of instances, from night to day: `demand: 20%..40%`"),
+    pools: optional(named(pool), "resource pools, each with `shares` and `reserved`"),
+    evc: setting(flag, "Enhanced vMotion Compatibility (EVC): all hosts expose the oldest CPU generation"),
     proactive: setting(
       word("none", "quarantine", "mixed", "maintenance"),
-      "what becomes of a host whose failure is announced; mixed: maintenance if severe, else quarantine",
+      "proactive HA after a failure `warning`: `quarantine`, `maintenance`, or `mixed` (maintenance only if severe)",
     ),
-    cost: optional(costs, "of the whole cluster, or by name: {licences: 180 kUSD/y}"),
+    cost: optional(costs, "cluster cost, in total or by item: `cost: {licenses: 180 kUSD/y}`"),
   });
 
 const costs: Type<Readonly<Record<string, Money>> | Money> = either(
@@ -177,12 +189,12 @@ function oneByOne(name: string, { platform = "plain", hosts }: RawMap, per: unkn
       return [group, per === undefined ? written : { ...own, in: `${per}-${number}` }];
     });
   const [first, second] = [1, 2].map((number) => flowText({ hosts: Object.fromEntries(hostsIn(number)) }));
-  return `write each by its name: ${name}-1: &${name} {platform: ${flowText(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
+  return `clusters have no "count" or "per"; write a separate entry for each: ${name}-1: &${name} {platform: ${flowText(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
 }
 
 /** What a platform does unless told stands first. */
 function firstOf({ recovery, rebalancing }: Platform): Facts {
-  const first = (choices: Choices) => fact(Object.keys(choices)[0], "what the platform does unless told");
+  const first = (choices: Choices) => fact(Object.keys(choices)[0], "the platform's default behavior");
   return { recovery: first(recovery), rebalancing: first(rebalancing) };
 }
 
@@ -191,7 +203,7 @@ function platformIn({ written }: Given): Platform {
   const said = isMap(written) ? Object.keys(written)[0] : written;
   const platform = PLATFORMS.find(({ name }) => name === said);
   if (platform !== undefined) return platform;
-  if (said === undefined) throw new Wrong(`"platform" is missing: one of ${PLATFORM_NAMES.join(", ")}`);
+  if (said === undefined) throw new Wrong(`"platform" is missing; use one of ${PLATFORM_NAMES.join(", ")}`);
   throw new Wrong(`there is no platform ${shown(said)}; ${suggestion(String(said), PLATFORM_NAMES)}`);
 }
 

@@ -17,31 +17,39 @@ const timesAsLong: Type<number> = {
   ...number(0),
   read: (given) => {
     if (typeof given.value !== "string") return number(0).read(given);
-    throw new Wrong(`say how many times as long as "lasts": 10, not ${given.value}`);
+    throw new Wrong(
+      `"recharge" is a multiple of "lasts", not a duration; specify a number such as 10 instead of ${given.value}`,
+    );
   },
 };
 
 const domainOf = (kind: string) =>
   map({
-    kind: setting(word(...kinds), "what it is, unless its name says so"),
-    count: optional(count(1, 10_000), "so many alike: rack-1, rack-2, ..."),
-    per: optional(name, "so many for each rack, room, ..., or group of hosts"),
-    in: optional(places, "where it is"),
-    needs: optional(references, "what it cannot do without; what a place needs, what is in it needs"),
-    lasts: optional(time, "what needs it goes on so long without it: a battery, heat that builds up"),
+    kind: setting(word(...kinds), "kind of domain; by default inferred from the name"),
+    count: optional(count(1, 10_000), "number of identical domains, named rack-1, rack-2, ..."),
+    per: optional(name, "creates `count` domains for each rack, room or host: `per: rack`"),
+    in: optional(places, "location: the enclosing domains"),
+    needs: optional(
+      references,
+      "dependencies; those of a site, zone, room, row or rack apply to everything in it",
+    ),
+    lasts: optional(
+      time,
+      "ride-through (autonomy) time: how long dependents survive an outage, on battery or thermal inertia",
+    ),
     recharge: optional(
       timesAsLong,
-      "what was used of that is back after so many times as long: 10 for a battery, 1 for heat",
+      "recharge time as a multiple of the ride-through time used: 10 for a battery, 1 for cooling",
     ),
-    shutsDown: optional(flag, "before that is over, hosts shut down in good order what they run"),
+    shutsDown: optional(flag, "hosts shut down their instances gracefully before `lasts` expires"),
     start: setting(
       time,
-      "from having its power back to working; of a generator, from the loss of what it stands in for",
-      fact("0s", "works as soon as it has what it needs"),
+      "startup time after power returns; for a generator, after the primary supply fails",
+      fact("0s", "no startup delay"),
     ),
     age,
-    failures: setting(failuresOf(kind), "what it fails by"),
-    cost: optional(money(), "of each"),
+    failures: setting(failuresOf(kind), "failure modes"),
+    cost: optional(money(), "cost per domain"),
   });
 
 const types = mapValues(KINDS, (_, kind) => domainOf(kind));
@@ -52,23 +60,31 @@ export interface Domain extends Omit<ValueOf<ReturnType<typeof domainOf>>, "fail
 
 export const domain: Type<Domain> = {
   ...types.rack,
-  words: "a domain: {} as its kind is, or a map of count, in, needs, failures, ...",
+  words: "a domain: {} for the defaults of its kind, or a map with count, in, needs, failures, ...",
   read: (given) => {
     const kind = kindOf(given);
     const isName = (item: unknown) => typeof item === "string" && /^\w[\w .-]*$/.test(item);
     if (Array.isArray(given.written) && given.written.length > 0 && given.written.every(isName))
       throw new Wrong(
-        `write each by its name: ${given.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
+        `a domain cannot be a list; write a separate entry for each: ${given.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
       );
     const { failures, lasts, start } = KINDS[kind];
     const own = isMap(given.written) ? given.written : {};
     const isCarried = (own.lasts ?? lasts) !== undefined;
     if (!isCarried && own.recharge !== undefined)
-      given.report('without "lasts" there is nothing to recharge', ["recharge"], true);
+      given.report(
+        '"recharge" requires "lasts"; add a ride-through time or remove this key',
+        ["recharge"],
+        true,
+      );
     if (!isCarried && own.shutsDown === true)
-      given.report('without "lasts" there is no time to shut anything down', ["shutsDown"], true);
+      given.report(
+        '"shutsDown" requires "lasts"; add a ride-through time or remove this key',
+        ["shutsDown"],
+        true,
+      );
     const facts = {
-      kind: fact(kind, "its name"),
+      kind: fact(kind, "inferred from the name"),
       failures,
       ...(lasts && { lasts }),
       ...(isCarried && { recharge: rechargeOf(KINDS[kind]) }),
@@ -87,7 +103,11 @@ function kindOf(given: Given): string {
   // What is said and wrong is reported as such.
   const kind = kindOfName(name) ?? (said === undefined ? undefined : "rack");
   if (kind !== undefined) return kind;
-  given.report(`what is a ${name}? Say its kind, such as {kind: switch}: ${kinds.join(", ")}`, [], true);
+  given.report(
+    `the kind of ${JSON.stringify(name)} cannot be inferred from its name; specify it, as in {kind: switch}. The kinds are ${kinds.join(", ")}`,
+    [],
+    true,
+  );
   // What else is wrong is told at once.
   return "rack";
 }

@@ -23,13 +23,18 @@ const EFFECTS: Readonly<Record<string, Struck>> = {
   unmanaged: { effect: "unmanage", diskLoss: 0 },
 };
 
+/** Returns the scenario's name for an effect of the model: `hanging` for "stall". */
+export function effectName(effect: Effect): string {
+  return Object.keys(EFFECTS).find((name) => EFFECTS[name].effect === effect) ?? effect;
+}
+
 const left = quantity("percentage", { isPositive: true, most: 1 });
 const slow = map({
-  network: optional(left, "share left of the network, for migrations and rebuilds"),
-  cpu: optional(left, "share left of the cores"),
+  network: optional(left, "remaining percentage of the bandwidth for migration and rebuilds"),
+  cpu: optional(left, "remaining percentage of CPU capacity"),
   pause: optional(
     duration,
-    "how late what the host sends is at first: a leader on it is replaced if others do not wait so long",
+    "initial delay of the host's messages; a quorum leader on the host is replaced if this exceeds the election timeout",
   ),
 });
 
@@ -62,7 +67,9 @@ function chances(written: unknown): Struck {
   const entries = Object.entries(written as RawMap);
   const keys = entries.map(([key]) => key);
   if (!areShares(keys) || entries.some(([, word]) => word !== "down" && word !== "destroyed"))
-    throw new Wrong("write {90%: down, 10%: destroyed}: shares of these two");
+    throw new Wrong(
+      'only "down" and "destroyed" can be combined by probability: {90%: down, 10%: destroyed}',
+    );
   const shares = sharesOf(keys);
   return { diskLoss: shares.reduce((sum, share, i) => sum + (entries[i][1] === "destroyed" ? share : 0), 0) };
 }

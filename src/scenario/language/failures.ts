@@ -73,56 +73,62 @@ const rate: Type<number> = {
     const share = anyRate.read(bare || written ? given.as(bare || written) : given);
     if (share < 1) return share;
     throw new Wrong(
-      `a share of less than 100% fails in a year; as a rate it is mtbf: ${Number((365 / share).toPrecision(3))}d`,
+      `an annualized failure rate must be less than 100%; for more frequent failures, specify mtbf: ${Number((365 / share).toPrecision(3))}d`,
     );
   },
 };
 
 const settings = {
-  mtbf: optional(interval, "mean time between failures of each, or how often: 4 per year"),
+  mtbf: optional(interval, "mean time between failures (MTBF) per component, or a rate: `mtbf: 4 per year`"),
   afr: optional(
     list(rate),
-    "share that fails in a year; several: in the first year of age, the second, ..., the last goes on",
+    "annualized failure rate (AFR), or a list by year of age whose last value continues",
   ),
-  fit: optional({ ...number(1e-9, 1e12), schema: orUnknown("number") }, "failures per 1e9 hours"),
-  lifetime: optional(timeToFailure, "time until the failure, from when it was last new"),
+  fit: optional(
+    { ...number(1e-9, 1e12), schema: orUnknown("number") },
+    "failures in time (FIT): failures per billion hours",
+  ),
+  lifetime: optional(timeToFailure, "time to failure since the last renewal"),
   renewed: optional(
     text,
-    "lifetime: what makes it new besides its repair: restart (so of hosts and instances), migration as well, a change by name; or only its repair",
+    "renewal (rejuvenation) of `lifetime`: `repair` only, or also `restart` (default for hosts and instances), `migration` (includes restarts) or a named change",
   ),
   chance: optional(
     percentage,
-    "probability of the failure each time that `when` fails or is worked on; without `when`: each time it is to start after a loss",
+    "probability of failure on demand: at each `when` event, or otherwise at each start after an outage",
   ),
-  when: optional(name, "chance: what sets it off: things that fail, or a change"),
+  when: optional(name, "trigger for `chance`: a component that fails, or a change"),
   after: optional(
     time,
-    "chance: from then to the failure; none if what failed is back before. lifetime: from having aged to the failure",
+    "delay from the trigger (canceled if that recovers first), or from the end of `lifetime`, to the failure",
   ),
-  count: optional(count(1, 100_000), "so many alike parts, any of which can fail"),
+  count: optional(count(1, 100_000), "number of identical parts that can each cause this failure"),
   hits: optional(
     either(sharedFailures, word("another"), (written) => written !== "another"),
-    "failures that several have in common; another: work on one (`when`) fails another one",
+    "common-cause failure: `hits: {10%: rack}`; `another` means that a change breaks the wrong component",
   ),
-  effect: optional(effect, "what it does to hosts; by default down, or for a domain the effect of its kind"),
+  effect: optional(effect, "effect on hosts; by default `down`, or the effect of the domain's kind"),
   warning: optional(
     map({
-      share: optional(percentage, "share of the failures that are announced"),
-      ahead: optional(time, "from the warning to the failure"),
-      severity: optional(word("moderate", "severe"), "how bad it looks"),
+      share: optional(percentage, "percentage of failures that are predicted"),
+      ahead: optional(time, "lead time from the warning to the failure"),
+      severity: optional(
+        word("moderate", "severe"),
+        "severity of the warning, used by the cluster's `proactive` policy",
+      ),
     }),
-    "failures that are announced beforehand",
+    "predictive failure alert: `warning: {share: 50%, ahead: 1h, severity: moderate}`",
   ),
-  noticed: optional(time, "from the failure until somebody knows of it"),
+  noticed: optional(time, "time to detect the failure (MTTD)"),
   tested: optional(
     positiveDuration,
-    "time between tests: nobody knows of it before the next one, or the need",
+    "proof-test interval; the fault stays latent until the next test or demand",
   ),
-  repair: optional(time, "how long the repair takes; an instance without one hangs until it is reset"),
-  mttr: optional(duration, "mean time to repair; exponential"),
+  repair: optional(time, "repair time; an instance without one hangs until it is reset"),
+  mttr: optional(duration, "mean time to repair (MTTR), exponentially distributed"),
   by: optional(
     name,
-    "the people who repair it, or nobody: it begins at once. Unless given the first people, but of domains nobody",
+    "team that repairs; `nobody` starts the repair immediately. By default the first team, or `nobody` for domains",
   ),
 };
 
@@ -160,16 +166,24 @@ function failureOf(kind: string): Type<Failure> {
         refuse(
           given,
           ["by"],
-          'is of a "repair"; without one the guest is reset, by its platform or the first people',
+          'requires "repair"; without a repair time, the platform or the first team resets the guest',
         );
       if (isAtStart && kind === "instance")
-        refuse(given, ["after", "hits", "noticed", "tested", "by"], "is not for a start that gets stuck");
+        refuse(
+          given,
+          ["after", "hits", "noticed", "tested", "by"],
+          "does not apply to a failure at instance startup; remove it",
+        );
       if (isAtStart && kind === "service")
-        refuse(given, ["chance"], 'needs a "when": {chance: 5%, when: primary, repair: 1h}');
+        refuse(given, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
       if ((values.lifetime ?? own.lifetime) === undefined)
-        refuse(given, ["renewed"], 'is of a "lifetime": a rate does not grow with age');
+        refuse(
+          given,
+          ["renewed"],
+          'requires "lifetime", because a constant failure rate has no age to reset',
+        );
       if (values.chance !== undefined)
-        refuse(given, ["count"], 'multiplies a rate: give "mtbf", "afr" or "fit"');
+        refuse(given, ["count"], 'requires a constant failure rate; specify "mtbf", "afr" or "fit"');
       return failureFrom(given, values);
     },
   };
@@ -193,8 +207,8 @@ function checkOne(given: Given, values: object, keys: readonly string[]): void {
   const several = keys.map((key) => JSON.stringify(key)).join(", ");
   given.report(
     found.length === 0
-      ? `one of ${several} is missing, such as ${TYPICAL[keys[0]]}`
-      : `only one of ${found.join(" and ")} can be given`,
+      ? `one of ${several} is required, such as ${TYPICAL[keys[0]]}`
+      : `only one of ${found.join(" and ")} can be set`,
   );
 }
 
@@ -203,13 +217,14 @@ function failureFrom(given: Given, values: ValueOf<typeof written>): Failure {
   const { lifetime, renewed, noticed, tested } = values;
   if (chance === undefined && (when !== undefined || (after !== undefined && lifetime === undefined)))
     given.report(
-      `${JSON.stringify(when === undefined ? "after" : "when")} needs a "chance": {chance: 10%, when: feed, repair: 4h}`,
+      `${JSON.stringify(when === undefined ? "after" : "when")} requires "chance": {chance: 10%, when: feed, repair: 4h}`,
     );
   const hitsAnother = hits === "another";
   if (hitsAnother && when === undefined)
-    given.report("another than the one worked on: {chance: 1%, when: patches, hits: another, repair: 1h}", [
-      "hits",
-    ]);
+    given.report(
+      '"another" requires a change in "when": {chance: 1%, when: patches, hits: another, repair: 1h}',
+      ["hits"],
+    );
   const { share = 1, ahead, severity } = warning ?? {};
   return {
     ...effect,
@@ -235,7 +250,7 @@ function lifetimeOf(
   { mtbf, afr, fit, lifetime, count: parts = 1 }: ValueOf<typeof written>,
 ): Pick<Failure, "lifetime" | "isAgeing"> {
   if (lifetime !== undefined && parts > 1)
-    given.report('"count" multiplies a rate: give "mtbf", "afr" or "fit"', ["count"], true);
+    given.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
   // The hazard, per s, for an annual failure rate: -ln(1 - afr) per 8,760 h.
   const hazards = (afr ?? []).map((one) => (-log1p(-one) / YEAR) * parts);
   if (hazards.length > 1) {
@@ -250,12 +265,12 @@ function lifetimeOf(
 
 export const age = setting(
   duration,
-  "age at the beginning; matters to failures by year of age",
-  fact("0s", "new at the beginning"),
+  "initial age, for `afr` by year of age",
+  fact("0s", "new at the start of the simulation"),
 );
 
 /** Failures of a "host", an "instance", a "service", or of domains of a kind. */
 export function failuresOf(kind: string): Type<Readonly<Record<string, Failure>>> {
-  const words = "failures by name, such as {crash: {mtbf: 2y, repair: 10m}}";
+  const words = "a map of failure modes by name, such as {crash: {mtbf: 2y, repair: 10m}}";
   return withFieldData(named(failureOf(kind), words), kind);
 }

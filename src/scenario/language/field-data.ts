@@ -16,7 +16,8 @@ export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
       { enum: ["none", ...data] },
       { ...orUnknown("string"), pattern: "^[0-9.]+ ?x( |$)", examples: ["3x"] },
     ],
-    description: "field data whose failures hold instead of the default ones; 3x: three times as often",
+    description:
+      "field data set that replaces the default failure modes, or a multiplier of their rates such as 3x",
   };
   const schema = { ...own.schema, properties: { from } };
   return {
@@ -47,10 +48,11 @@ function namesFor(kind: string): string[] {
 
 /** `{times: 3}` is `{from: 3x}`; the data set that is multiplied is kept. */
 function insteadOfTimes(given: Given, times: number, source: unknown, kind: string): string {
-  if (timesIn(`${times}x`) === undefined) return '"times" is not a key, and a factor must be more than zero';
+  if (timesIn(`${times}x`) === undefined)
+    return '"times" is not a valid key, and a multiplier must be greater than zero';
   const names = namesFor(kind);
   const data = names.find((name) => name === source) ?? (given.facts === undefined ? names[0] : undefined);
-  return `write \`from: ${times}x${data === undefined ? "" : ` ${data}`}\``;
+  return `"times" is not a valid key; write \`from: ${times}x${data === undefined ? "" : ` ${data}`}\``;
 }
 
 /** `lanl-2005`, `3x` the default ones, `3x lanl-2005`; `given` with these below what is written. */
@@ -64,7 +66,7 @@ function failuresFrom(given: Given, source: unknown, kind: string): Given {
     ? given
     : given.with(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
   if (from.facts === undefined)
-    throw new Wrong(`it has no failures by default; write ${source} ${namesFor(kind)[0]}`);
+    throw new Wrong(`there are no default failure modes to multiply; write ${source} ${namesFor(kind)[0]}`);
   if (times === undefined) return from;
   return from.with(mapValues(from.facts as Facts, (failure) => moreOften(failure as Facts, times)));
 }
@@ -72,13 +74,15 @@ function failuresFrom(given: Given, source: unknown, kind: string): Given {
 function fieldData(name: unknown, kind: string): Facts {
   const names = [...namesFor(kind), "none"];
   if (typeof name !== "string")
-    throw new Wrong(`${shown(name)} is not a map of failures or the name of field data; ${listed(names)}`);
+    throw new Wrong(
+      `${shown(name)} is not a map of failure modes or the name of a field data set; ${listed(names)}`,
+    );
   const data = FIELD_DATA.find((known) => known.name === name);
   if (data === undefined)
-    throw new Wrong(`there is no field data ${shown(name)}; ${suggestion(name, names)}`);
+    throw new Wrong(`there is no field data set ${shown(name)}; ${suggestion(name, names)}`);
   if (Object.hasOwn(data.kinds, kind)) return withName(data.kinds[kind], data.name);
   const known = Object.keys(data.kinds).join(", ");
-  throw new Wrong(`${name} says nothing of a ${kind}; it has data for: ${known}`);
+  throw new Wrong(`${name} has no data for the kind ${JSON.stringify(kind)}; it covers ${known}`);
 }
 
 /** Sources that begin with the name of the data set. */

@@ -191,7 +191,7 @@ export class Given {
   read<T>(type: Reader<T>): T {
     try {
       if (this.written === null)
-        throw new Wrong(blankMissing(this.path) ?? "is empty: write a value, or take the key away");
+        throw new Wrong(blankMissing(this.path) ?? "the value is empty; write a value or remove the key");
       return type.read(this);
     } catch (error) {
       if (!(error instanceof Wrong)) throw error;
@@ -213,7 +213,9 @@ export class Given {
   writeOut(count: number): void {
     this.#reading.writtenOut += count;
     if (this.#reading.writtenOut > WRITTEN_OUT_MAX)
-      throw new Wrong(`with this, rows stand for more than ${WRITTEN_OUT_MAX.toLocaleString("en-US")} names`);
+      throw new Wrong(
+        `name ranges expand to more than ${WRITTEN_OUT_MAX.toLocaleString("en-US")} names; shorten this range`,
+      );
   }
 
   /** Keeps where the value in force is from. */
@@ -237,7 +239,9 @@ export class Given {
 /** `count:1` is a name for YAML, with nothing behind it. */
 export function blankMissing(path: Path): string | undefined {
   const [, before, after] = /^(\w+):(.+)$/.exec(String(path.at(-1))) ?? [];
-  return after === undefined ? undefined : `a blank is missing: write \`${before}: ${after}\``;
+  return after === undefined
+    ? undefined
+    : `a space is missing after the colon; write \`${before}: ${after}\``;
 }
 
 function under(value: unknown, key: string | number): unknown {

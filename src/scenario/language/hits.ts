@@ -8,26 +8,26 @@ import { list, map, optional, required, type Type, text, type ValueOf } from "./
 const ROUNDING = 0.001;
 
 const models = map({
-  beta: optional(percentage, "beta factor: share of a member's failures that take all members at once"),
+  beta: optional(percentage, "beta factor: percentage of a member's failures that affect all members"),
   alpha: optional(
     list(percentage),
-    "alpha factors (NUREG/CR-5485, non-staggered testing): shares of the events that fail 1, 2, 3, ... members",
+    "alpha factors (NUREG/CR-5485, non-staggered testing): percentages of events that fail 1, 2, 3, ... members",
   ),
   mgl: optional(
     list(percentage),
-    "multiple Greek letters beta, gamma, delta, ... (NUREG/CR-4780): share of a member's failures that take at least one more, of those the share that take at least two more, ...",
+    "multiple Greek letter model (NUREG/CR-4780): beta is the percentage of a member's failures that affect at least one other member, gamma the percentage of those that affect at least two, and so on",
   ),
   shocks: optional(
     map({
       mtbf: required(interval, "mean time between shocks"),
-      chance: required(percentage, "probability that a shock fails a member, each by itself"),
+      chance: required(percentage, "probability that a shock fails each member, independently"),
       lethal: optional(interval, "mean time between shocks that fail all members"),
     }),
-    "binomial failure rate model: shocks that come on top of the members' own failures",
+    "binomial failure rate model: shocks in addition to independent failures",
   ),
   among: optional(
     text,
-    "who fails together: all that have this failure unless given, or those in one rack, room, ...",
+    "common-cause group: the members in the same `rack`, `room`, ...; by default all components with this failure mode",
   ),
 });
 
@@ -46,12 +46,12 @@ export const sharedFailures: Type<SharedFailures> = {
     const said = Object.values(model).filter((one) => one !== undefined);
     if (said.length !== 1)
       throw new Wrong(
-        `one of ${Object.keys(model).join(", ")} is needed, or {10%: rack}: one failure in ten takes all in its rack`,
+        `specify exactly one of ${Object.keys(model).join(", ")}, or the short form {10%: rack}, in which 10% of failures affect the whole rack`,
       );
     const total = (model.alpha ?? [1]).reduce((sum, factor) => sum + factor, 0);
     if (Math.abs(total - 1) > ROUNDING)
       throw new Wrong(
-        `the alpha factors add up to ${Number((100 * total).toFixed(2))}%; as the shares of all events they must make 100%`,
+        `the alpha factors add up to ${Number((100 * total).toFixed(2))}%, but must add up to 100%`,
       );
     return { ...model, among };
   },

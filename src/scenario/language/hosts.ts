@@ -11,41 +11,37 @@ import { time } from "./time.ts";
 import { count, map, number, optional, setting, type Type, type ValueOf } from "./type.ts";
 
 const settings = map({
-  count: optional(count(1, 1_000_000), "so many alike: esx-01, esx-02, ..."),
-  per: optional(name, "so many for each rack, room, ..."),
-  cpu: optional(number(0.01, 100_000), "cores of each"),
-  memory: optional(quantity("size", { isPositive: true }), "memory of each"),
-  reserved: optional(capacity, "what the platform keeps for itself; instances get the rest"),
-  network: setting(bandwidth, "network for migrations and rebuilds"),
-  in: optional(places, "where they are"),
-  needs: optional(references, "what they cannot do without, besides what their places need"),
-  start: optional(time, "from power back, or a reset, to serving"),
-  joins: optional(positiveDuration, "when they are added; there from the beginning unless given"),
+  count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
+  per: optional(name, "creates `count` hosts in each rack, room or other domain"),
+  cpu: optional(number(0.01, 100_000), "CPU cores per host"),
+  memory: optional(quantity("size", { isPositive: true }), "memory per host"),
+  reserved: optional(capacity, "CPU and memory reserved for the platform (system overhead)"),
+  network: setting(bandwidth, "network bandwidth for live migration and storage rebuilds"),
+  in: optional(places, "location: the enclosing domains"),
+  needs: optional(references, "dependencies, in addition to those of the location"),
+  start: optional(time, "boot time after power returns or a reset"),
+  joins: optional(positiveDuration, "time at which the hosts join the cluster; by default the start"),
   age,
-  instances: optional(references, "they are instances of another cluster: cluster/group"),
-  numa: setting(count(1, 64), "NUMA nodes, alike", fact(1, "NUMA does not matter unless it is given")),
-  hugePages: setting(
-    size,
-    "memory set aside for instances with huge pages",
-    fact("0B", "any memory serves for huge pages"),
+  instances: optional(
+    references,
+    "nested cluster: the instances (VMs) of another cluster that act as these hosts",
   ),
+  numa: setting(count(1, 64), "number of equal NUMA nodes per host", fact(1, "NUMA topology is ignored")),
+  hugePages: setting(size, "memory reserved for huge pages", fact("0B", "huge pages can use any memory")),
   generation: setting(
     count(1, 1000),
-    "CPU generation: an instance of generation 2 runs on hosts of 2 and later",
-    fact(1, "all CPUs of one generation"),
+    "CPU generation; a host runs instances of the same or an older generation",
+    fact(1, "all hosts have the same CPU generation"),
   ),
-  failures: setting(failuresOf("host"), "what each fails by"),
-  cost: optional(money(), "of each"),
+  failures: setting(failuresOf("host"), "failure modes of each host"),
+  cost: optional(money(), "cost per host"),
 });
 
 export type Hosts = ValueOf<typeof settings>;
 
 /** What a host is that is an instance; all else it has from that. */
 const NESTED: Facts = {
-  network: assumed(
-    "10Gbps",
-    "a virtual network card; what others on the same server use of its link is left out",
-  ),
+  network: assumed("10Gbps", "a virtual NIC; contention with other VMs on the same server is not modeled"),
   failures: {},
 };
 
@@ -56,10 +52,12 @@ export function hostsOn(facts: Facts): Type<Hosts> {
     ...settings,
     read: (given) => {
       if (isMap(given.written) && given.written.instances === "none")
-        throw new Wrong("instances keep off hosts by what is said of them: `in: other-hosts`");
+        throw new Wrong(
+          '"instances: none" is not valid on hosts; to keep instances off these hosts, set `in: other-hosts` on the instances',
+        );
       const isNested = isMap(given.written) && given.written.instances !== undefined;
       if (isNested && isMap(given.written) && given.written.count !== undefined)
-        given.report("they are as many as there are instances: take count away", ["count"]);
+        given.report('nested hosts take their number from "instances"; remove "count"', ["count"]);
       checkPer(given);
       const hosts = settings.read(given.with(isNested ? nested : booting(facts, given), "platform default"));
       return hosts.per === undefined ? hosts : { ...hosts, in: { dealt: [hosts.per] } };
@@ -76,6 +74,6 @@ function booting(facts: Facts, given: Given): Facts {
   const timeOf = (place: Given): string =>
     JSON.stringify(new Given(new Reading(true), place.path, place.value).read(time));
   if (timeOf(start) === timeOf(given.as({}).with(facts).at("start"))) return facts;
-  const repair = fact(start.written as FactValue, "a reboot: `start`");
+  const repair = fact(start.written as FactValue, "a reboot takes the host's `start` time");
   return lay(facts, { failures: { crash: { repair } } });
 }

@@ -22,11 +22,11 @@ function parseSpans(written: unknown): Hours {
   const [all, first, last = first, from = "00:00", to = "24:00"] = WRITTEN.exec(text) ?? [];
   if (!all)
     throw new Wrong(
-      `${shown(written)} are no hours; write ${EXAMPLES[0]}, or several: [Mon 22:00..04:00, Sat]`,
+      `${shown(written)} is not a weekly time window; write ${EXAMPLES[0]}, or a list: [Mon 22:00..04:00, Sat]`,
     );
   const [begin, end] = [timeOfDay(from), timeOfDay(to)];
   if (begin === end || begin === DAY)
-    throw new Wrong(`${from}..${to} is no span of a day; all of it is 00:00..24:00`);
+    throw new Wrong(`${from}..${to} is not a valid time window; a whole day is 00:00..24:00`);
   const [firstDay, lastDay] = first === undefined ? [0, 6] : [dayOf(first), dayOf(last)];
   const days = Array.from(
     { length: ((lastDay - firstDay + 7) % 7) + 1 },
@@ -42,14 +42,16 @@ function parseSpans(written: unknown): Hours {
 function dayOf(word: string): number {
   const day = DAYS.findIndex((name) => word.length >= 2 && name.startsWith(word.toLowerCase()));
   if (day < 0)
-    throw new Wrong(`${shown(word)} is no day; write Mon, Tue, Wed, Thu, Fri, Sat, Sun, or Mon..Fri`);
+    throw new Wrong(
+      `${shown(word)} is not a day of the week; write Mon, Tue, Wed, Thu, Fri, Sat, Sun, or a range such as Mon..Fri`,
+    );
   return day;
 }
 
 function timeOfDay(text: string): number {
   const [hour, minute] = text.split(":").map(Number);
   const seconds = hour * HOUR + minute * 60;
-  if (minute > 59 || seconds > DAY) throw new Wrong(`${text} is no time of day: 00:00 to 24:00`);
+  if (minute > 59 || seconds > DAY) throw new Wrong(`${text} is not a time of day; use 00:00 to 24:00`);
   return seconds;
 }
 

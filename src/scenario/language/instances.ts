@@ -35,7 +35,7 @@ const NOISE = 0.2;
 
 /** `20%..40%` of its vCPUs by night and by day, or `30%` always. */
 export const demand: Type<DemandProfile> = value(
-  "a share of its CPU: 20%..40% by night and by day, or 30% always",
+  "a CPU utilization: 20%..40% from night to day, or a constant 30%",
   { type: "string", examples: ["20%..40%", "30%"] },
   profileOf,
 );
@@ -49,7 +49,8 @@ function profileOf(written: unknown): DemandProfile {
     throw new Wrong(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
   }
   const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
-  if (night > day) throw new Wrong("the share by night comes first: 20%..40%");
+  if (night > day)
+    throw new Wrong("the nighttime utilization comes first and must not exceed the daytime one: 20%..40%");
   const rounded = (number: number) => Number(number.toPrecision(12));
   const mean = rounded((night + day) / 2);
   const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
@@ -57,12 +58,12 @@ function profileOf(written: unknown): DemandProfile {
 }
 
 const place: Type<string> = value(
-  "a kind of place: host, rack, room",
+  "a failure domain: host, rack, room",
   { type: "string", examples: ["host", "rack", "room"] },
   (written) => {
     if (typeof written === "string") return written;
     throw new Wrong(
-      "one kind of place is needed: `apart: host` is kept whatever happens; a wish is `spread: room`",
+      "expected one failure domain; use `apart: host` for required anti-affinity and `spread: room` for preferred anti-affinity",
     );
   },
 );
@@ -70,12 +71,12 @@ const place: Type<string> = value(
 const spread = either(
   { ...text, read: (given) => ({ over: text.read(given), skew: undefined, strict: undefined }) },
   map({
-    over: required(text, "the places: host, rack, room, ..."),
+    over: required(text, "failure domain to spread across: `host`, `rack`, `room`, ..."),
     skew: optional(
       count(),
-      "so many more than at the place with the fewest may be at a place; without it any two apart, or 1 if there are too few places",
+      "maximum difference in instance count between domains (maxSkew); by default each instance gets a separate domain, or the skew is 1 if there are too few",
     ),
-    strict: optional(flag, "never broken"),
+    strict: optional(flag, "makes the spread a hard constraint"),
   }),
   (written) => !isMap(written),
 );
@@ -87,55 +88,55 @@ const settingsOn = ({ storage, recovery }: Platform) =>
   map({
     count: setting(
       count(),
-      "so many alike: worker-1, worker-2, ...",
-      fact(1, "one unless more are asked for"),
+      "number of identical instances, named worker-1, worker-2, ...",
+      fact(1, "a single instance"),
     ),
-    cpu: setting(number(0.001, 100_000), "vCPUs of each"),
-    memory: setting(size, "memory of each"),
-    reserved: optional(capacity, "guaranteed to each"),
+    cpu: setting(number(0.001, 100_000), "vCPUs per instance"),
+    memory: setting(size, "memory per instance"),
+    reserved: optional(capacity, "CPU and memory reservation per instance"),
     in: optional(
       instancePlaces,
-      "the hosts, groups of hosts or domains they must be on; with numbers, where they begin: {esx01: 2, esx02: 1}",
+      "VM-host affinity: the permitted hosts or domains; with counts, the initial placement: `in: {esx-01: 2, esx-02: 1}`",
     ),
-    apart: optional(place, "never two in one place: host, rack, room, ..."),
-    spread: optional(spread, "as evenly as possible over these: host, rack, room, ..."),
-    per: optional(text, "so many for each of the services of this name"),
+    apart: optional(place, "required anti-affinity: at most one instance per `host`, `rack`, `room`, ..."),
+    spread: optional(
+      spread,
+      "preferred anti-affinity (topology spread): `spread: rack`, or `spread: {over: rack, skew: 1, strict: true}`",
+    ),
+    per: optional(text, "creates `count` instances for each service of this name"),
     priority: setting(
       word(...PRIORITIES),
-      "which are restarted first",
-      fact("medium", "all alike unless given"),
+      "restart priority, from `highest` to `lowest`",
+      fact("medium", "all instances have the same priority"),
     ),
-    start: setting(time, "from power-on to doing its work"),
-    failures: setting(failuresOf("instance"), "what its guest, or what runs in it, fails by"),
-    disk: setting(size, "what its volume holds", fact("100GB", "system disk of a Kubernetes node")),
-    dirtyRate: setting(bandwidth, "memory it writes while migrating", fact("50MB/s", "light writing")),
-    storage: optional(storageOn(storage), "where its disks are, if not where the cluster says"),
+    start: setting(time, "startup time from power-on until ready"),
+    failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
+    disk: setting(size, "volume size", fact("100GB", "system disk of a Kubernetes node")),
+    dirtyRate: setting(
+      bandwidth,
+      "memory dirty rate during live migration",
+      fact("50MB/s", "a light write load"),
+    ),
+    storage: optional(storageOn(storage), "overrides the cluster's `storage`"),
     recovery: optional(
       choiceOf(withoutPlatform(recovery)),
-      "who starts it when it was lost, if not the platform: its host, or people",
+      "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
     ),
-    diskTimeout: optional(durationOrNever, "how long it bears hanging disks, if not as the cluster says"),
-    eviction: optional(
-      word(...EVICTIONS),
-      "what becomes of it when its host is emptied, if not what the cluster says",
-    ),
-    migration: optional(word("none"), "none: it cannot move while it runs"),
-    demand: optional(demand, "what CPU it asks for, if not what the cluster says"),
+    diskTimeout: optional(durationOrNever, "overrides the cluster's `diskTimeout`"),
+    eviction: optional(word(...EVICTIONS), "overrides the cluster's `eviction`"),
+    migration: optional(word("none"), "`none` disables live migration"),
+    demand: optional(demand, "overrides the cluster's `demand`"),
     pool: optional(text, "resource pool"),
-    pinned: setting(
-      flag,
-      "its vCPUs have cores of their own, in one NUMA node",
-      fact(false, "vCPUs share cores"),
-    ),
+    pinned: setting(flag, "CPU pinning: dedicated cores in one NUMA node", fact(false, "vCPUs share cores")),
     hugePages: setting(
       flag,
-      "its memory is in huge pages of one NUMA node",
-      fact(false, "memory in small pages"),
+      "backs memory with huge pages from one NUMA node",
+      fact(false, "memory uses regular pages"),
     ),
     generation: setting(
       count(1, 1000),
-      "runs on hosts of this CPU generation or a later one",
-      fact(1, "runs on the oldest CPU generation"),
+      "minimum CPU generation of the host",
+      fact(1, "runs on any CPU generation"),
     ),
   });
 

@@ -18,24 +18,27 @@ export interface Kind {
 /** What loses its power lives on a battery; what only loses a connection or its disks waits, each time anew. */
 export function rechargeOf({ effect, recharge }: Kind): Fact {
   if (recharge !== undefined) return recharge;
-  if (effect !== "down") return fact(0, "no battery: it waits as long each time");
-  return fact(10, "a battery: on average ten times as long as it carried (Eaton, UPS batteries)");
+  if (effect !== "down") return fact(0, "not a battery: the full ride-through time applies to every outage");
+  return fact(10, "recharging takes about ten times the discharge time (Eaton, UPS batteries)");
 }
 
 const SWITCH_START = assumed(
   "150s..5m",
-  "150 s or more until it forwards (Dell S6000 and S4048-ON, optimized boot time)",
+  "a switch forwards traffic after 150 s or more (Dell S6000 and S4048-ON, optimized boot time)",
 );
 
-const FIVE_NINES = "two controllers and five nines: some five minutes a year";
+const FIVE_NINES = "a dual-controller array at five nines, about five minutes of downtime per year";
 
-const REOPT = "NREL, REopt.jl, backup_reliability: defaults for commercial sets";
-const MECHANIC = assumed({ median: "4h", p95: "24h" }, "a mechanic comes, at times with a spare part");
+const REOPT = "NREL, REopt.jl, backup_reliability: defaults for commercial generators";
+const MECHANIC = assumed(
+  { median: "4h", p95: "24h" },
+  "a technician must come on site, sometimes with a spare part",
+);
 
 const SERIOUS = {
   outage: {
-    mtbf: assumed("40y", "of the outages behind uptime-survey-2024 about one in ten is serious"),
-    repair: assumed({ median: "2h", p95: "12h" }, "some hours, at times a day"),
+    mtbf: assumed("40y", "about one in ten of the outages in uptime-survey-2024 is serious"),
+    repair: assumed({ median: "2h", p95: "12h" }, "typically a few hours, occasionally a day"),
   },
 };
 
@@ -46,7 +49,7 @@ function device(afr: string): Facts {
       afr: fact(afr, "network-2011"),
       repair: assumed(
         { median: "15m", p95: "6h" },
-        "most are over in minutes, some take hours (network-2011)",
+        "most outages last minutes, some last hours (network-2011)",
       ),
     },
   };
@@ -57,8 +60,8 @@ const SPARED: Kind = {
   effect: "down",
   failures: {
     outage: {
-      afr: assumed("1%", "one of a hundred in a year; no measured series found"),
-      repair: assumed("4h..3d", "swapped while the other one works, once a spare one is there"),
+      afr: assumed("1%", "no published measurements were found"),
+      repair: assumed("4h..3d", "hot-swapped once a spare part is available"),
     },
   },
 };
@@ -73,7 +76,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     isPlace: true,
     failures: {
       outage: {
-        mtbf: assumed("25y", "ten times rarer than in a large young cluster (google-cluster-year)"),
+        mtbf: assumed("25y", "one tenth of the rate in a large cluster's first year (google-cluster-year)"),
         repair: assumed("1h..6h", "as in google-cluster-year"),
       },
     },
@@ -82,20 +85,20 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     effect: "down",
     failures: {
       outage: {
-        mtbf: assumed("5y", "some five years between outages of a feed"),
-        repair: assumed({ median: "1h", p95: "8h" }, "an hour, at times a working day"),
+        mtbf: assumed("5y", "a power feed fails about once in five years"),
+        repair: assumed({ median: "1h", p95: "8h" }, "typically an hour, occasionally a working day"),
       },
     },
   },
   "power-supply": SPARED,
   controller: SPARED,
-  battery: { effect: "down", failures: {}, lasts: assumed("10m", "a common size") },
+  battery: { effect: "down", failures: {}, lasts: assumed("10m", "a common UPS runtime") },
   generator: {
     effect: "down",
     failures: {
       "no-start": { chance: fact("0.94%", REOPT), repair: MECHANIC },
       stops: {
-        chance: fact("100%", "sooner or later, if it has to run for long enough"),
+        chance: fact("100%", "every generator eventually fails if it runs long enough"),
         after: fact({ exponential: "1100h" }, REOPT),
         repair: MECHANIC,
       },
@@ -106,11 +109,11 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     effect: "down",
     failures: {
       overheating: {
-        mtbf: assumed("20y", "ten times rarer than in a large young cluster (google-cluster-year)"),
+        mtbf: assumed("20y", "one tenth of the rate in a large cluster's first year (google-cluster-year)"),
         repair: assumed("1d..2d", "as in google-cluster-year"),
       },
     },
-    recharge: assumed(1, "a room cools down in about the time in which it heated up"),
+    recharge: assumed(1, "a room takes about as long to cool down as to heat up"),
   },
   switch: { effect: "cut-off", failures: device("5%"), start: SWITCH_START },
   network: { effect: "cut-off", failures: device("10%") },
@@ -120,8 +123,8 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     effect: "cut-off",
     failures: {
       fault: {
-        mtbf: assumed("1y", "a fault a year that somebody has to mend"),
-        repair: assumed({ median: "1h", p95: "8h" }, "an hour, at times a working day"),
+        mtbf: assumed("1y", "one fault per year that needs manual repair"),
+        repair: assumed({ median: "1h", p95: "8h" }, "typically an hour, occasionally a working day"),
       },
     },
   },
@@ -136,7 +139,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     },
     start: assumed(
       "10m..30m",
-      "its own checks; up to 2 h where batteries must be charged first (IBM SVC 7.8, powering on)",
+      "power-on self-tests; up to 2 h if batteries must charge first (IBM SVC 7.8, powering on)",
     ),
   },
   backup: {
@@ -145,12 +148,12 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       useless: {
         mtbf: assumed(
           "16 months",
-          "30 % of restores then fail, as in vendors' surveys (At-Bay 31 %, Veeam 34 %)",
+          "chosen so that 30 % of restores fail, as in vendor surveys (At-Bay 31 %, Veeam 34 %)",
         ),
-        tested: assumed("1y", "a restore is tried once a year"),
+        tested: assumed("1y", "restores are tested once a year"),
         repair: assumed(
           { median: "1d", p95: "7d" },
-          "an older copy is found, or the data are put together anew",
+          "an older backup is found, or the data is reconstructed",
         ),
       },
     },

@@ -31,7 +31,7 @@ export function managementOf({ clusters, services }: RawMap): Facts {
     facts = lay(facts, {
       clusters: {
         [cluster]: {
-          management: fact(management, `${platform.title} brings its own`),
+          management: fact(management, `the built-in management plane of ${platform.title}`),
           ...(known === undefined && { instances }),
         },
       },

@@ -64,7 +64,7 @@ export function parseMoney(
   kind: MoneyKind,
   usualCurrency?: () => string | undefined,
 ): Money {
-  const wanted = `write a number, a currency and ${kind === "any" ? "perhaps " : ""}a time: ${EXAMPLES[kind].join(", ")}`;
+  const wanted = `write a number, a currency and ${kind === "any" ? "optionally " : ""}a period: ${EXAMPLES[kind].join(", ")}`;
   const text = abbreviated(String(written));
   if (text !== "" && Number.isFinite(Number(text)))
     throw new Wrong(bareNumber(Number(text), kind, usualCurrency?.()));
@@ -78,10 +78,10 @@ export function parseMoney(
   if (prefix === "" && /\.\d{3}$/.test(number))
     throw new Wrong(
       Number(number) < 1
-        ? `three decimals look like thousands; write ${text.replace(number, `${number}0`)}`
-        : `write ${text.replace(number, number.replace(".", ""))}, without a dot`,
+        ? `three decimals look like a thousands separator; write ${text.replace(number, `${number}0`)}`
+        : `thousands separators are not allowed; write ${text.replace(number, number.replace(".", ""))}`,
     );
-  if (time === undefined && kind === "per time") throw new Wrong(`${written} is paid once; ${wanted}`);
+  if (time === undefined && kind === "per time") throw new Wrong(`${written} has no period; ${wanted}`);
   const amount = Number(number) * PREFIXES[prefix];
   if (!Number.isFinite(amount)) throw new Wrong(`${shown(written)} is too large`);
   return {
@@ -93,18 +93,18 @@ export function parseMoney(
 }
 
 function bareNumber(value: number, kind: MoneyKind, currency = "USD"): string {
-  if (value < 0) return `${value} is negative`;
+  if (value < 0) return `${value} must not be negative`;
   // Three decimals would be rejected as a separator of thousands.
   const amount = `${String(value).replace(/\.\d{3}$/, "$&0")} ${currency}`;
   if (!AMOUNT.test(amount)) return `${value} has no currency`;
-  const perTime = kind === "any" ? `${amount}/y, or ${amount} if it is paid once` : `${amount}/h`;
+  const perTime = kind === "any" ? `${amount}/y, or ${amount} for a one-time cost` : `${amount}/h`;
   return `${value} has no currency; did you mean ${perTime}?`;
 }
 
 function wrongUnit(unit: string): string {
   const right = /^([kKmM]?)([A-Za-z]{3})$/.exec(unit);
   if (right === null) {
-    return `${JSON.stringify(unit)} is not a currency: three capital letters, with k or M for thousands or millions before them: USD, kEUR`;
+    return `${JSON.stringify(unit)} is not a currency; use three capital letters, optionally prefixed with k (thousands) or M (millions): USD, kEUR`;
   }
   const prefix = right[1].toLowerCase() === "k" ? "k" : right[1].toUpperCase();
   return `${JSON.stringify(unit)} is not a currency; did you mean "${prefix}${right[2].toUpperCase()}"?`;
@@ -114,7 +114,7 @@ function wrongTime(time: string): string {
   const known = Object.keys(TIMES).map((name) => `/${name}`);
   const meant = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month", y: "/y", h: "/h" };
   const hint = Object.entries(meant).find(([wrong]) => wrong === time.toLowerCase())?.[1];
-  return `money per ${JSON.stringify(time)} is not known; ${hint === undefined ? `known: ${known.join(", ")}` : `did you mean ${hint}?`}`;
+  return `${JSON.stringify(time)} is not a valid period; ${hint === undefined ? `expected one of: ${known.join(", ")}` : `did you mean ${hint}?`}`;
 }
 
 function pattern(kind: MoneyKind): string {

@@ -22,7 +22,7 @@ const CHANGES: Readonly<Record<string, (value: FactValue, times: number) => Fact
 export function moreOften(failure: Facts, times: number): Facts {
   return mapValues(failure, (one, key) =>
     Object.hasOwn(CHANGES, key) && isFact(one)
-      ? { ...one, value: CHANGES[key](one.value, times), source: `${times} times as often: ${one.source}` }
+      ? { ...one, value: CHANGES[key](one.value, times), source: `${times} times the rate of: ${one.source}` }
       : one,
   );
 }

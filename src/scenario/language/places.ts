@@ -14,7 +14,7 @@ export interface Places {
 /** `rack`, `[row, feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01, esx02], a08: esx03..esx09}`. */
 export const places: Type<Places> = {
   words:
-    "a place, several, or what is in each: {rack-1: 8, rack-2: 6}, {a07: [esx01, esx02], a08: esx03..esx09}",
+    "a location: a domain, a list of domains, or the members of each domain, as in {rack-1: 8, rack-2: 6} or {a07: [esx01, esx02], a08: esx03..esx09}",
   schema: { anyOf: [names.schema, { type: "object" }] },
   read: (given) => {
     if (!isMap(given.value)) return { dealt: names.read(given) };
@@ -37,12 +37,13 @@ export interface Beginning {
 }
 
 const beginnings: Type<readonly Beginning[]> = {
-  words: "how many begin at each: {esx01: 2, esx02: 1}",
+  words: "the initial number of instances per host or domain: {esx01: 2, esx02: 1}",
   schema: { type: "object", additionalProperties: { type: "integer", minimum: 1 } },
   read: (given) => {
     given.tell(shortText(given.value));
     return Object.entries(given.value as object).map(([name, count]) => {
-      if (!Number.isInteger(count) || count < 1) throw new Wrong(`say ${beginnings.words}`);
+      if (!Number.isInteger(count) || count < 1)
+        throw new Wrong(`each count must be a whole number, 1 or more; specify ${beginnings.words}`);
       return { place: { name, path: [...given.path, name] }, count };
     });
   },
@@ -65,12 +66,14 @@ function membersOf(written: unknown, given: Given): number | string[] {
   if (typeof written === "number" && Number.isInteger(written) && written >= 0) return written;
   const members = Array.isArray(written) ? written : [written];
   if (!members.every((member) => typeof member === "string"))
-    throw new Wrong("say how many are in each place, or their names: {rack-1: 8}, {a07: [esx01, esx02]}");
+    throw new Wrong(
+      "each domain takes a number of members or their names; specify {rack-1: 8} or {a07: [esx01, esx02]}",
+    );
   return members.flatMap((member) => namesBetween(member, given));
 }
 
 /** So many `per` place are there, and nowhere else. */
 export function checkPer(given: Given): void {
   if (isMap(given.written) && given.written.per !== undefined && given.written.in !== undefined)
-    given.report('"per" says where each is: take "in" away', ["in"], true);
+    given.report('"per" already determines the location; remove "in"', ["in"], true);
 }

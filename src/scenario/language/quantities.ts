@@ -31,7 +31,12 @@ export function orUnknown(type: "string" | "number"): JsonSchema {
 
 export const UNKNOWN_SCHEMA: JsonSchema = {
   properties: {
-    unknown: { type: "string", pattern: "\\.\\.", description: "nine times in ten it is between: 5y..20y" },
+    unknown: {
+      type: "string",
+      pattern: "\\.\\.",
+      description:
+        "uncertain parameter: the range that contains the true value with 90 % probability, such as 5y..20y",
+    },
   },
   required: ["unknown"],
   additionalProperties: false,
@@ -55,14 +60,16 @@ export function quantity(dimension: Dimension, range: Range = {}): Type<number> 
 /** SI value of what was written. Throws Wrong with what would be right. */
 export function parseQuantity(written: unknown, dimension: Dimension, range: Range = {}): number {
   if (typeof written !== "string" && typeof written !== "number") {
-    throw new Wrong(`${dimensionName(dimension)} is needed: ${unitExamples(dimension).join(", ")}`);
+    throw new Wrong(`expected ${dimensionName(dimension)}: ${unitExamples(dimension).join(", ")}`);
   }
   const text = String(written);
   const parsed = parseUnit(text, dimension, range.usualUnit);
   if ("value" in parsed) return inRange(text, parsed.value, dimension, range);
   if (text.includes("..")) {
-    const remedy = canBeUnknown(text, dimension, range) ? `. Not sure? {unknown: ${text}}` : "";
-    throw new Wrong(`${text} is a range; one number is needed here${remedy}`);
+    const remedy = canBeUnknown(text, dimension, range)
+      ? `; for an uncertain parameter, write {unknown: ${text}}`
+      : "";
+    throw new Wrong(`${text} is a range, but this key takes a single value${remedy}`);
   }
   // A correction that is out of range is reported as such, not suggested.
   const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
@@ -71,12 +78,11 @@ export function parseQuantity(written: unknown, dimension: Dimension, range: Ran
 }
 
 function inRange(written: string, value: number, dimension: Dimension, range: Range): number {
-  if (value < 0) throw new Wrong(`${written} is negative`);
-  if (range.isPositive && value === 0)
-    throw new Wrong(`${written} is not allowed: it must be more than zero`);
+  if (value < 0) throw new Wrong(`${written} must not be negative`);
+  if (range.isPositive && value === 0) throw new Wrong(`${written} must be greater than zero`);
   if (value > (range.most ?? Number.POSITIVE_INFINITY))
     throw new Wrong(
-      `${written} is too much${dimension === "duration" ? `: at most ${Number(range.most) / YEAR}y` : ""}`,
+      `${written} is too large${dimension === "duration" ? `; the maximum is ${Number(range.most) / YEAR}y` : ""}`,
     );
   return value;
 }
@@ -92,7 +98,7 @@ export const positiveDuration = quantity("duration", { isPositive: true });
 
 /** Mean time between events, s; a rate says it as well: `4 per year`. */
 export const interval: Type<number> = value(
-  "a mean time: 5y, 6 months, or a rate: 4 per year, once in 5 years",
+  "a mean interval (5y, 6 months) or a rate (4 per year, once in 5 years)",
   {
     ...orUnknown("string"),
     pattern: `${unitPattern("duration")}|${unitPattern("eventRate")}|^(once in|every) .*[a-z]$`,
@@ -118,7 +124,10 @@ export const size = quantity("size");
 /** Bytes per second. */
 export const bandwidth = quantity("bandwidth");
 /** Of a machine. */
-export const capacity = map({ cpu: optional(number(0), "cores"), memory: optional(size, "memory") });
+export const capacity = map({
+  cpu: optional(number(0), "reserved CPU cores"),
+  memory: optional(size, "reserved memory"),
+});
 /** 0..1 */
 export const percentage = quantity("percentage", { most: 1 });
 
@@ -129,7 +138,7 @@ export function sharesOf(written: readonly string[]): number[] {
   if (written.includes("rest") ? rest > 0 : Math.abs(rest) <= 1e-6)
     return shares.map((share, i) => (written[i] === "rest" ? rest : share));
   throw new Wrong(
-    `the shares add up to ${Number((100 * (1 - rest)).toPrecision(6))}%, not 100%; the last can be called rest`,
+    `the percentages add up to ${Number((100 * (1 - rest)).toPrecision(6))}%, not 100%; the last one can be replaced with "rest"`,
   );
 }
 

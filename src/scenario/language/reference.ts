@@ -23,14 +23,14 @@ export const name: Type<Name> = {
   ...text,
   words: "a name",
   read: (given) => {
-    if (isMap(given.value)) throw new Wrong("a name is needed, or several in a list");
+    if (isMap(given.value)) throw new Wrong("expected a name or a list of names");
     const name = text.read(given);
     given.refer(name);
     return { name, path: given.path };
   },
 };
 
-const WORDS = "a name, or 80% of worker, 1 of feed + battery";
+const WORDS = "a name, optionally with the required amount: 80% of worker, 1 of feed + battery";
 
 export const reference: Type<Reference> = {
   ...text,
@@ -87,7 +87,9 @@ function insteadOfMap(given: Given, written: RawMap): string | undefined {
   if (entries.length === 1 && Array.isArray(several)) {
     const any = `1 of ${several.join(" + ")}`;
     const isValid = several.every((item) => typeof item === "string") && given.accepts(reference, any);
-    return isValid && several.every(isDeclared) ? `if one of them will do, write ${any}` : undefined;
+    return isValid && several.every(isDeclared)
+      ? `expected a name, not a map; if any one of these is sufficient, write ${any}`
+      : undefined;
   }
   const terms = entries.map(([name, amount]) => `${shortText(amount)} of ${name}`);
   if (
@@ -96,7 +98,7 @@ function insteadOfMap(given: Given, written: RawMap): string | undefined {
   )
     return undefined;
   const isBare = terms.length === 1 || typeof given.path.at(-1) === "number";
-  return `write ${isBare ? terms.join(", ") : `[${terms.join(", ")}]`}`;
+  return `expected a name, not a map; write ${isBare ? terms.join(", ") : `[${terms.join(", ")}]`}`;
 }
 
 /** The names of the things that a scenario declares, and the kinds of its domains. */
@@ -124,8 +126,11 @@ function parseReference(written: string): Omit<Reference, "path"> {
   if (amount === undefined) return { names };
   const needed = amountOf(amount);
   if (needed === undefined)
-    throw new Wrong(`${amount} is not how many are needed: a whole number such as 2, or a share such as 80%`);
-  if (one !== undefined) throw new Wrong(`write ${amount} of ${one.replace(/^of\s+/, "")}`);
+    throw new Wrong(
+      `${amount} is not a valid amount; use a whole number such as 2, or a percentage such as 80%`,
+    );
+  if (one !== undefined)
+    throw new Wrong(`only one amount is allowed; write ${amount} of ${one.replace(/^of\s+/, "")}`);
   return { names, amount: needed };
 }
 
@@ -169,7 +174,9 @@ export function namesBetween(written: string, given?: Given): string[] {
   if (stem === undefined) return [written];
   const [first, last] = [Number(from), Number(to)];
   if ((otherStem !== "" && otherStem !== stem) || !(last >= first)) {
-    throw new Wrong(`${JSON.stringify(written)} is no row of names; write esx03..esx09`);
+    throw new Wrong(
+      `${JSON.stringify(written)} is not a valid range of names; for example, write esx03..esx09`,
+    );
   }
   given?.writeOut(last - first + 1);
   return Array.from(

@@ -60,21 +60,25 @@ export const LINES: Readonly<Record<string, readonly string[]>> = {
   "changes: {patches: {to: prod, every: 30d}}": ["patches", "patching", "updates", "upgrades"],
 };
 
+/** The schema reference of the types that take a duration or a distribution. */
+const TIME = "#/$defs/time";
+
 /** What no single line says. */
 const NOTES: Readonly<Record<string, readonly string[]>> = {
-  "what each host has of its own is a domain: `domains: {psu: {count: 2, per: esx}}`, and esx `needs: 1 of psu`":
+  "a per-host component is a domain: add `domains: {psu: {count: 2, per: esx}}`, and set `needs: 1 of psu` on the hosts":
     ["psu", "psus", "powerSupply", "powerSupplies", "parts"],
-  "a third voter is a place: `domains: {small-site: {}}`, and the service has `quorum: {corosync: [pve, small-site]}`":
+  "a witness is a domain: add `domains: {small-site: {}}`, and set `quorum: {corosync: [pve, small-site]}` on the service":
     ["witness", "qdevice", "quorumDevice", "qnetd", "arbiter", "arbitrator", "tiebreaker", "tieBreaker"],
-  "two places that lose touch are a line of the script: `script: [{at: 10d, fail: site-2, effect: partitioned, for: 20m}]`":
+  "inject a network partition with a script: `script: [{at: 10d, fail: site-2, effect: partitioned, for: 20m}]`":
     ["between", "connects"],
-  "an array's controllers are domains: `domains: {controller: 2}`, and the array `needs: 1 of controller`": [
-    "controllers",
-    "controller",
+  "array controllers are domains: add `domains: {controller: 2}`, and set `needs: 1 of controller` on the array":
+    ["controllers", "controller"],
+  "for identical services, add `services: {tenant: {count: 3}}`, and set `per: tenant` on their instances": [
+    "per",
   ],
-  "of services alike say how many, `services: {tenant: {count: 3}}`, and `per: tenant` of the instances each has":
-    ["per"],
-  "policies follow from what is chosen; `quorate platforms NAME` lists what can be set": ["policies"],
+  "policies are derived from the platform and its options, which `quorate platforms NAME` lists": [
+    "policies",
+  ],
 };
 
 /** What is right for an unknown key; `given` is the map it stands in. */
@@ -83,7 +87,7 @@ export function remedyFor(given: Given, key: string, settings: Settings): string
   const right = wordFor(given, key, given.at(key).written, settings);
   if (right !== undefined) {
     const value = fitting(given.at(right), settings[right].type, given.at(key).written);
-    return value === undefined ? `the word is ${right}` : `write \`${right}: ${value}\``;
+    return value === undefined ? `the key for this is \`${right}\`` : `write \`${right}: ${value}\``;
   }
   const choice = asChoice(given, key, settings);
   if (choice !== undefined) return choice;
@@ -175,7 +179,9 @@ function deeper(given: Given, key: string, settings: Settings): string | undefin
       const own = [written, translated(given, inner[word].type, written)].find((one) =>
         around.accepts(type, { [name]: { ...(rest as RawMap), [word]: one } }),
       );
-      return own === undefined ? `it stands at ${pathText([...thing.path, word])}` : `write \`${line(own)}\``;
+      return own === undefined
+        ? `this key belongs at ${pathText([...thing.path, word])}`
+        : `write \`${line(own)}\``;
     }
     const value = fitting(thing.at(word), inner[word].type, written);
     const whole = line(value, thing.isAbsent ? besides : {});
@@ -202,7 +208,7 @@ function asPlace(given: Given, key: string, settings: Settings): string | undefi
     const line = isOne ? `in: ${written}` : `${settings.spread === undefined ? "in" : "spread"}: ${kind}`;
     if (isDeclared) return `write \`${line}\``;
     const domain = isOne ? `${written}: {}` : `${kind}: {}`;
-    return `there is no ${kind} yet: declare it with \`domains: {${domain}}\`, and put hosts or domains \`in\` it`;
+    return `no ${kind} is defined; add \`domains: {${domain}}\`, and place hosts or domains there with \`in\``;
   }
   const names = isMap(written) ? Object.keys(written) : [written].flat().filter(isName);
   const isNamed = names.length > 0 && (!isMap(written) || names.every((name) => kindOfName(name) === kind));
@@ -210,7 +216,7 @@ function asPlace(given: Given, key: string, settings: Settings): string | undefi
   const number = isMap(written) ? written.count : written;
   const count = Number.isInteger(number) && Number(number) > 0 ? number : "{}";
   const domains = isNamed ? all.join(", ") : `${kind}: ${count}`;
-  return `write \`domains: {${domains}}\`${settings.domains === undefined ? " beside the clusters" : ""}`;
+  return `write \`domains: {${domains}}\`${settings.domains === undefined ? " at the top level" : ""}`;
 }
 
 const isName = (written: unknown): written is string =>
@@ -222,7 +228,7 @@ const LINE_MAX = 250;
 /** What was written if it can stand there, perhaps with other words in it; else an example of what can. */
 function fitting(given: Given, type: Type<unknown>, written: unknown): string | undefined {
   // A name that is only an example is that of nothing here.
-  const example = /^a (name|place)\b/.test(type.words) ? undefined : exampleOf(type);
+  const example = /^a (name|location)\b/.test(type.words) ? undefined : exampleOf(type);
   const possible = [written, translated(given, type, written), example && parse(example)];
   const right = possible.find((one) => one !== undefined && given.accepts(type, one));
   const text = right === undefined ? undefined : flowText(right);
@@ -265,7 +271,7 @@ export function exampleOf({ words, schema }: Type<unknown>): string | undefined 
 }
 
 function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: JsonSchema): unknown {
-  if ($ref === "#/$defs/time") return "4h";
+  if ($ref === TIME) return "4h";
   if (Array.isArray(anyOf)) return exampleIn(anyOf[0]);
   if (type === "boolean") return true;
   if ([type].flat().includes("number") || type === "integer") return Math.max(1, Number(minimum));
@@ -284,9 +290,8 @@ export function inMap(given: Given, type: Type<unknown>): string | undefined {
   // `overcommit: 2` is meant for CPU and memory; two times of one thing are different matters.
   const alike = keys.filter(
     (key, i) =>
-      i === 0 ||
-      (settings[key].type === settings[keys[0]].type && !settings[key].type.words.startsWith("a time")),
+      i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),
   );
   const values = Object.fromEntries(alike.map((key) => [key, given.written]));
-  return keys.length === 0 ? undefined : `write ${flowText({ ...values, ...besides })}`;
+  return keys.length === 0 ? undefined : `expected a map; write ${flowText({ ...values, ...besides })}`;
 }

@@ -29,65 +29,74 @@ import {
 const HORIZON_MAX = 10_000 * YEAR;
 
 const people = map({
-  count: setting(number(1, 100_000), "repairs they can do at once", fact(1, "one unless there are more")),
-  hours: optional(hours, "when they are at work; always unless given"),
+  count: setting(
+    number(1, 100_000),
+    "team size: the number of concurrent repairs",
+    fact(1, "one repair at a time"),
+  ),
+  hours: optional(hours, "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always"),
   response: optional(
     time,
-    "from an alarm to somebody being there; unless said, repair times include it, and lost instances wait for some hours",
+    "time from an alert until a responder starts work (MTTA); by default repair times include it, and manual restarts use the platform's assumed delay",
   ),
-  onCall: optional(time, "the same outside of their hours; unless said, all waits for these"),
-  alarms: optional(text, "the service that tells them: while it is down they hear from users, much later"),
-  cost: optional(money(), "of each"),
+  onCall: optional(time, "on-call response time outside `hours`; by default work waits for working hours"),
+  alarms: optional(
+    text,
+    "alerting service; while it is down, the team learns of failures from users, much later",
+  ),
+  cost: optional(money(), "cost per team member"),
 });
 
-const anything = value("a map of what is changed, by path", { type: "object" }, (written) => written);
+const anything = value("a map of paths to new values", { type: "object" }, (written) => written);
 
 /** The file is read before the scenario is: what is left of the key was set by a variant, or from outside. */
-const included = value("the name of a file", { type: "string" }, (): undefined => {
-  throw new Wrong("what is included is the same in all variants; compare two files that include one each");
+const included = value("a file name", { type: "string" }, (): undefined => {
+  throw new Wrong(
+    '"include" cannot be changed by a variant or an override; compare two scenario files instead',
+  );
 });
 
 export const scenario = map({
-  include: optional(included, "a scenario in a file beside it, to which this one adds"),
-  title: optional(text, "one line for reports"),
+  include: optional(included, "scenario file that this file extends"),
+  title: optional(text, "title shown in reports"),
   horizon: setting(
     quantity("duration", { isPositive: true, most: HORIZON_MAX, usualUnit: "y", isChosen: true }),
-    "length of one simulated history",
-    fact("1y", "a year, as availability is usually stated"),
+    "simulated time per replication",
+    fact("1y", "availability is usually stated per year"),
   ),
   warmUp: setting(
     quantity("duration", { isChosen: true }),
-    "part at its start that is left out",
-    fact("0s", "nothing left out: availability over the horizon"),
+    "warm-up period that is excluded from the results",
+    fact("0s", "the whole horizon is measured"),
   ),
   only: optional(
     word("script", "infrastructure"),
-    "script: nothing fails by itself; infrastructure: no software does, no change is bad, nobody errs",
+    "`script` disables random failures; `infrastructure` disables software failures, bad changes and operator errors",
   ),
   people: optional(
-    named(counted(people), "people by name, such as {engineers: {count: 2}}"),
-    "who repairs, and how much at once",
+    named(counted(people), "a map of teams by name, such as {engineers: {count: 2}}"),
+    "responder (on-call) teams",
   ),
   domains: optional(
-    named(counted(domain), "domains by name, such as {rack: {count: 4}}"),
-    "what takes down, or cuts off, what is in it or needs it",
+    named(counted(domain), "a map of domains by name, such as {rack: {count: 4}}"),
+    "failure domains and shared components",
   ),
   clusters: required(
-    named(cluster, "clusters by name, such as {prod: {platform: vsphere, hosts: {esx: 8}}}"),
-    "hosts and what runs on them",
+    named(cluster, "a map of clusters by name, such as {prod: {platform: vsphere, hosts: {esx: 8}}}"),
+    "clusters of hosts and their instances",
   ),
   changes: optional(
-    named(change, "changes by name, such as {patches: {to: prod, every: 30d}}"),
-    "planned work",
+    named(change, "a map of changes by name, such as {patches: {to: prod, every: 30d}}"),
+    "planned maintenance and rollouts",
   ),
   services: optional(
-    named(counted(service), "services by name, such as {shop: {needs: 80% of worker}}"),
-    "what is reported: there while all it needs is",
+    named(counted(service), "a map of services by name, such as {shop: {needs: 80% of worker}}"),
+    "services whose availability is reported",
   ),
-  script: optional(script, "what is made to happen at given times, or recorded outages in a log"),
+  script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
   variants: optional(
     named(anything),
-    "scenarios to compare with this one: what each changes, by path (clusters.prod.hosts.esx.count: 16); null takes a key away",
+    "alternatives to the baseline, each a map of paths to new values; null removes a key",
   ),
 });
 
@@ -106,7 +115,8 @@ export function jsonSchema(): Record<string, unknown> {
   return {
     $schema: "https://json-schema.org/draft/2020-12/schema",
     title: "quorate scenario",
-    description: "A platform, its failures and its services. Every number has a unit.",
+    description:
+      "Infrastructure, failure modes and services for quorate to simulate. Quantities need a unit.",
     ...schema,
     properties: { ...properties, clusters },
     // What is needed may stand in the file that is included.

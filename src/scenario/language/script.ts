@@ -24,22 +24,16 @@ import {
 
 /** A line of the script. */
 export const line = map({
-  at: required(duration, "when it happens"),
-  fail: optional(
-    names,
-    "what fails: domains, hosts (prod/esx-03), groups of hosts, clusters, instances, services",
-  ),
-  maintain: optional(
-    names,
-    "hosts, groups of hosts or clusters that are emptied and taken out of service, once",
-  ),
+  at: required(duration, "time since the start of the simulation"),
+  fail: optional(names, "domains, hosts, host groups, clusters, instances or services that fail"),
+  maintain: optional(names, "hosts, host groups or clusters to drain for one-time maintenance"),
   for: optional(
     positiveDuration,
-    "how long it stays failed, whatever is restarted; unless given to the end, but an instance only crashes",
+    "duration of the fault, regardless of restarts; by default permanent, except that an instance only crashes",
   ),
   effect: optional(
     effect,
-    "what happens to the hosts that the failure reaches; by default down, which for a domain is its ordinary failure",
+    "effect on the affected hosts; by default `down`, which for a domain means its usual failure",
   ),
 });
 
@@ -51,39 +45,44 @@ function parseMoment(written: unknown): IsoTime {
   const passed = parseUnit(String(written), "duration");
   if (date !== undefined) return date;
   if ("value" in passed) return { seconds: passed.value, hasZone: true };
-  throw new Wrong(`${shown(written)} is no time: 2026-03-01T12:00:00Z, or 36h from the beginning`);
+  throw new Wrong(
+    `${shown(written)} is not a valid time; use a timestamp (2026-03-01T12:00:00Z) or an offset from the start (36h)`,
+  );
 }
 
 const moment = value("a date, or a date and time: 2026-03-01", { type: "string" }, parseMoment);
 
 const zone = value(ZONE_EXAMPLES, { type: "string" }, (written) => {
   if (zoneCalled(String(written)) !== undefined) return String(written);
-  throw new Wrong(`${shown(written)} is no time zone: ${ZONE_EXAMPLES}`);
+  throw new Wrong(`${shown(written)} is not a time zone; use a value such as ${ZONE_EXAMPLES}`);
 });
 
 const record = map({
   file: required(
     text,
-    "log of outages of hosts and domains: tickets as CSV, a range of Prometheus, incidents.json",
+    "outage log of hosts and domains: tickets as CSV, a Prometheus range query, or a status page's incidents.json",
   ),
-  part: optional(text, "its column, or label, of what was down; found by its name unless given"),
-  start: optional(text, "its column of when each began; found by its name unless given"),
-  end: optional(text, "its column of when each ended; found by its name unless given"),
-  zone: optional(zone, "of its times that say none; UTC unless given"),
+  part: optional(
+    text,
+    "column or label that names the failed component; by default detected from the header",
+  ),
+  start: optional(text, "column with the start time; by default detected from the header"),
+  end: optional(text, "column with the end time; by default detected from the header"),
+  zone: optional(zone, "time zone of timestamps that have none; by default UTC"),
   dates: optional(
     word(...DATE_ORDERS),
-    "whether 03/01 is in March (us) or January, where no other date tells",
+    "order of ambiguous dates: 03/01 is in March (`us`) or January (`european`)",
   ),
-  names: optional(named(text), "what the file calls otherwise: {esx07.example.com: prod/esx-07}"),
+  names: optional(named(text), "maps names in the log to hosts or domains: `names: {esx07: prod/esx-07}`"),
   others: optional(
     word("skipped"),
-    "what becomes of names that are no host or domain; an error unless given",
+    "`skipped` ignores names that match no host or domain; by default they are an error",
   ),
-  from: optional(moment, "when the record begins; with the first outage unless given"),
-  until: optional(moment, "when it ends; with the last outage unless given"),
+  from: optional(moment, "start of the observation period; by default the first outage"),
+  until: optional(moment, "end of the observation period; by default the last outage"),
   shuffled: optional(
     positiveDuration,
-    "each history is put together anew, from blocks of the record of this length",
+    "block length for resampling the log in each replication (block bootstrap)",
   ),
 });
 
@@ -94,14 +93,14 @@ export type Script = { readonly lines: readonly ScriptLine[]; readonly record?: 
 const lines = list(line);
 
 export const script: Type<Script> = {
-  words: "lines such as [{at: 30d, fail: rack-2, for: 4h}], or a log of outages",
+  words: "a list of events such as [{at: 30d, fail: rack-2, for: 4h}], or the name of an outage log",
   schema: { anyOf: [{ type: "array", items: line.schema }, { type: "string" }, record.schema] },
   read: (given) => {
     if (typeof given.value === "string")
       return { lines: [], record: given.as({ file: given.value }).read(record) };
     if (isMap(given.value) && given.value.file !== undefined)
       return { lines: [], record: given.read(record) };
-    if (!Array.isArray(given.value)) throw new Wrong(`write ${script.words}`);
+    if (!Array.isArray(given.value)) throw new Wrong(`this is not a valid script; write ${script.words}`);
     return { lines: given.value.length === 0 ? [] : lines.read(given) };
   },
 };

@@ -29,18 +29,21 @@ type Times = Omit<ModelQuorum, "name" | "members">;
 export const QUORUM_SETTINGS = {
   electionTimeout: setting(
     duration,
-    "T: a follower waits T to 2T without a heartbeat, then stands for election",
+    "election timeout T: a follower starts an election after T to 2T without a heartbeat",
   ),
-  heartbeat: setting(duration, "time between heartbeats"),
-  settle: setting(time, "from winning the election to answering clients"),
-  voteWindow: setting(duration, "votes closer together than this split, and the election is repeated"),
-  replacement: setting(time, "from losing a member's disk to its replacement having joined"),
-  patience: setting(time, "from losing the majority until people give it up and rebuild the group"),
+  heartbeat: setting(duration, "heartbeat interval"),
+  settle: setting(time, "time from winning an election to serving clients"),
+  voteWindow: setting(
+    duration,
+    "split-vote window: candidacies closer together than this repeat the election",
+  ),
+  replacement: setting(time, "time to replace a member whose disk is lost"),
+  patience: setting(time, "time that responders wait after losing quorum before they rebuild it"),
   coldStart: setting(
     word("majority", "all", "people"),
-    "after all were down at once it begins again when a majority is back, when all are, or when people make it",
+    "condition for restarting after all members were down: a majority is back, all are back, or a manual bootstrap",
   ),
-  restore: setting(time, "from losing most disks, or giving up the majority, to a restored group"),
+  restore: setting(time, "time to restore the quorum after most disks are lost or responders stop waiting"),
 } satisfies { [K in keyof Times]: Setting<Times[K]> };
 
 const times = map(QUORUM_SETTINGS);
@@ -52,18 +55,21 @@ const ETCD: Facts = {
   heartbeat: fact("100ms", ETCD_CONFIG),
   settle: assumed(
     "100ms..500ms",
-    "brings the loss of a leader to about the 2.0 s measured on a three-member etcd",
+    "calibrated to the leader failover time of about 2.0 s measured on a three-member etcd",
   ),
-  voteWindow: assumed("10ms", "votes cross within a round trip and a disk sync"),
+  voteWindow: assumed("10ms", "one network round trip plus a disk sync"),
   replacement: assumed(
     { median: "30m", p95: "4h" },
-    "etcd operations guide: the member is removed and added anew by an operator or controller; time assumed",
+    "etcd operations guide: an operator or controller removes the member and adds it again; the duration is assumed",
   ),
-  patience: assumed("1h..4h", "people wait for hosts that may be back soon; no figure found"),
-  coldStart: fact("majority", "etcd elects as soon as a majority is back (failure modes)"),
+  patience: assumed("1h..4h", "responders first wait for the hosts to return; no published figure was found"),
+  coldStart: fact(
+    "majority",
+    "etcd elects a leader as soon as a majority is back (etcd documentation, failure modes)",
+  ),
   restore: assumed(
     { median: "1h", p95: "6h" },
-    "etcd operations guide: restore from snapshot by hand; tens of minutes to hours assumed",
+    "etcd operations guide: manual restore from a snapshot; assumed to take tens of minutes to hours",
   ),
 };
 
@@ -71,10 +77,10 @@ const GALERA: Facts = {
   ...ETCD,
   electionTimeout: fact("5s", "gcomm evs.suspect_timeout: peers are suspected after 5 s"),
   heartbeat: fact("1s", "gcomm evs.keepalive_period"),
-  coldStart: fact("all", "MariaDB, pc.recovery: the members of the last view must all meet again"),
+  coldStart: fact("all", "MariaDB, pc.recovery: all members of the last view must reconnect"),
   restore: assumed(
     "10m..1h",
-    "kolla-ansible mariadb-recovery takes 5 to 10 min, then the others copy all data",
+    "kolla-ansible mariadb-recovery takes 5 to 10 min, then the other members copy all data",
   ),
 };
 
@@ -84,11 +90,16 @@ const byHand = (source: string): Facts => ({ ...GALERA, coldStart: fact("people"
 /** Kinds of voters that are known to differ from etcd, which all others are taken to be like. */
 const QUORUMS: Readonly<Record<string, Facts>> = {
   galera: GALERA,
-  kolla: byHand("kolla-ansible, roles/mariadb, recover_cluster.yml: a playbook that is run by hand"),
-  bitnami: byHand("bitnami/charts issues 6029, 9893: safe_to_bootstrap is checked first, and set by hand"),
+  kolla: byHand("kolla-ansible, roles/mariadb, recover_cluster.yml: the playbook is run manually"),
+  bitnami: byHand(
+    "bitnami/charts issues 6029, 9893: safe_to_bootstrap is checked first and must be set manually",
+  ),
   corosync: {
     ...ETCD,
-    restore: assumed("5m..30m", "pvecm expected 1 on what is left, once it is sure that the others are off"),
+    restore: assumed(
+      "5m..30m",
+      '"pvecm expected 1" is run on the surviving node once the others are confirmed to be off',
+    ),
   },
   rabbitmq: { ...ETCD, settle: fact("1s..30s", "clients reconnect after 1 to 30 s (oslo.messaging)") },
   vcha: { ...ETCD, settle: assumed("120s..240s", "vCenter HA: the passive node takes over in 2 to 4 min") },
@@ -107,10 +118,16 @@ const quorum: Type<Quorum> = {
     const kinds = Object.keys(QUORUMS);
     const kind = kindInName(name, kinds);
     if (/^(witness|arbiter|qdevice)$/i.test(name))
-      throw new Wrong("all voters of one quorum stand in a list: {corosync: [pve, small-site]}", true);
+      throw new Wrong(
+        "a witness is a member of a quorum, not a separate quorum; list all members together: {corosync: [pve, small-site]}",
+        true,
+      );
     const meant = nearest(name, kinds);
     if (kind === undefined && meant !== undefined)
-      throw new Wrong(`did you mean ${JSON.stringify(meant)}?`, true);
+      throw new Wrong(
+        `this name resembles a known kind of quorum; did you mean ${JSON.stringify(meant)}?`,
+        true,
+      );
     const facts = kind === undefined ? ETCD : QUORUMS[kind];
     return { members: given.read(references), times: given.as(undefined).with(facts).read(times) };
   },
@@ -119,21 +136,27 @@ const quorum: Type<Quorum> = {
 export const service = map({
   count: optional(
     count(1, 1000),
-    "so many alike, each with instances that are `per` this service: tenant-1, tenant-2, ...",
+    "number of identical services (tenant-1, tenant-2, ...), each with its `per` instances",
   ),
-  needs: optional(references, "all of it must be there: etcd, 80% of worker, another service"),
+  needs: optional(
+    references,
+    "dependencies, all of which are required; each can be k-of-n: `needs: 80% of worker`",
+  ),
   quorum: optional(
-    named(quorum, "voters by name, such as {etcd: control-plane}"),
-    "voters of which a majority must be up and in touch: {etcd: control-plane}",
+    named(quorum, "a map of quorums by name, such as {etcd: control-plane}"),
+    "quorums, each needing a majority of its members up and reachable: `quorum: {etcd: control-plane}`",
   ),
-  rebuild: optional(time, "to rebuild its voters on what is left, once most are gone for good or given up"),
-  failures: optional(failuresOf("service"), "what it fails by itself, while all it needs is there"),
-  standby: optional(flag, "it is not in use, so its being down reveals no hidden fault"),
+  rebuild: optional(time, "quorum restore time after the majority is permanently lost or abandoned"),
+  failures: optional(failuresOf("service"), "failure modes of the service itself"),
+  standby: optional(
+    flag,
+    "cold standby: the service is not in use, so its outages do not reveal latent faults",
+  ),
   objective: optional(
     objectives,
-    "what is promised: an availability in the long run, or what so many years keep to",
+    "SLO: long-run availability, or targets that a percentage of years must meet",
   ),
-  downtime: optional(money("per time"), "what its being down costs"),
+  downtime: optional(money("per time"), "cost of downtime: `downtime: 10 kEUR/h`"),
 });
 
 export type Service = ValueOf<typeof service>;

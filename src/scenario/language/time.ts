@@ -20,10 +20,11 @@ import { unitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { succeeds, Wrong } from "./given.ts";
 import { areShares, orUnknown, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
-import { type JsonSchema, keysOf, shortText, shown, type Type, value } from "./type.ts";
+import { type JsonSchema, keysOf, shortText, type Type, value } from "./type.ts";
 
 const EXAMPLES = ["4h", "10m..15m", "never"];
-const WORDS = "a time: 4h, 10m..15m, {median: 1h, p95: 8h}, never";
+const FORMS = "4h, 10m..15m, {median: 1h, p95: 8h}, never";
+const WORDS = `a duration or distribution: ${FORMS}`;
 
 /** Of a lognormal distribution. */
 const QUANTILES = ["median", "mean", "p90", "p95"];
@@ -44,7 +45,7 @@ const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> 
   empirical: (values) => {
     if (Array.isArray(values) && values.length > 0)
       return empirical(values.map((one) => parseQuantity(one, "duration")));
-    throw new Wrong("a list of observed times is needed: {empirical: [30m, 2h, 5h]}");
+    throw new Wrong("expected a list of observed durations: {empirical: [30m, 2h, 5h]}");
   },
   hazard: (steps) => hazardOf(steps),
 };
@@ -59,7 +60,10 @@ export const lifetime: Type<Distribution> = value(WORDS, time.schema, (written) 
 
 /** Reads a time as it is written. Throws Wrong with what would be right. */
 function parseTime(written: unknown): Distribution {
-  if (Array.isArray(written)) throw new Wrong("of several times say the shares: {50%: 4m, rest: up to 5h}");
+  if (Array.isArray(written))
+    throw new Wrong(
+      "a list is not a distribution; specify the probability of each duration: {50%: 4m, rest: up to 5h}",
+    );
   if (written === "never") return fixed(Number.POSITIVE_INFINITY);
   if (!isMap(written)) {
     const range = typeof written === "string" ? /^(.*?)(?:\.\.|up to)(.+)$/.exec(written) : null;
@@ -73,7 +77,8 @@ function parseTime(written: unknown): Distribution {
     const { [named]: name, ...parameters } = written;
     const forms = [parameters, ...Object.values(parameters)].map((inner) => ({ [String(name)]: inner }));
     const valid = forms.find((form) => succeeds(() => parseTime(form)));
-    if (valid !== undefined) throw new Wrong(`write ${shortText(valid)}`);
+    if (valid !== undefined)
+      throw new Wrong(`the distribution's name must be the key; write ${shortText(valid)}`);
     throw noTime(written);
   }
   if (areShares(keys)) return mixture(sharesOf(keys), Object.values(written).map(parseTime));
@@ -85,7 +90,7 @@ function parseTime(written: unknown): Distribution {
 
 function noTime(written: RawMap): Wrong {
   return new Wrong(
-    `${shown(written)} of ${Object.keys(written).join(", ")} is no time; write ${WORDS.slice(8)}, or one of ${Object.keys(FAMILIES).join(", ")}`,
+    `a map with the keys ${Object.keys(written).join(", ")} is not a duration or distribution; write ${FORMS}, or use one of ${Object.keys(FAMILIES).join(", ")}`,
   );
 }
 
@@ -100,7 +105,7 @@ function rangeOf(from: string, to: string): Distribution {
   const unit = /^[\d.]+\s*(\D+)$/.exec(to)?.[1] ?? "";
   const least = parseQuantity(/^[\d.]+$/.test(from) ? `${from}${unit}` : from, "duration");
   const most = parseQuantity(to, "duration");
-  if (least > most) throw new Wrong(`${from} is more than ${to}; the shorter time comes first`);
+  if (least > most) throw new Wrong(`${from} is longer than ${to}; put the shorter duration first`);
   return uniform(least, most);
 }
 
@@ -112,7 +117,8 @@ function withoutRepetition(written: RawMap): RawMap {
 
 function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distribution {
   const quantile = p90 ?? p95;
-  const wanted = "write {median: 1h, p95: 8h} or {mean: 24h, p95: 3d}; p90 can stand for p95";
+  const wanted =
+    "a lognormal distribution takes the median or the mean, and either p90 or p95; write {median: 1h, p95: 8h} or {mean: 24h, p95: 3d}";
   if (Object.keys(others).length > 0 || (median === undefined) === (mean === undefined))
     throw new Wrong(wanted);
   if (quantile === undefined || (p90 !== undefined && p95 !== undefined)) throw new Wrong(wanted);
@@ -125,8 +131,8 @@ function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distributio
     if (!(error instanceof RangeError)) throw error;
     throw new Wrong(
       median === undefined
-        ? "no lognormal has this mean and percentile: the 90th is at most 2.27 and the 95th at most 3.86 times the mean"
-        : "the percentile is below the median",
+        ? "no lognormal distribution has this mean and percentile; p90 can be at most 2.27 times the mean, and p95 at most 3.86 times"
+        : "the percentile must not be below the median",
     );
   }
 }
@@ -138,7 +144,7 @@ function shapeOf(family: string, given: unknown): { shape: number; scale: unknow
     if (typeof shape === "number" && shape >= 0.05 && shape <= 1000 && isOne) return { shape, scale, mean };
   }
   throw new Wrong(
-    `write {${family}: {shape: 3, mean: 40d}}, or {${family}: {shape: 3, scale: 45d}}; a shape is 0.05 to 1000 and has no unit`,
+    `expected a shape from 0.05 to 1000 and either a mean or a scale; write {${family}: {shape: 3, mean: 40d}} or {${family}: {shape: 3, scale: 45d}}`,
   );
 }
 
@@ -148,7 +154,7 @@ function hazardOf(steps: unknown): Distribution {
   const ends = all.map(({ until }) => (until === undefined ? Number.POSITIVE_INFINITY : positive(until)));
   if (ends.some((end, i) => i > 0 && end <= ends[i - 1]) || ends.at(-1) !== Number.POSITIVE_INFINITY)
     throw new Wrong(
-      "write steps by age, the last without end: {hazard: [{until: 90d, mtbf: 1y}, {mtbf: 10y}]}",
+      'expected steps in order of age, the last without "until": {hazard: [{until: 90d, mtbf: 1y}, {mtbf: 10y}]}',
     );
   const hazards = all.map(({ mtbf }) => 1 / parseInterval(mtbf));
   return piecewiseHazard(ends, hazards);

@@ -71,7 +71,7 @@ export function value<T>(words: string, schema: JsonSchema, parse: (written: unk
 
 /** A map with these keys and no others. */
 export function map<S extends Settings>(settings: S, besides?: Type<unknown>["besides"]): Type<Values<S>> {
-  const words = `a map of ${Object.keys(settings).join(", ")}`;
+  const words = `a map with the keys ${Object.keys(settings).join(", ")}`;
   const type: Type<Values<S>> = {
     words,
     schema: mapSchema(settings),
@@ -87,7 +87,7 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
         const child = given.at(key, meaning, otherwise);
         if (child.isAbsent && isOptional) return [key, undefined];
         if (!child.isAbsent) return [key, child.read(type)];
-        given.report(`${JSON.stringify(key)} is missing: ${meaning}`, [key]);
+        given.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
         return [key, undefined];
       });
       return Object.fromEntries(entries) as Values<S>;
@@ -118,7 +118,7 @@ function mapSchema(settings: Settings): JsonSchema {
     type: "object",
     properties: mapValues(settings, ({ type, meaning, otherwise }) => ({
       ...type.schema,
-      description: otherwise === undefined ? meaning : `${meaning}; default ${shortText(otherwise.value)}`,
+      description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
     })),
     additionalProperties: false,
     ...(needed.length > 0 && { required: needed }),
@@ -126,7 +126,7 @@ function mapSchema(settings: Settings): JsonSchema {
 }
 
 /** Things of one kind by their names. Those there are by default can be taken away: `none`. */
-export function named<T>(type: Type<T>, words = "a map by name"): Type<Readonly<Record<string, T>>> {
+export function named<T>(type: Type<T>, words = "a map of named entries"): Type<Readonly<Record<string, T>>> {
   const all: Type<Readonly<Record<string, T>>> = {
     words,
     schema: { type: "object", additionalProperties: type.schema },
@@ -155,9 +155,9 @@ function checkNames(given: Given, type: Type<unknown>): void {
   const { written, isTrial } = given;
   const named = isTrial || written === undefined ? undefined : translated(given, type, written);
   if (named !== undefined && !given.accepts(type, written) && given.accepts(type, named))
-    throw new Wrong(`a name is missing: write ${flowText(named)}`);
+    throw new Wrong(`a name is missing; write ${flowText(named)}`);
   if (isMap(written) && typeof written.count === "number")
-    throw new Wrong(`a name is missing: ${type.words}`);
+    throw new Wrong(`a name is missing; expected ${type.words}`);
 }
 
 /** `room-a:` and nothing more is one with its defaults. */
@@ -168,11 +168,12 @@ function isBare({ written, path }: Given, { settings }: Type<unknown>): boolean 
 /** One, or several in a list. */
 export function list<T>(type: Type<T>): Type<readonly T[]> {
   return {
-    words: `${type.words}; several in a list`,
+    words: `${type.words}; or a list of these`,
     schema: { anyOf: [type.schema, { type: "array", items: type.schema, minItems: 1 }] },
     read: (given) => {
       if (!Array.isArray(given.value)) return [type.read(given)];
-      if (given.written !== undefined && given.value.length === 0) throw new Wrong("the list is empty");
+      if (given.written !== undefined && given.value.length === 0)
+        throw new Wrong("the list is empty; add at least one item");
       const all = given.value.map((_, i) => given.at(i).read(type));
       // One that is wrong is reported; nobody can reckon with the others.
       return all.includes(undefined as T) ? (undefined as never) : all;
@@ -184,7 +185,7 @@ export function list<T>(type: Type<T>): Type<readonly T[]> {
 export function word<const W extends string>(...words: readonly W[]): Type<W> {
   return value(words.join(", "), { enum: words }, (written) => {
     if (words.includes(written as W)) return written as W;
-    throw new Wrong(`${shown(written)} is not known; ${suggestion(String(written), words)}`);
+    throw new Wrong(`${shown(written)} is not valid here; ${suggestion(String(written), words)}`);
   });
 }
 
@@ -209,20 +210,23 @@ export function count(least = 1, most = 1_000_000): Type<number> {
 
 function checked(written: unknown, least: number, most: number, isWhole: boolean): number {
   if (typeof written === "string" && Number(written) > 0)
-    throw new Wrong(`write ${checked(Number(written), least, most, isWhole)} without quotes`);
+    throw new Wrong(
+      `expected a number, not a string; write ${checked(Number(written), least, most, isWhole)} without quotes`,
+    );
   if (typeof written !== "number" || Number.isNaN(written))
     throw new Wrong(`${shown(written)} is not ${isWhole ? "a whole number" : "a number"}`);
-  if (written < least) throw new Wrong(`${written} is too small: at least ${least}`);
-  if (written > most) throw new Wrong(`${written} is too large: at most ${most.toLocaleString("en-US")}`);
+  if (written < least) throw new Wrong(`${written} is too small; the minimum is ${least}`);
+  if (written > most)
+    throw new Wrong(`${written} is too large; the maximum is ${most.toLocaleString("en-US")}`);
   if (isWhole && !Number.isInteger(written)) throw new Wrong(`${written} is not a whole number`);
   return written;
 }
 
 /** A text on one line. */
-export const text: Type<string> = value("a text", { type: "string" }, (written) => {
-  if (typeof written !== "string") throw new Wrong(`${shown(written)} is not a text`);
+export const text: Type<string> = value("a string", { type: "string" }, (written) => {
+  if (typeof written !== "string") throw new Wrong(`${shown(written)} is not a string`);
   if (/\p{Cc}/u.test(written) || written.length > 500)
-    throw new Wrong("one line is needed, of at most 500 characters");
+    throw new Wrong("expected a single line of at most 500 characters");
   return written;
 });
 
@@ -255,11 +259,14 @@ function reportUnknown(given: Given, settings: Settings): void {
   }
 }
 
+const OLD_KEY = "this key is from version 0.1.0";
+
 /** What a key of 0.1.0 is called now, where that can be written. */
 function oldKey(given: Given, key: string, value: unknown, settings: Settings): string | undefined {
-  const message = insteadOf(key, value, firstCluster(given));
-  const [, word, text] =
-    /^write (?:its name alone: )?`(\w+)(?:: (.*?))?`(?!.*beside)/.exec(message ?? "") ?? [];
+  const remedy = insteadOf(key, value, firstCluster(given));
+  if (remedy === undefined) return undefined;
+  const message = `${OLD_KEY}; ${remedy}`;
+  const [, word, text] = /^write `(\w+)(?:: (.*?))?`/.exec(remedy) ?? [];
   if (word === undefined) return message;
   if (!Object.hasOwn(settings, word)) return undefined;
   const { type } = settings[word];
@@ -267,17 +274,18 @@ function oldKey(given: Given, key: string, value: unknown, settings: Settings): 
   const line = text === undefined ? undefined : parseDocument(text);
   const isValid =
     !line?.errors.length && given.at(word).accepts(type, line === undefined ? value : line.toJS());
-  return isValid ? message : `this key is now \`${word}\`, which takes ${type.words}`;
+  return isValid ? message : `${OLD_KEY}; it is now \`${word}\`, which takes ${type.words}`;
 }
 
 /** Why a text cannot be a name, or undefined. '/' and '|' separate names in the keys of random streams and tables. */
 export function nameProblem(name: string): string | undefined {
   if (name.trim() === "") return "a name must not be empty";
-  if (/\p{Cc}/u.test(name)) return `the name ${JSON.stringify(name)} holds a line break or control character`;
+  if (/\p{Cc}/u.test(name))
+    return `the name ${JSON.stringify(name)} contains a line break or control character`;
   if (/[/|]/.test(name)) {
-    return `the name ${JSON.stringify(name)} holds "/" or "|", which separate names; use "-"`;
+    return `the name ${JSON.stringify(name)} contains "/" or "|", which are reserved as separators; use "-"`;
   }
-  return name.length > 200 ? "a name has at most 200 characters" : undefined;
+  return name.length > 200 ? "a name must not exceed 200 characters" : undefined;
 }
 
 /** What was written, for a message. */

@@ -12,7 +12,7 @@ export interface Parsed {
 /** The name of the file that is included, if any. ScenarioError when it is no name. */
 export function includedName({ file, data: { include } }: Parsed): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
-  const message = "the name of one file is needed: include: estate.yaml";
+  const message = "expected a single file name, as in `include: estate.yaml`";
   throw scenarioError(file, [{ path: ["include"], message }]);
 }
 
@@ -30,14 +30,16 @@ export function withIncluded(own: Parsed, name: string, parse: (fileName: string
 
 function scenarioIn(source: Source, name: string, parse: (fileName: string) => Parsed): Parsed {
   const refused = (why: string) =>
-    scenarioError(source, [{ path: ["include"], message: `${JSON.stringify(name)} is no scenario: ${why}` }]);
+    scenarioError(source, [
+      { path: ["include"], message: `${JSON.stringify(name)} is not a scenario: ${why}` },
+    ]);
   let parsed: Parsed;
   try {
     parsed = parse(`${source.fileName.replace(/[^/\\]*$/, "")}${name}`);
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [{ file, line, column }] = error.problems;
-    throw refused(`it is no map in YAML, at ${file}:${line}:${column}`);
+    throw refused(`it is not a valid YAML map (${file}:${line}:${column})`);
   }
   const { data } = parsed;
   if (data.clusters === undefined && data.domains === undefined)
@@ -46,10 +48,10 @@ function scenarioIn(source: Source, name: string, parse: (fileName: string) => P
   const stranger = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
   if (stranger !== undefined) {
     const [{ line, column }] = located(file, [{ path: [stranger], message: "", atKey: true }]);
-    throw refused(`no scenario has the key at ${file.fileName}:${line}:${column}`);
+    throw refused(`it has an unknown key at ${file.fileName}:${line}:${column}`);
   }
   const nested = ["include", "variants"].filter((key) => Object.hasOwn(data, key));
-  const message = `an included file has none: write it in ${source.fileName}`;
+  const message = `this key is not allowed in an included file; move it to ${source.fileName}`;
   if (nested.length === 0) return { file, data };
   const findings = nested.map((key) => ({ path: [key], message, atKey: true }));
   throw new ScenarioError(located(file, findings));

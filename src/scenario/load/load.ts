@@ -153,11 +153,11 @@ export function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>)
 /** A value that holds ranges is told as it is written, and the numbers that stand for them beside it. */
 function withRanges(told: ExplainedValue, written: RawMap): ExplainedValue {
   const value = shortText(valueAt(written, parsePath(told.path)));
-  return { ...told, value, standsFor: `${told.value} in the middle` };
+  return { ...told, value, standsFor: `median ${told.value}` };
 }
 
 function notAtHand(name: string, source: Source, path: Path): string {
-  const message = `${JSON.stringify(name)} is not among the files that came with the scenario`;
+  const message = `${JSON.stringify(name)} was not saved or supplied with the scenario`;
   throw scenarioError(source, [{ path, message }]);
 }
 
@@ -184,7 +184,7 @@ function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
   const old = findings.filter(({ isOld }) => isOld);
   const { problems } = scenarioError(source, old.length > MOST_OLD ? old : findings);
   if (old.length <= MOST_OLD) return new ScenarioError(problems);
-  const message = `and more: this is the language of 0.1.0, which needs a "name"; with one the file runs, and "quorate convert ${source.fileName}" prints it as it is written now`;
+  const message = `more keys are from version 0.1.0; add the "name" key that this format requires, then run the file as it is or upgrade it with "quorate convert ${source.fileName}"`;
   return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }]);
 }
 
@@ -199,7 +199,7 @@ function plainData(source: Source): RawMap {
     throw wrong(error instanceof Error ? error.message : String(error));
   }
   if (data === null || data === undefined) throw wrong("the file is empty");
-  if (!isMap(data)) throw wrong("a scenario is a map: clusters, services, ...");
+  if (!isMap(data)) throw wrong("a scenario must be a YAML map with keys such as clusters and services");
   return data;
 }
 

@@ -14,8 +14,8 @@ function sizes({ values }: Resolved): string[] {
     if (group === undefined || origin !== "assumption") continue;
     unsaid.set(group, [...(unsaid.get(group) ?? []), key === "cpu" ? `${value} vCPUs` : value]);
   }
-  const list = [...unsaid].map(([group, size]) => `${group} ${size.join(" and ")}`);
-  return list.length === 0 ? [] : [`by default each has: ${list.join(", ")}`];
+  const list = [...unsaid].map(([group, size]) => `${group} (${size.join(", ")})`);
+  return list.length === 0 ? [] : [`these instance groups use the default size: ${list.join(", ")}`];
 }
 
 /** Another platform may not restart what a lost host ran, and nobody decided that. */
@@ -29,7 +29,7 @@ function lostRecovery(base: Resolved, variant: Resolved): string[] {
     const choices = Object.keys(on.recovery).filter((choice) => !isByHand(choice));
     if (choices.length === 0) return [];
     return [
-      `${variant.name}: ${on.name} restarts nothing by itself unless told, ${before.on.name} has ${before.recovery.name}; a fair comparison sets ${path}, too: ${choices.join(", ")}`,
+      `variant ${variant.name}: ${on.name} does not restart instances automatically by default, but the baseline uses ${before.recovery.name} on ${before.on.name}; for a fair comparison, also set ${path} to ${choices.join(" or ")}`,
     ];
   });
 }

@@ -14,7 +14,10 @@ export function parseVariant(
   const written = parseScenario(text, file, overrides);
   if (variant === undefined) return written;
   if (!written.variants.includes(variant)) {
-    const known = written.variants.length === 0 ? "it has none" : `it has ${written.variants.join(", ")}`;
+    const known =
+      written.variants.length === 0
+        ? "it defines no variants"
+        : `its variants are ${written.variants.join(", ")}`;
     throw new UsageError(`${file} has no variant ${JSON.stringify(variant)}; ${known}`);
   }
   return parseScenario(text, file, overrides, written.files, variant);

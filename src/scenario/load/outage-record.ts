@@ -30,7 +30,9 @@ export function readOutages(given: Given, text: string): OutageRecord | Finding[
   }
   if (!log.columns.some(({ role }) => role === "part"))
     return [
-      wrong('1:1 which column says what was down? None has a usual name ("host", "cmdb_ci"); say part: NAME'),
+      wrong(
+        '1:1 no column has a usual name for the failed component ("host", "cmdb_ci"); specify the column with part: NAME',
+      ),
     ];
   return {
     name: file.slice(file.lastIndexOf("/") + 1).replace(/\.(csv|json)$/, ""),

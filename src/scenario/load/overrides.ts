@@ -18,7 +18,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
         parent = inside(parent as RawMap, step, path[i + 1] ?? key);
     });
     if (typeof parent !== "object" || parent === null)
-      throw new SyntaxError(`${text} leads through something that is no map`);
+      throw new SyntaxError(`${text} cannot be set, because one of its parents is not a map`);
     if (value === null) delete (parent as RawMap)[key];
     else (parent as RawMap)[key] = copyTree(value);
   }

@@ -130,7 +130,9 @@ export function syntaxError(source: Source): ScenarioError | undefined {
   if (first === undefined) return undefined;
   const { pos, message, code } = first;
   const isList = source.text.endsWith(" of [", pos[0] + 1);
-  const remedy = isList ? "of several write 1 of feed + battery, without [ ]" : YAML_REMEDIES[code];
+  const remedy = isList
+    ? 'brackets are not allowed after "of"; join the names with +, as in 1 of feed + battery'
+    : YAML_REMEDIES[code];
   // Behind a colon the parser repeats the text, to the end of the line.
   return errorAt(source, pos[0], remedy ?? shortened(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX));
 }
@@ -254,7 +256,7 @@ const WHOLE_MAX = 1000;
 
 /** `file:line:col path: message`, and what is wrong with a caret under it. */
 function printed({ file, line, column, path, message, variant, quote }: Problem): string {
-  const where = variant === undefined ? "" : `in the variant ${shortened(variant, PATH_MAX)}: `;
+  const where = variant === undefined ? "" : `in variant ${shortened(variant, PATH_MAX)}: `;
   const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
   if (quote === undefined) return head;
   const number = String(line).padStart(5);

@@ -18,8 +18,8 @@ export const MB = 1_000_000;
 const WHY: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file",
   ENOTDIR: "there is no such file",
-  EACCES: "the file may not be read",
-  ELOOP: "this is a link that leads to itself",
+  EACCES: "permission to read the file was denied",
+  ELOOP: "the path contains a symbolic link loop",
 };
 
 /** What the shell hands over: /dev/stdin, <(make-site), >(gzip). */
@@ -33,7 +33,7 @@ export function givenBytes(file: string, most: number): Buffer {
 /** A regular file that `scenario` names, whose real path is in the scenario's folder or below. Throws Unreadable. */
 export function namedBytes(name: string, scenario: string, most: number): Buffer {
   if (STREAM.test(scenario))
-    throw new Unreadable("a scenario that comes through a pipe has no files beside it");
+    throw new Unreadable("a scenario that is read from a pipe cannot refer to other files");
   return orUnreadable(() => {
     const folder = resolve(dirname(scenario));
     // First by its name, so that nobody learns what there is elsewhere.
@@ -45,7 +45,7 @@ export function namedBytes(name: string, scenario: string, most: number): Buffer
 function below(folder: string, path: string): string {
   const way = relative(folder, path);
   if (way.split(sep)[0] !== ".." && !isAbsolute(way)) return path;
-  throw new Unreadable("it lies outside of the scenario's folder; copy it there");
+  throw new Unreadable("it is outside the scenario's folder; copy it into that folder");
 }
 
 function bytesAt(file: string, most: number, mayBePipe: boolean): Buffer {
@@ -81,7 +81,7 @@ function bytesIn(descriptor: number, most: number): Buffer {
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE);
     size += count ?? 0;
   }
-  throw new Unreadable(`the file is too large: at most ${most / MB} MB`);
+  throw new Unreadable(`the file is too large; the maximum is ${most / MB} MB`);
 }
 
 /** Bytes read: 0 at the end, undefined while a writer has nothing yet. */

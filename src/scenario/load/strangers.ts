@@ -18,7 +18,7 @@ export function strangersIn({ names, raw }: Reading, written: RawMap): Finding[]
     const own = ownOf(name);
     if (nearest(own, things) === undefined && nearest(own, anywhere) !== undefined) return [];
     // Which names are valid at this key is known only once the scenario compiles, so none is suggested here.
-    return [{ path, message: `nothing is called ${JSON.stringify(name)}` }];
+    return [{ path, message: `the name ${JSON.stringify(name)} is not defined` }];
   });
 }
 

@@ -24,10 +24,14 @@ export function takeVariants(user: RawMap, scenario: string): WithVariants {
   const variants = new Map<string, RawMap>();
   if (written === undefined) return { base, variants, findings: [] };
   if (!isMap(written)) {
-    return { base, variants, findings: [{ path: ["variants"], message: "a map of variants is needed" }] };
+    return {
+      base,
+      variants,
+      findings: [{ path: ["variants"], message: "expected a map of variants by name" }],
+    };
   }
   if (Object.keys(written).length > VARIANTS_MAX) {
-    const message = `at most ${VARIANTS_MAX} variants; quorate sweep tries more designs`;
+    const message = `a scenario can have at most ${VARIANTS_MAX} variants; use quorate sweep for more designs`;
     return { base, variants, findings: [{ path: ["variants"], message }] };
   }
   const findings: Finding[] = [];
@@ -42,14 +46,14 @@ export function takeVariants(user: RawMap, scenario: string): WithVariants {
 }
 
 function ownName(name: string): Finding {
-  const message = `the scenario itself is named ${JSON.stringify(name)}; a variant needs a name of its own`;
+  const message = `${JSON.stringify(name)} is the name of the baseline; rename the variant`;
   return { path: ["variants", name], message, atKey: true };
 }
 
 function wrongIn(name: string, changes: unknown, base: RawMap, isOld: boolean): Finding[] {
   const path = ["variants", name];
   if (!isMap(changes)) {
-    const message = "a map is needed of what the variant changes: clusters.prod.hosts.esx.count: 16";
+    const message = "expected a map of paths to new values, such as {clusters.prod.hosts.esx.count: 16}";
     return [{ path, message }];
   }
   return Object.entries(changes).flatMap(([key, value]): Finding[] => {
@@ -60,22 +64,23 @@ function wrongIn(name: string, changes: unknown, base: RawMap, isOld: boolean): 
 
 /** What is wrong with one change, or undefined. */
 function wrongWith(key: string, value: unknown, base: RawMap, isOld: boolean): string | undefined {
-  const byPath = (path: Path) => `write what changes by its path: ${changeByPath(path, value)}`;
+  const byPath = (path: Path) =>
+    `this would replace the whole map; write each change with its full path: ${changeByPath(path, value)}`;
   let changed: Path;
   try {
     changed = parsePath(key);
   } catch (error) {
     return (error as Error).message;
   }
-  if (changed[0] === "variants") return "a variant has no variants";
+  if (changed[0] === "variants") return "variants cannot be nested";
   // In 0.1.0 a variant could replace any map.
-  if (isOld) return changed[0] === "name" ? "a variant has the name under which it is written" : undefined;
+  if (isOld) return changed[0] === "name" ? 'a variant is named by its key; remove "name"' : undefined;
   const there = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});
   if (changed.length === 1 && cluster !== undefined && isOfClusters(key))
     return `this key belongs to a cluster; its path is ${pathText(["clusters", cluster, key])}`;
   if (key === "clusters" && Object.values(value ?? {}).some((one) => valueAt(one, ["count"]) !== undefined))
-    return "more or fewer clusters are another file: quorate compare big.yaml small.yaml";
+    return 'clusters have no "count"; to compare different numbers of clusters, use two files: quorate compare big.yaml small.yaml';
   const isSection = changed.length === 1 && isMap(value) && isMap(there);
   if (isSection && Object.keys(value).length === 0) return `to remove the whole section, write ${key}: null`;
   return isSection || isLess(value, there) ? byPath(changed) : undefined;

@@ -38,7 +38,7 @@ export function parsed(text: string, fileName: string): Source {
     let count = 0;
     for (const word of new Lexer().lex(text)) {
       if (++count > TOKENS_MAX)
-        throw wrong("the scenario is too long from here on; give things that are alike a count");
+        throw wrong('the scenario exceeds the size limit here; use "count" for identical components');
       if (parser.stack.length > 2 * DEEPEST) throw wrong(TOO_DEEP);
       for (const token of parser.next(word)) {
         yield token;
@@ -51,7 +51,11 @@ export function parsed(text: string, fileName: string): Source {
   const composer = new Composer({ merge: true, stringKeys: true, uniqueKeys: false });
   const [document, second] = composer.compose(tokens(), true, text.length);
   if (second !== undefined && document.errors.length === 0)
-    throw errorAt({ fileName, lines }, second.range[0], "a file holds one scenario: take this line away");
+    throw errorAt(
+      { fileName, lines },
+      second.range[0],
+      "a scenario file must contain a single YAML document; remove this line",
+    );
   return { fileName, text, document, lines };
 }
 
@@ -77,7 +81,7 @@ export function checkDocument(source: Source): void {
     if (extent.values > VALUES_MAX)
       throw wrong(
         node,
-        `with its aliases written out this has more than ${VALUES_MAX.toLocaleString("en-US")} values`,
+        `this has more than ${VALUES_MAX.toLocaleString("en-US")} values after YAML aliases are expanded`,
       );
     if (node.anchor !== undefined) anchors.set(node.anchor, anchors.get(node.anchor) ?? extent);
     return extent;
@@ -86,16 +90,20 @@ export function checkDocument(source: Source): void {
   function ownExtent(node: Node, above: number): Extent {
     if (isAlias(node)) {
       const meant = anchors.get(node.source);
-      if (meant === undefined) throw wrong(node, "nothing above has this name: write &name there");
-      if (++aliases > ALIASES_MAX) throw wrong(node, "too many aliases; give things that are alike a count");
+      if (meant === undefined) throw wrong(node, "this alias has no anchor; define it earlier with &name");
+      if (++aliases > ALIASES_MAX)
+        throw wrong(node, 'there are too many YAML aliases; use "count" for identical components');
       return meant;
     }
     if (node.tag !== undefined && !/:(map|seq|str|int|float|bool|null|merge)$|^!$/.test(node.tag))
-      throw wrong(node, "a scenario has maps, lists, texts and numbers only: take the tag (!!) away");
+      throw wrong(node, "this YAML tag (!!) is not supported; remove it");
     if (!isCollection(node)) {
       const { length } = String(node.value);
       if (length > LONGEST)
-        throw wrong(node, `this is too long: at most ${LONGEST.toLocaleString("en-US")} characters`);
+        throw wrong(
+          node,
+          `this value is too long; the maximum is ${LONGEST.toLocaleString("en-US")} characters`,
+        );
       return { values: 1 + Math.floor(length / LONG), depth: 0 };
     }
     const keys = new Set<unknown>();
@@ -118,8 +126,8 @@ export function checkDocument(source: Source): void {
       throw wrong(
         key,
         /^[\d.]+\s*%/.test(String(key.value))
-          ? "two shares are alike: call the last one rest: {50%: 4m, rest: 5h}"
-          : "this key is there twice; names must be unique",
+          ? 'a percentage cannot be used as a key twice; use "rest" for the last one: {50%: 4m, rest: 5h}'
+          : "duplicate key; names must be unique",
       );
     before.add(key.value);
   }

@@ -24,11 +24,11 @@ export function checkExtremes({ ranges, asWritten }: Resolved, check: (world: Re
           const near = ranges.find(({ input }) => input.startsWith(problem.path));
           const end =
             near === undefined || problem.included
-              ? "a range goes beyond its ends"
-              : `${near.text} can be ${valueIn(near, levelOf(near.input), 3)}`;
+              ? "an uncertain parameter can be sampled outside its 90 % range"
+              : `${near.text} can be sampled as ${valueIn(near, levelOf(near.input), 3)}`;
           return {
             ...problem,
-            message: `${end}, and then ${problem.message}; narrow it, or give the other value a range too`,
+            message: `${end}, in which case ${problem.message}; narrow the range, or make the other value uncertain too`,
           };
         });
         throw new ScenarioError(problems);

@@ -29,16 +29,20 @@ const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
 export function rangeOf(written: unknown, path: Path): Range {
   const [, from, number, rest] = RANGE.exec(String(written)) ?? [];
   if (from === undefined)
-    throw new Wrong("write the two ends between which it lies nine times in ten: {unknown: 5y..20y}");
+    throw new Wrong(
+      "expected the range that contains the true value with 90 % probability: {unknown: 5y..20y}",
+    );
   const { least, most, unit, dimension } = endsOf(from, number, rest, path);
   if (!(least < most))
-    throw new Wrong(`${from} is not less than ${number}${rest}; the lower end comes first`);
+    throw new Wrong(`${from} is not less than ${number}${rest}; put the lower bound first`);
   if (most > RATIO_MAX * least)
     throw new Wrong(
-      `the lower end is a thousandth of the upper one at least: ${digits(most / RATIO_MAX)}${unit}..${digits(most)}${unit}`,
+      `the bounds can differ by a factor of at most ${RATIO_MAX}; narrow the range, for example to ${digits(most / RATIO_MAX)}${unit}..${digits(most)}${unit}`,
     );
   if (dimension === "percentage" && most >= 100)
-    throw new Wrong("one time in twenty it is above its range, so that ends below 100%");
+    throw new Wrong(
+      "the upper bound must be below 100%, because the true value exceeds it with 5 % probability",
+    );
   const at = lawOf(dimension, path)(least, most);
   return { unit, at: (level) => digits(at(level)) };
 }
@@ -51,7 +55,7 @@ function endsOf(from: string, number: string, rest: string, path: Path) {
   const dimension = DIMENSIONS.find((one) => "value" in parseUnit(`${number}${rest}`, one));
   if (dimension === undefined)
     throw new Wrong(
-      "a rate, a duration or a probability is needed, with its unit; counts, sizes and prices are for quorate sweep",
+      "an uncertain parameter must be a rate, duration or probability with a unit; vary counts, sizes and prices with quorate sweep",
     );
   const inSI = (text: string) => {
     const parsed = parseUnit(text, dimension);

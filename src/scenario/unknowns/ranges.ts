@@ -30,7 +30,9 @@ export function withNumbers(written: RawMap, source: Source, levelOf: LevelOf) {
   const numberFor = (text: unknown, path: Path, name: Path, place: Path) => {
     try {
       if (isChosen(path))
-        throw new Wrong("this is chosen, not found out: write one value, or try several with quorate sweep");
+        throw new Wrong(
+          "this setting cannot be uncertain; specify one value, or try several with quorate sweep",
+        );
       // What an alias repeats stands in one place, and is one input.
       const { file, line, column } = placed(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;

@@ -99,9 +99,19 @@ test.each([
     "clusters.edge.hosts.failures.crash.crew",
     '"night"',
   ],
-  ["batch: {cpu: 2", "batch: {cpu: 99", "clusters.prod.instances.batch.cpu", "more than any host has"],
+  [
+    "batch: {cpu: 2",
+    "batch: {cpu: 99",
+    "clusters.prod.instances.batch.cpu",
+    "exceed the capacity of the largest host",
+  ],
   ["storage: vsan}", "storage: filer}", "clusters.prod.instances.etcd-node.storage", 'no storage "filer"'],
-  ["[etcd-node]}", "[etcd-node], over: hall}", "clusters.prod.rules.apart.separate", "only 2 places"],
+  [
+    "[etcd-node]}",
+    "[etcd-node], over: hall}",
+    "clusters.prod.rules.apart.separate",
+    "a separate hall for each of 3 instances, but the cluster has only 2",
+  ],
   [
     "maintenance: {every: 10d}",
     "recovery: {method: masakari}",
@@ -112,7 +122,7 @@ test.each([
     "maintenance: {every: 10d}",
     "admission: {hosts: 4}",
     "clusters.prod.admission.hosts",
-    "cannot do without 4",
+    "less than the number of hosts (4), but is 4",
   ],
   ["{quorum: etcd}", "{service: api}", "services.api.requires", "requires itself"],
   ["atLeast: 1}]}", "atLeast: 3}]}", "services.shop.requires.0.atLeast", "not 3"],
@@ -141,7 +151,9 @@ test("mistakes are refused beside scripted maintenance, where they no longer hap
     "clusters.prod.maintenance.mistake": mistake,
     script: [{ at: "1d", maintain: "prod/host-01" }],
   };
-  expect(() => open(changes)).toThrow(/maintenance\.mistake: this setting of 0\.1\.0 is no longer simulated/);
+  expect(() => open(changes)).toThrow(
+    /maintenance\.mistake: this version 0\.1\.0 setting is no longer simulated/,
+  );
 });
 
 test("a longer demand step runs with a warning at its line", () => {

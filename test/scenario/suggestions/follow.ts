@@ -39,20 +39,17 @@ function forKey(scenario: RawMap, path: Path, message: string): Followed[] {
     at: [...path.slice(0, -1), word],
     isKeyOnly: !fits,
   });
-  const [, line, beside] =
-    /^(?:unknown key; |a blank is missing: )?write (?:its name alone: )?`(\w+: .*?)`( beside the clusters)?/.exec(
-      message,
-    ) ?? [];
+  const [, line, beside] = /^[^;]*; write `(\w+: .*?)`( at the top level)?/.exec(message) ?? [];
   if (line !== undefined) {
     const without = edited(scenario, path, (parent, key) => delete parent[key]);
     const parent = beside ? [] : path.slice(0, -1);
     lay(valueAt(without, parent) as RawMap, parse(line));
     return [{ text: line, scenario: without, at: [...parent, line.split(":")[0]] }];
   }
-  const [, fitting] = /(?:^write `|did you mean ")(\w+)(?:`|"\?)$/.exec(message) ?? [];
+  const [, fitting] = /(?:; write `|did you mean ")(\w+)(?:`|"\?)$/.exec(message) ?? [];
   if (fitting !== undefined) return [renamed(fitting, true)];
-  const [, word] = /(?:the word is |did you mean "|this key is now `)(\w+)/.exec(message) ?? [];
-  const [, known] = /^unknown key; known here: (.*)/.exec(message) ?? [];
+  const [, word] = /(?:the key for this is `|did you mean "|it is now `)(\w+)/.exec(message) ?? [];
+  const [, known] = /^unknown key; expected one of: (.*)/.exec(message) ?? [];
   return (word === undefined ? itemsOf(known) : [word]).map((key) => renamed(key, false));
 }
 
@@ -62,15 +59,10 @@ function itemsOf(list: string | undefined): string[] {
 
 /** Messages that give a whole value, or several to choose from. */
 const VALUES: readonly RegExp[] = [
-  /did you mean (\d.*?)(?: if it is paid once)?\?/,
-  /(?:allowed here|is the name of .*)[:;] write (.*)$/,
-  /^write (\{\w+: \{shape.*\}); a shape/,
-  /^write (\{median.*\}); p90/,
-  /^write (\S+)(?: without quotes|: times count)/,
-  /^write (.*), without a dot$/,
-  /Not sure\? (\{.*\})$/,
-  /If you measured the whole: (.*)$/,
-  /(?:^|; |: |, |them |later )write ((?:[[{].*[\]}]|(?:[\d.]+ ?%?|all|any|one) of .*|[\w.-]+|\d[\w. /]+))$/,
+  /did you mean (\d.*?)(?: for a one-time cost)?\?/,
+  /(?:allowed here|is ambiguous, .*)[:;] write (.*)$/,
+  /; write (\S+) without quotes/,
+  /[;:,] write ((?:[[{].*[\]}]|(?:[\d.]+ ?%?|all|any|one) of .*|[\w.-]+|\d[\w. /]+))$/,
 ];
 
 /** Suggestions for a value. */
@@ -83,11 +75,11 @@ function forValue(scenario: RawMap, path: Path, message: string): Followed[] {
       else parent[key] = values.length === 1 ? values[0] : values;
     }),
   });
-  const wrong = message.startsWith("did you mean")
+  const wrong = message.startsWith("this name resembles")
     ? String(path.at(-1))
     : (/"(.*?)"/.exec(message)?.[1] ?? String(written));
   const [, near] = /did you mean "(.*)"\?$/.exec(message) ?? [];
-  const [, known] = /\bknown(?: here)?: (.*)$/.exec(message) ?? [];
+  const [, known] = /\bexpected one of: (.*)$/.exec(message) ?? [];
   const [, units] = /did you mean (\/.*)\?$/.exec(message) ?? [];
   const [, member] = /name one \((.*?)\)/.exec(message) ?? [];
   const words = [near ?? member ?? [], itemsOf(known), units?.split(" or ") ?? []].flat();
@@ -108,7 +100,7 @@ function forValue(scenario: RawMap, path: Path, message: string): Followed[] {
       const at = isPart ? written.lastIndexOf(part) : 0;
       return replaced(word, [isPart ? written.slice(0, at) + word + written.slice(at + part.length) : word]);
     });
-  const [, items] = /item of the list: write (.*)$/.exec(message) ?? [];
+  const [, items] = /separate list item: write (.*)$/.exec(message) ?? [];
   if (items !== undefined) return [replaced(items, parse(`[${items}]`))];
   const [, lines] = /write `(\w+: [^`]*)`$/.exec(message) ?? [];
   if (lines?.startsWith("from: ") && isMap(written)) {
@@ -134,7 +126,7 @@ export function followed(scenario: RawMap, problem: Problem): Followed[] {
   if (problem.path === "") return [];
   const path = parsePath(problem.path);
   if (valueAt(scenario, path) === undefined) return [];
-  const isKey = /^(unknown key|a blank is missing|this key is now|write (its name alone: )?`(?!from:))/;
+  const isKey = /^(unknown key|a space is missing|this key is from version 0\.1\.0)/;
   return (isKey.test(problem.message) ? forKey : forValue)(scenario, path, problem.message);
 }
 
@@ -143,24 +135,24 @@ export function followed(scenario: RawMap, problem: Problem): Followed[] {
  * another key, which the user may want to change instead.
  */
 const CONFLICTS: readonly RegExp[] = [
-  /^only one of .* can be given/,
-  /^"per" says where each is/,
+  /^only one of .* can be set/,
+  /^"per" already determines the location/,
   /^two domains would have the same name/,
-  /^"count" multiplies a rate/,
-  /^set off at once and repaired in no time/,
-  /^\d+ copies .* places of their own/,
-  /are more than any host has/,
-  /^a member is named twice/,
+  /^"count" requires a constant failure rate/,
+  /^a triggered failure cannot have both zero delay and zero repair time/,
+  /^\d+ replicas .* separate failure domains/,
+  /exceeds? the capacity of the largest host/,
+  /^a member is listed twice/,
   // Hosts that are instances have no count and no place of their own.
-  /^(they are as many as there are instances|hosts that are instances move|no host of the cluster is in "room")/,
+  /^(nested hosts take their number|nested hosts can migrate|no host of the cluster is in "room")/,
   // The line or service lacks another key, or has one that excludes this one.
-  /^(say what it needs|say what happens|"effect" is for)/,
+  /^(the service has no dependencies|specify exactly one of "fail"|"effect" applies only to)/,
   /^the warm-up must be shorter than the horizon/,
-  /^this is not before the end of the history/,
-  /^\d+ cannot be there of/,
-  /^the percentile is below the median/,
-  /must be apart, but there are only/,
-  /(in|needs|runs on) itself, directly or through others/,
+  /^the event must occur before the end of the horizon/,
+  /^this requires \d+ components/,
+  /^the percentile must not be below the median/,
+  /^anti-affinity requires a separate/,
+  /^circular dependency/,
 ];
 
 /** Whether one path is the other or inside it. */

@@ -79,6 +79,7 @@ const FILES = {
   "outages.csv": log("prod/esx-01", "2023-01-01"),
   "short.csv": log("prod/esx-01", "2020-03-01"),
   "strangers.csv": log("NAME", "2023-01-01"),
+  "esx07.csv": log("esx07", "2023-01-01"),
 };
 
 /** Abbreviations for the start of a path. */

@@ -8,7 +8,7 @@ const FILES = ["compat/scenario/old-keys.js", "text/units.js", "text/nearest.js"
 
 /** An instruction, a question about what was meant, a list of choices, or a piece of YAML. */
 const SUGGESTS =
-  /\b(write|did you mean|known here|name one|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
+  /\b(write|did you mean|expected one of|name one|specify|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
 
 /** Calls whose texts describe keys and defaults for the manual. */
 const DESCRIBES = /^(optional|required|setting|fact|assumed|named)$/;

@@ -97,13 +97,16 @@ describe("a suggestion keeps the meaning of what was written", () => {
   test.each([
     ["script.0.fail: 1 of rack", "write rack-1"],
     ["script.0.fail: 2 of esx", "write [prod/esx-01, prod/esx-02]"],
-    ["script.0.fail: rack-9", "known here: rack-1, rack-2"],
+    ["script.0.fail: rack-9", "expected one of: rack-1, rack-2"],
     ["script.0.fail: rakc-2", 'did you mean "rack-2"?'],
     ["FAILURES.surge.when: 1 of feed", "write feed"],
     ["ESX.needs: feed or ups", "write 1 of feed + ups"],
     ["ESX.needs: 2 feed + ups", "write 2 of feed + ups"],
     ["ESX.needs: majority of feed", "write 2 of feed"],
-    ["PROD.storage: rackk", "known here: shared, local, empty, vsan, replicated, array-a, array-b, array"],
+    [
+      "PROD.storage: rackk",
+      "expected one of: shared, local, empty, vsan, replicated, array-a, array-b, array",
+    ],
     ["ESX.network: 10Gb/s", "did you mean 10Gbit/s?"],
     ["FAILURES.crash.mtbf: 5", "did you mean 5y?"],
     ["FAILURES.crash.mtbf: 50000", "did you mean 50000h?"],

@@ -34,15 +34,15 @@ test("a probability stays one", () => {
 });
 
 test.each([
-  ["mtbf: 5y..20y, repair: 1h", "Not sure? {unknown: 5y..20y}"],
-  ["mtbf: {unknown: 5y}, repair: 1h", "write the two ends"],
-  ["mtbf: {unknown: 20y..5y}, repair: 1h", "the lower end comes first"],
-  ["mtbf: 1y, repair: 1h, count: {unknown: 2..5}", "for quorate sweep"],
+  ["mtbf: 5y..20y, repair: 1h", "for an uncertain parameter, write {unknown: 5y..20y}"],
+  ["mtbf: {unknown: 5y}, repair: 1h", "expected the range that contains the true value"],
+  ["mtbf: {unknown: 20y..5y}, repair: 1h", "put the lower bound first"],
+  ["mtbf: 1y, repair: 1h, count: {unknown: 2..5}", "vary counts, sizes and prices with quorate sweep"],
   ["chance: {unknown: 0%..5%}, repair: 1h", "0.005%..5%"],
-  ["chance: {unknown: 50%..100%}, repair: 1h", "ends below 100%"],
+  ["chance: {unknown: 50%..100%}, repair: 1h", "the upper bound must be below 100%"],
   [
     "mtbf: 1y, repair: {median: {unknown: 1h..6h}, p95: 8h}",
-    "1h..6h can be 9.96h, and then the percentile is below the median",
+    "1h..6h can be sampled as 9.96h, in which case the percentile must not be below the median",
   ],
 ])("%s is refused at its line", (failure, message) => {
   expect(() => modelOf(failing(failure))).toThrow(message);
@@ -79,6 +79,6 @@ test("explain tells the range and its middle", () => {
   const { values } = parseScenario(failing("mtbf: 1y, repair: {unknown: 1h..4h}"), "s.yaml");
   expect(values.find(({ path }) => path.endsWith("f.repair"))).toMatchObject({
     value: "{unknown: 1h..4h}",
-    standsFor: "2h in the middle",
+    standsFor: "median 2h",
   });
 });

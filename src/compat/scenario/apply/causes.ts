@@ -26,7 +26,7 @@ export function applyCommonCauses(context: Context): void {
     if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
       context.report(
         [...path, "when"],
-        'the failure is set off at once and repaired in no time; give it a repair time, or give the cause a "spread"',
+        'a triggered failure cannot have both zero delay and zero repair time; specify a repair time, or a "spread" on the common cause',
         true,
       );
     compilation.addCommonCause(asOld(path), {
@@ -60,7 +60,7 @@ function subjectsOf(
   const clusters = setsOf(context.compilation.hosts.map((host) => [context.clusters[host.cluster].name]));
   let subjects = context.find(clusters, cluster, "cluster", [...path, "cluster"]);
   if (group !== undefined && subjects.length > 0)
-    subjects = context.find(within(cluster, context.hosts), group, "group of hosts", [...path, "group"]);
+    subjects = context.find(within(cluster, context.hosts), group, "host group", [...path, "group"]);
   if (place === undefined || subjects.length === 0) return { owner: "host", subjects };
   const domains = context.find(context.domains, place, "domain", [...path, "in"]);
   subjects = context.hostsIn(subjects, domains);

@@ -15,12 +15,12 @@ export function costOf(context: Context): Cost | undefined {
   ];
   const currency = amounts[0]?.amount.currency;
   if (currency === undefined)
-    context.report(["cost"], 'there is nothing to sum; give "items" or "downtime"', true);
+    context.report(["cost"], '"cost" is empty; specify "items" or "downtime"', true);
   for (const { path, amount } of amounts)
     if (amount.currency !== currency)
       context.report(
         path,
-        `all costs must be in one currency, but this is in ${amount.currency} and the first in ${currency}`,
+        `all costs must be in one currency, but this is in ${amount.currency} and the first is in ${currency}`,
       );
   const names = Object.keys(services);
   return {

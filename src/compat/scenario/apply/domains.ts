@@ -32,7 +32,7 @@ export function applyDomains(context: Context): void {
       if (effect !== "down")
         context.report(
           path,
-          `the loss of "${domains[outer[0]].name}" has the effect ${effect}, so no domain can be in it; list it in the hosts' "in"`,
+          `a domain cannot be in "${domains[outer[0]].name}", whose failure has the effect ${effect}; list it in the hosts' "in" instead`,
         );
     domains[domain] = { ...domains[domain], level: given.level, effect: losses[domain].effect, requirements };
   }
@@ -40,7 +40,10 @@ export function applyDomains(context: Context): void {
   checkDepth(domains.length, outerOf, (domain) => asOld(["domains", declared[domain].name]));
   for (const { name, domain } of declared)
     if (allAround(domains, domain).has(domain))
-      context.report(["domains", name, "in"], "the domain is in itself, directly or through others");
+      context.report(
+        ["domains", name, "in"],
+        "circular dependency: the domain is in itself, directly or indirectly",
+      );
   placeHosts(context, losses);
 }
 
@@ -79,7 +82,7 @@ function requirementsOf(
     if (set.length > 1 && position === undefined)
       context.report(
         at,
-        `"${entry}" stands for ${set.length} domains; name one (${entry}-1), or write {of: [${entry}], atLeast: 1}`,
+        `"${entry}" refers to ${set.length} domains; name one (${entry}-1), or write {of: [${entry}], atLeast: 1}`,
       );
     // The first members are in the first domain, and so on.
     const domain = set[position === undefined ? 0 : Math.floor((position.index * set.length) / position.of)];
@@ -102,13 +105,16 @@ function redundancyOf(
   if (sets.some((set) => set.length === 0)) return [];
   const domains = [...new Set(sets.flat())];
   if (atLeast > domains.length)
-    context.report([...path, "atLeast"], `${atLeast} of ${domains.length} domains cannot be up`);
+    context.report(
+      [...path, "atLeast"],
+      `"atLeast" is ${atLeast}, but the number of domains is only ${domains.length}`,
+    );
   const loss = losses[domains[0]];
   const differIn = (key: keyof Loss) => domains.some((domain) => !isSame(losses[domain][key], loss[key]));
   if (differIn("effect") || differIn("slow"))
     context.report([...path, "of"], 'redundant domains must have the same "effect" and "slow"');
   if (after === undefined && differIn("after"))
-    context.report(path, 'these domains differ in "after"; give the "after" that applies here');
+    context.report(path, 'these domains differ in "after"; specify the "after" that applies here');
   return [{ ...loss, ...(after && { after }), need: atLeast, domains }];
 }
 

@@ -61,7 +61,7 @@ function withPolicies(context: Context, compiled: Cluster, { given, path }: Clus
   if (enabled && whenNotConverging === "go-on" && timeoutPerByte === Infinity)
     context.report(
       [...path, "migration", "whenNotConverging"],
-      'a migration that goes on without converging never ends; give "timeoutPerByte"',
+      'with "go-on", a migration that does not converge never ends; specify "timeoutPerByte"',
     );
   return { ...cluster, admission: { ...cluster.admission, slotCpu: slot } };
 }

@@ -34,7 +34,7 @@ function ruleOf(context: Context, cluster: ClusterEntry, members: Sets, name: st
   if (kind === "separate" && must && places > 0 && instances.length > places)
     context.report(
       [...path, kind],
-      `${instances.length} instances must be apart, but there are only ${places} places: ${over}`,
+      `anti-affinity requires a separate ${over} for each of ${instances.length} instances, but the cluster has only ${places}`,
     );
   if (kind !== "spread" && maxSkew !== undefined)
     context.report([...path, "maxSkew"], '"maxSkew" requires "spread"', true);
@@ -85,12 +85,12 @@ export function placesOf(
   if (over !== "host" && !domains.some(({ level }) => level === over))
     context.reportUnknown(
       path,
-      "level of domains",
+      "domain level",
       over,
       new Set(["host", ...domains.map(({ level }) => level)]),
     );
   else if (outside > 0)
-    context.report(path, `${outside} of ${hosts.length} hosts are in no domain of level ${over}`);
+    context.report(path, `${outside} of ${hosts.length} hosts are not in any domain of level ${over}`);
   return { placeOfHost, places: numbers.size };
 }
 

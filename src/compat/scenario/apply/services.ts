@@ -61,7 +61,7 @@ function partsOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Par
     return [term[key] ?? []]
       .flat()
       .flatMap((name) =>
-        context.find(sets, name, kind === "instance" ? "group of instances" : kind, [...path, key]),
+        context.find(sets, name, kind === "instance" ? "instance group" : kind, [...path, key]),
       )
       .map((index) => ({ kind, index }));
   });
@@ -77,7 +77,7 @@ function termOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Term
   if (need < 1 || need > parts.length)
     context.report(
       [...path, "atLeast"],
-      `between 1 and ${parts.length} can be required, not ${Math.max(need, 0)}`,
+      `"atLeast" must be between 1 and ${parts.length}, not ${Math.max(need, 0)}`,
     );
   return { need, parts };
 }
@@ -85,7 +85,7 @@ function termOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Term
 function checkDistinct(context: Context, parts: readonly Part[], path: Path): void {
   context.compilation.limits.take("ties", parts.length, asOld(path));
   if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
-    context.report(path, "a member is named twice");
+    context.report(path, "a member is listed twice");
 }
 
 function checkCycles(context: Context): void {
@@ -98,5 +98,8 @@ function checkCycles(context: Context): void {
   checkDepth(services.length, next, (service) => asOld(pathOf(service)));
   for (const service of services.keys())
     if (reach(next(service), next).has(service))
-      context.report(pathOf(service), "the service requires itself, directly or through others");
+      context.report(
+        pathOf(service),
+        "circular dependency: the service requires itself, directly or indirectly",
+      );
 }

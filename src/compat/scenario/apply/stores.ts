@@ -37,29 +37,28 @@ function storeOf(context: Context, cluster: ClusterEntry, name: string, given: O
   const common = { name: `${cluster.name}/${name}`, cluster: cluster.index };
   const { platform, maintenance } = cluster.given;
   const { domain, over = "host", ...settings } = given;
-  if (WITHOUT_STORE.includes(name))
-    context.report(path, `"${name}" is reserved; give the store another name`, true);
+  if (WITHOUT_STORE.includes(name)) context.report(path, `"${name}" is reserved; rename the datastore`, true);
   if (domain !== undefined) {
     const found = context.find(context.domains, domain, "domain", [...path, "domain"]);
     if (found.length > 1)
       context.report(
         [...path, "domain"],
-        `"${domain}" stands for ${found.length} domains; name one (${domain}-1)`,
+        `"${domain}" refers to ${found.length} domains; name one (${domain}-1)`,
       );
     return { ...common, kind: "external", domain: found[0] ?? 0 };
   }
   if ((given.replicas ?? PLATFORMS[platform].replicas) === undefined)
-    context.report(path, "one of domain, replicas is missing");
+    context.report(path, "one of domain, replicas is required");
   const policy = { ...storeDefaults(platform, name, given).values, ...settings };
   const places = placesOf(context, cluster, over, [...path, "over"]);
   const most = Math.min(policy.replicas + policy.witnesses, places.places || Infinity);
   if (policy.need > most)
     context.report(
       [...path, "need"],
-      `${policy.need} pieces must be reachable, but a volume has only ${most}`,
+      `${policy.need} replicas or witnesses must be reachable, but a volume has only ${most}`,
     );
   if (policy.layout === "spread" && policy.witnesses > 0)
-    context.report([...path, "witnesses"], 'a store with the layout "spread" has no witnesses');
+    context.report([...path, "witnesses"], 'a datastore with the layout "spread" cannot have witnesses');
   return {
     ...common,
     kind: "replicated",

@@ -19,11 +19,11 @@ function traceOf(context: Context, name: string, given: OldTrace, { length, outa
   const { compilation } = context;
   const path = ["traces", name];
   const block = given.mode === "bootstrap" ? (given.block ?? 7 * DAY) : Infinity;
-  const covers = `the record covers ${rounded(Math.round((10 * length) / DAY) / 10)} days`;
+  const covers = `the log covers ${rounded(Math.round((10 * length) / DAY) / 10)} days`;
   if (block === Infinity && length < compilation.scenario.horizon)
     context.report(
       path,
-      `${covers}, less than the horizon; shorten the horizon, give "until", or use mode: bootstrap`,
+      `${covers}, less than the horizon; shorten the horizon, specify "until", or use mode: bootstrap`,
       true,
     );
   if (block < Infinity && length < block)
@@ -70,6 +70,6 @@ function partOf(
       : { owner: "domain", subject: domains[0] };
   const problem = `${JSON.stringify(name)} is not a single host (prod/host-01) or domain`;
   if (isMapped) context.report([...path, "map", component], problem);
-  else context.report([...path, "file"], `${file}:${line}: ${problem}; say what it is under "map"`);
+  else context.report([...path, "file"], `${file}:${line}: ${problem}; add it to "map"`);
   return undefined;
 }

@@ -60,7 +60,7 @@ const hostFields = {
   storageNetwork: removed(
     amount("bandwidth", { isPositive: true, infinite: "shared" }),
     (value) => value === Infinity,
-    "rebuilds share the network of migrations; remove it, and limit rebuilds with rebuildBandwidth of the store",
+    'rebuilds share the migration network; remove it, and limit rebuilds with the datastore\'s "rebuildBandwidth"',
   ),
   cpuClass: translated(count(1, 1000)),
   in: membership,
@@ -109,7 +109,7 @@ export const instanceFields = {
       mean: percentage,
       daily: percentage,
       peak: refined(duration, (value, _, path, checked) => {
-        if (value > 24 * HOUR) checked.report(path, "a time of day is at most 24h");
+        if (value > 24 * HOUR) checked.report(path, "a time of day must not exceed 24h");
         return value;
       }),
       noise: amount("percentage", { most: 10 }),
@@ -126,7 +126,7 @@ const rule = map(
     together: removed(
       list(text),
       () => false,
-      "instances cannot be kept together; remove the rule, or pin them to the same hosts: {pin: [a, b], to: [rack-1]}",
+      "affinity between instances is not supported; remove the rule, or pin the instances to the same hosts: {pin: [a, b], to: [rack-1]}",
     ),
     pin: list(text),
     to: list(text),

@@ -119,7 +119,7 @@ export const commonCauses = applied(
         checked.removed.push(
           removal(
             [...path, "when", "whenBack"],
-            "parts that have not been hit are spared once the trigger is back; remove it, or remove spread",
+            'pending failures are always canceled when their trigger recovers; remove it, or remove "spread"',
           ),
         );
       return cause;

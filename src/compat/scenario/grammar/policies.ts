@@ -62,7 +62,7 @@ const overcommit = translated(orWord(number(1, 1000), "unlimited"));
 const weight = removed(
   number(-1e6),
   (value) => value === 1,
-  "placement gives memory, CPU and should rules the same weight; remove it, or write 1",
+  "placement weights memory, CPU and soft rules equally; remove it, or set it to 1",
 );
 
 export const placement = section({
@@ -95,7 +95,7 @@ export const migration = section({
   progressTimeout: removed(
     durationOrNever,
     (value) => value === Infinity,
-    "a migration has no limit on time without progress; remove it, and limit the total time with timeoutPerByte",
+    'migrations have no progress timeout; remove it, and limit the total time with "timeoutPerByte"',
   ),
   timeoutPerByte: applied(amount("timePerSize", { isPositive: true, infinite: "never" })),
   timeoutLeastMemory: applied(size),

@@ -56,20 +56,25 @@ export function map<F extends Fields, R extends keyof F & string = never>(
     const values: Record<string, unknown> = {};
     const keys = Object.keys(fields);
     if (!isMap(written)) {
-      checked.report(path, `${shown(written)} is not a map of ${keys.join(", ")}`);
+      checked.report(path, `${shown(written)} is not a map with the keys ${keys.join(", ")}`);
       return values as Values<F, R>;
     }
     for (const [key, value] of Object.entries(written)) {
       if (Object.hasOwn(fields, key)) values[key] = fields[key](value, [...path, key], checked);
-      else checked.report([...path, key], `unknown key in a file of 0.1.0; ${suggestion(key, keys)}`, true);
+      else
+        checked.report(
+          [...path, key],
+          `unknown key in a version 0.1.0 scenario; ${suggestion(key, keys)}`,
+          true,
+        );
     }
     for (const key of required)
       if (written[key] === undefined) checked.report([...path, key], `"${key}" is missing`);
     for (const alternatives of [...oneOf, ...exclusive]) {
       const given = alternatives.filter((key) => written[key] !== undefined);
-      if (given.length > 1) checked.report(path, `give only one of ${given.join(" and ")}`);
+      if (given.length > 1) checked.report(path, `only one of ${given.join(" and ")} can be set`);
       else if (given.length === 0 && oneOf.includes(alternatives))
-        checked.report(path, `one of ${alternatives.join(", ")} is missing`);
+        checked.report(path, `one of ${alternatives.join(", ")} is required`);
     }
     return values as Values<F, R>;
   };
@@ -77,7 +82,7 @@ export function map<F extends Fields, R extends keyof F & string = never>(
 
 export function named<T>(rule: Rule<T>): Rule<Readonly<Record<string, T>>> {
   return (written, path, checked) => {
-    if (!isMap(written)) checked.report(path, `${shown(written)} is not a map by name`);
+    if (!isMap(written)) checked.report(path, `${shown(written)} is not a map of named entries`);
     const entries = Object.entries(isMap(written) ? written : {}).map(([name, value]) => {
       const problem = nameProblem(name);
       if (problem !== undefined) checked.report([...path, name], problem, true);
@@ -89,7 +94,7 @@ export function named<T>(rule: Rule<T>): Rule<Readonly<Record<string, T>>> {
 
 export function list<T>(rule: Rule<T>, least = 1): Rule<readonly T[]> {
   return (written, path, checked) => {
-    if (!Array.isArray(written)) checked.report(path, `${shown(written)} is not a list; write it in [ ]`);
+    if (!Array.isArray(written)) checked.report(path, `${shown(written)} is not a list; enclose it in [ ]`);
     else if (written.length < least) checked.report(path, "the list must not be empty");
     return Array.isArray(written) ? written.map((item, i) => rule(item, [...path, i], checked)) : [];
   };
@@ -147,7 +152,7 @@ export function removed<T>(rule: Rule<T>, isInForce: (value: T) => boolean, reme
 }
 
 export function removal(path: Path, remedy: string): Finding {
-  return { path, message: `this setting of 0.1.0 is no longer simulated: ${remedy}`, atKey: true };
+  return { path, message: `this version 0.1.0 setting is no longer simulated: ${remedy}`, atKey: true };
 }
 
 /** A map whose keys have different fates. */

@@ -43,7 +43,8 @@ import {
 /** A misspelled level would silently give the domain another effect. */
 const level = refined(name, (value, _, path, checked) => {
   const meant = LEVELS.includes(value) ? undefined : nearest(value, LEVELS);
-  if (meant !== undefined) checked.report(path, `"${value}" is not a usual level; did you mean "${meant}"?`);
+  if (meant !== undefined)
+    checked.report(path, `"${value}" resembles a known level; did you mean "${meant}"?`);
   return value;
 });
 
@@ -94,7 +95,7 @@ const script = list(
     if (line.losesDisks && (line.effect ?? "down") !== "down")
       checked.report(
         [...path, "losesDisks"],
-        `a host that loses its disks is down, not ${line.effect}`,
+        `"losesDisks" requires the effect down, not ${line.effect}`,
         true,
       );
     return line;
@@ -191,7 +192,7 @@ export const scenario = section(
     demandStep: removed(
       positiveDuration,
       (step) => step >= HOUR,
-      "demand changes once an hour; remove it, or write 1h",
+      "demand always changes hourly; remove it, or set it to 1h",
     ),
     domains: sections(translated(withSlowness(domain))),
     crews: translated(named(map({ size: count() }, { required: ["size"] }))),

@@ -123,7 +123,10 @@ export const slowness = refined(
 export function withSlowness<T extends { effect?: string; slow?: unknown }>(rule: Rule<T>): Rule<T> {
   return refined(rule, (value, _, path, checked) => {
     if (value.effect === "slow" && value.slow === undefined)
-      checked.report([...path, "effect"], "say what is left: slow: {network: 50%, cpu: 50%}");
+      checked.report(
+        [...path, "effect"],
+        '"effect: slow" requires the remaining capacity; specify it, as in slow: {network: 50%, cpu: 50%}',
+      );
     if (value.effect !== "slow" && value.slow !== undefined)
       checked.report([...path, "slow"], '"slow" requires effect: slow', true);
     return value;
