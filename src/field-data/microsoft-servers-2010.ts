@@ -2,35 +2,35 @@
 import type { FieldData } from "./data-set.ts";
 import { assumed } from "./fact.ts";
 
-const PAPER = "from the paper, whose text could not be consulted again";
+const PAPER = "cited from the paper, but not verified against its text";
 const REPAIR = assumed(
   { mean: "24h", p95: "3d" },
-  "the paper counts repairs, not their time; that of hypervisor-host-default",
+  "the paper gives no repair time; the value is from hypervisor-host-default",
 );
 
 export const microsoftServers2010: FieldData = {
   name: "microsoft-servers-2010",
-  title: "hardware repairs of servers at Microsoft",
+  title: "Server hardware repairs at Microsoft",
   citation:
     'K. V. Vishwanath, N. Nagappan, "Characterizing cloud computing hardware reliability", SoCC 2010, doi:10.1145/1807128.1807161',
   says: [
-    "8 % of the servers need at least one hardware repair a year",
-    "disks are 78 % of what is replaced, followed by RAID controllers and memory",
-    "a server that was repaired is much likelier to fail again than others",
+    "Each year, 8 % of servers need at least one hardware repair.",
+    "Disks account for 78 % of replacements, followed by RAID controllers and memory.",
+    "A repaired server is much more likely to fail than other servers.",
   ],
   leavesOut: [
-    "that repaired servers fail again soon: failures come at a constant rate here",
-    "arrays of disks that go on without one of them: set diskLoss to 0% where disks are mirrored",
+    "The failure rate is constant, although repaired servers tend to fail again soon.",
+    "A disk failure stops the host and destroys its data. If disks are mirrored, keep the data with `failures: {from: microsoft-servers-2010, disk: {effect: down}}`.",
   ],
   kinds: {
     host: {
       disk: {
-        afr: assumed("6.3%", `78 % of the rate of 8 % a year: 1 - (1 - 0.08)^0.78; ${PAPER}`),
+        afr: assumed("6.3%", `78 % of the failure rate at an AFR of 8 %: 1 - (1 - 0.08)^0.78; ${PAPER}`),
         repair: REPAIR,
-        effect: assumed("destroyed", "the failed disk is the one the data are on"),
+        effect: assumed("destroyed", "the failed disk holds the host's data"),
       },
       other: {
-        afr: assumed("1.82%", `22 % of the rate of 8 % a year: 1 - (1 - 0.08)^0.22; ${PAPER}`),
+        afr: assumed("1.82%", `22 % of the failure rate at an AFR of 8 %: 1 - (1 - 0.08)^0.22; ${PAPER}`),
         repair: REPAIR,
       },
     },

@@ -4,32 +4,32 @@ import { assumed, fact } from "./fact.ts";
 
 const REPAIR = assumed(
   { median: "5m", p95: "6h" },
-  "median of minutes, mean of hours (2.4 h here), heavy tail: from the paper, whose text could not be consulted again",
+  "heavy-tailed, with a median of minutes and a mean of hours (2.4 h here); cited from the paper, but not verified against its text",
 );
 
 export const network2011: FieldData = {
   name: "network-2011",
-  title: "switches and load balancers in data centers at Microsoft",
+  title: "Switches and load balancers in data centers at Microsoft",
   citation:
     'P. Gill, N. Jain, N. Nagappan, "Understanding network failures in data centers: measurement, analysis, and implications", SIGCOMM 2011, doi:10.1145/2018436.2018477',
   says: [
-    "commodity switches are reliable: about 5 % of the top-of-rack switches and 10 % of the aggregation switches fail in a year",
-    "1 in 5 load balancers fails in a year, mostly by short faults of its software",
-    "most faults are over in minutes, some take hours or days",
+    "Commodity switches are reliable: about 5 % of top-of-rack switches and 10 % of aggregation switches fail each year.",
+    "Each year, 20 % of load balancers fail, mostly because of short software faults.",
+    "Most failures last minutes, but some last hours or days.",
   ],
   leavesOut: [
-    "links, and faults that a redundant device hides: put redundant ones into a scenario with `1 of switch`",
-    "that load balancers which fail do so often: the paper's share of devices is taken for an annual failure rate",
+    "Link failures and redundancy are not included. Model redundant devices with `needs: 1 of switch`.",
+    "The paper's percentage of failing devices is used as the annual failure rate, although load balancers that fail tend to fail repeatedly.",
   ],
   kinds: {
     switch: {
-      outage: { afr: fact("5%", "about 5 % of top-of-rack switches fail in a year"), repair: REPAIR },
+      outage: { afr: fact("5%", "about 5 % of top-of-rack switches fail each year"), repair: REPAIR },
     },
     network: {
-      outage: { afr: fact("10%", "about 10 % of aggregation switches fail in a year"), repair: REPAIR },
+      outage: { afr: fact("10%", "about 10 % of aggregation switches fail each year"), repair: REPAIR },
     },
     "load-balancer": {
-      outage: { afr: fact("20%", "1 in 5 load balancers fails in a year"), repair: REPAIR },
+      outage: { afr: fact("20%", "1 in 5 load balancers fails each year"), repair: REPAIR },
     },
   },
 };

@@ -4,55 +4,70 @@ import { assumed } from "./fact.ts";
 
 const NOTICED = assumed(
   { median: "4m", p95: "25m" },
-  "1 to 25 min in eight public post-mortems of monitored services",
+  "detection took 1 to 25 min in eight public post-mortems of monitored services",
 );
 
 export const softwareDefault: FieldData = {
   name: "software-default",
   title:
-    "crashes of guests, faults of services, bad changes: assumptions, right to a factor of three at best",
+    "Guest crashes, service faults and bad changes (assumed rates, accurate to a factor of three at best)",
   citation:
-    'composed from the records behind lanl-2005; R. Birke et al., "Failure analysis of virtual and physical machines", DSN 2014; H. Gunawi et al., "Why does the cloud stop computing?", SoCC 2016; S. Ghosh et al., "How to fight production incidents?", SoCC 2022; incidents of githubstatus.com, 2022 to 2026; surveys of DORA (2024), Keyfactor (2024) and Uptime Institute (2025)',
+    'Derived from the records behind lanl-2005; R. Birke et al., "Failure analysis of virtual and physical machines", DSN 2014; H. Gunawi et al., "Why does the cloud stop computing?", SoCC 2016; S. Ghosh et al., "How to fight production incidents?", SoCC 2022; incidents on githubstatus.com, 2022 to 2026; surveys by DORA (2024), Keyfactor (2024) and Uptime Institute (2025)',
   says: [
-    "measured, on other systems: system software crashes 0.085 times per machine and year (Los Alamos); a virtual machine fails 0.16 times a year by all causes (Birke)",
-    "measured, on one service with staff around the clock: half of its incidents are over in 75 min, 5 % last over 7.5 h, and 22 % are major (GitHub)",
-    "counted in reports: for 88 outages by upgrades and configuration there were 51 by bugs (Gunawi); 7 % of severe incidents were about certificates (Ghosh)",
-    "only surveyed: 5 to 40 % of changes fail (DORA); 40 % of organisations had a major outage by human error in three years (Uptime)",
+    "Measurements on other systems show 0.085 system software crashes per machine-year (Los Alamos) and 0.16 failures from all causes per VM-year (Birke).",
+    "At one service with 24/7 staff (GitHub), the median incident lasts 75 min, 5 % of incidents last over 7.5 h, and 22 % are major.",
+    "In incident reports, upgrades and configuration caused 88 outages and bugs caused 51 (Gunawi). Certificates caused 7 % of severe incidents (Ghosh).",
+    "According to surveys, 5 to 40 % of changes fail (DORA), and 40 % of organizations had a major outage caused by human error within three years (Uptime).",
   ],
   leavesOut: [
-    "the rates of services are shares multiplied, for a whole platform with a change a week: give them to one service, or `0.5x software-default` to each of two",
-    "papers and surveys are known by quotations, not from their originals; nobody publishes rates for current kernels, containers or etcd",
-    "degradation short of an outage, failures that recur within a week (16 % in Birke), and ageing, whose published parameters contradict these rates",
+    "The service rates are products of published percentages and describe a whole platform with one change per week. Apply them to one service, or split them between two with `failures: 0.5x software-default`.",
+    "The papers and surveys are cited from secondary sources. No published rates were found for current kernels, containers or etcd.",
+    "Degraded service and failures that recur within a week (16 % in Birke) are omitted. So is software aging, whose published parameters contradict these rates.",
   ],
   kinds: {
     instance: {
-      crash: { mtbf: assumed("10y", "between Los Alamos and Birke"), noticed: NOTICED },
+      crash: {
+        mtbf: assumed("10y", "between the rates measured at Los Alamos and by Birke et al."),
+        noticed: NOTICED,
+      },
     },
     service: {
       fault: {
-        mtbf: assumed("16 months", "load, data, a full quota: 51 / 88 of 1.3 bad changes a year"),
+        mtbf: assumed(
+          "16 months",
+          "faults triggered by load, data or a full quota; 51 / 88 x 1.3 bad changes per year",
+        ),
         noticed: NOTICED,
-        repair: assumed({ median: "74m", p95: "7.6h" }, "770 incidents of GitHub"),
+        repair: assumed({ median: "74m", p95: "7.6h" }, "durations of 770 GitHub incidents"),
       },
       certificate: {
-        mtbf: assumed("6y", "7 % of some 2.4 outages a year"),
+        mtbf: assumed("6y", "7 % of about 2.4 outages per year"),
         noticed: NOTICED,
         repair: assumed(
           { median: "3h", p95: "17h" },
-          "a mean of 5.3 h to find and mend it, by a vendor's survey (Keyfactor)",
+          "diagnosis and repair take 5.3 h on average in a vendor survey (Keyfactor)",
         ),
       },
       mistake: {
-        mtbf: assumed("6y", "40 % in three years, by a survey (Uptime)"),
+        mtbf: assumed(
+          "6y",
+          "40 % of surveyed organizations had a major outage caused by human error within three years (Uptime)",
+        ),
         noticed: NOTICED,
-        repair: assumed({ median: "44m", p95: "10h" }, "human error at Los Alamos: median 44 min, mean 163"),
+        repair: assumed(
+          { median: "44m", p95: "10h" },
+          "repair after operator error at Los Alamos: median 44 min, mean 163 min",
+        ),
       },
     },
     change: {
       "gone-bad": {
-        chance: assumed("2.6%", "12 % of changes taken to fail, and 22 % of these to be an outage"),
+        chance: assumed("2.6%", "12 % of changes fail, and 22 % of these cause an outage"),
         noticed: NOTICED,
-        repair: assumed({ median: "76m", p95: "7.9h" }, "132 incidents of GitHub that blame a change"),
+        repair: assumed(
+          { median: "76m", p95: "7.9h" },
+          "durations of 132 GitHub incidents attributed to a change",
+        ),
       },
     },
   },

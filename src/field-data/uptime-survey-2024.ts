@@ -4,29 +4,35 @@ import { assumed, fact } from "./fact.ts";
 
 const REPAIR = assumed(
   { median: "2h", p95: "12h" },
-  "the survey does not say; hours, as major outages of sites are reported",
+  "the survey gives no durations; reported major site outages last hours",
 );
 
 export const uptimeSurvey2024: FieldData = {
   name: "uptime-survey-2024",
-  title: "outages of whole sites as operators report them",
+  title: "Site outages reported by data center operators",
   citation: "Uptime Institute, Annual outage analysis 2025 (survey of 2024)",
   says: [
-    "53 % of the operators had an outage in the past three years (55 % in 2023, 60 % in 2022, 69 % in 2021, 78 % in 2020)",
-    "power is the leading cause of impactful outages, 54 %; network 12 %, IT systems 11 %",
+    "Of the operators surveyed, 53 % had an outage in the past three years (55 % in 2023, 60 % in 2022, 69 % in 2021, 78 % in 2020).",
+    "The leading causes of impactful outages are power (54 %), network (12 %) and IT systems (11 %).",
   ],
   leavesOut: [
-    "an operator has several sites and several outages: the share of operators is taken for that of sites with one outage or more",
-    "not every outage stops the whole site; about one in ten was called serious or severe",
+    "The percentage of operators is used as the percentage of sites with at least one outage, although an operator can have several sites and outages.",
+    "Every outage is modeled as stopping the whole site, although only about 10 % were rated serious or severe.",
   ],
   kinds: {
     site: {
       power: {
-        afr: fact("12.7%", "53 % in three years, 54 % of it power: 1 - (1 - 0.53)^(0.54 / 3)"),
+        afr: fact(
+          "12.7%",
+          "53 % had an outage in three years, and power causes 54 % of outages: 1 - (1 - 0.53)^(0.54 / 3)",
+        ),
         repair: REPAIR,
       },
       other: {
-        afr: fact("10.9%", "53 % in three years, 46 % of it not power: 1 - (1 - 0.53)^(0.46 / 3)"),
+        afr: fact(
+          "10.9%",
+          "53 % had an outage in three years, and 46 % of outages have causes other than power: 1 - (1 - 0.53)^(0.46 / 3)",
+        ),
         repair: REPAIR,
       },
     },

@@ -11,10 +11,10 @@ import type { Platform } from "./platform.ts";
 import { DEMAND, GUEST, NO_BALANCING, NONE, PAGED, PATCHING, PEOPLE, SERVER } from "./server.ts";
 
 const MACHINE_HEALTH_CHECK = "Cluster API book, MachineHealthCheck";
-const NODES = fact("management", "the Kubernetes control plane notices: node leases in etcd");
+const NODES = fact("management", "the Kubernetes control plane detects failures through node leases in etcd");
 const PROVISIONING = assumed(
   "10m..30m",
-  "a spare host is provisioned: POST twice, image, first boot; no measured series found",
+  "provisioning a spare host takes two power-on self-tests, imaging and a first boot; no published measurements found",
 );
 
 export const bareMetal: Platform = {
@@ -22,12 +22,12 @@ export const bareMetal: Platform = {
   title: "Kubernetes on bare metal (Talos, MAAS)",
   cluster: {
     demand: DEMAND,
-    storage: fact("empty", "the disks of a node are in it; a new node begins empty"),
+    storage: fact("empty", "nodes use local disks, so a replacement node starts empty"),
     overcommit: { cpu: fact(1, "one node per host"), memory: fact(1, "one node per host") },
   },
   hosts: SERVER,
   // A node fails to start with its host.
-  instances: { start: GUEST.start, dirtyRate: fact("0B/s", "nothing migrates"), failures: {} },
+  instances: { start: GUEST.start, dirtyRate: fact("0B/s", "bare-metal nodes do not migrate"), failures: {} },
   policies: {
     recovery: {
       ...CONTROLLERS,
@@ -37,30 +37,30 @@ export const bareMetal: Platform = {
     },
     maintenance: {
       work: PATCHING.work,
-      whenBlocked: fact("power-off", "a node is drained and rebooted; it has nowhere to go"),
+      whenBlocked: fact("power-off", "a node cannot migrate, so it is drained and rebooted with its host"),
       retryAfter: PATCHING.retryAfter,
       pauseWhenDegraded: PATCHING.pauseWhenDegraded,
     },
   },
   recovery: {
-    none: { ...NONE, does: "a node is back when its host is rebooted or repaired" },
+    none: { ...NONE, does: "A node stays down until its host is rebooted or repaired." },
     people: {
-      does: "people who are paged deploy a spare host (MAAS deploy, talosctl apply-config)",
+      does: "Responders are paged and provision a spare host (MAAS deploy, talosctl apply-config).",
       recovery: { ...PEOPLE.recovery, detection: NODES, handling: PROVISIONING },
     },
     "health-check": {
-      does: "a spare host is provisioned in place of a lost one",
+      does: "A Cluster API health check replaces a failed host by provisioning a spare host.",
       recovery: {
         detection: NODES,
         handling: PROVISIONING,
         by: fact("automatic", MACHINE_HEALTH_CHECK),
-        fencing: assumed("10s..60s", "powered off by IPMI"),
+        fencing: assumed("10s..60s", "duration of an IPMI power-off"),
         whenSilent: fact("fence", `${MACHINE_HEALTH_CHECK}: the machine is deleted and powered off`),
       },
       settings: healthCheck(
         "replaced",
-        fact("300s", `${MACHINE_HEALTH_CHECK}: Ready Unknown for 300 s (its example)`),
-        fact("60%", `${MACHINE_HEALTH_CHECK}: maxUnhealthy 40 % (its example)`),
+        fact("300s", `${MACHINE_HEALTH_CHECK}: the Ready condition is Unknown for 300 s in the example`),
+        fact("60%", `${MACHINE_HEALTH_CHECK}: maxUnhealthy is 40 % in the example`),
       ),
     },
   },

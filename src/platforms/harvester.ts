@@ -18,7 +18,7 @@ const NODE_DOWN = "pkg/controller/master/node/node_down_controller.go (pull requ
 const LONGHORN = longhornWorkedOn(
   fact(
     "when-whole",
-    "package/upgrade/upgrade_node.sh wait_longhorn_engines: all attached volumes are healthy before a host is emptied, however long that takes; then node-drain-policy keeps the last replica",
+    "package/upgrade/upgrade_node.sh wait_longhorn_engines: a drain waits indefinitely until all attached volumes are healthy; node-drain-policy then protects the last replica",
   ),
 );
 
@@ -29,7 +29,7 @@ export const harvester: Platform = {
   cluster: {
     ...kubevirt.cluster,
     storage: fact("longhorn", "storage class harvester-longhorn is the default"),
-    eviction: fact("migrate-if-possible", "pull request 5496: LiveMigrateIfPossible"),
+    eviction: fact("migrate-if-possible", "harvester pull request 5496: LiveMigrateIfPossible"),
     overcommit: {
       cpu: fact(10, "pkg/settings, overcommit-config: cpu 1000 % (1600 % before 1.7)"),
       memory: fact(1.5, "pkg/settings, overcommit-config: memory 150 %"),
@@ -38,7 +38,7 @@ export const harvester: Platform = {
   hosts: {
     ...kubevirt.hosts,
     reserved: {
-      cpu: assumed(2, "operating system, Kubernetes, Longhorn, KubeVirt"),
+      cpu: assumed(2, "reserved for the operating system, Kubernetes, Longhorn and KubeVirt"),
       memory: fact(
         "8GB",
         "reference figures: 4 GB for OS and Kubernetes, 2 GB for Longhorn, 2 GB for KubeVirt; 3 nodes of 64 GB leave 168 GB",
@@ -47,16 +47,16 @@ export const harvester: Platform = {
   },
   recovery: {
     "force-reset": {
-      does: "what a lost node ran starts elsewhere after four minutes, whether the node is dead or cut off",
+      does: "Harvester restarts the VMs of a failed or unreachable node on other nodes after about 4 min.",
       recovery: {
         by: fact("automatic", `${NODE_DOWN}; pkg/settings, vm-force-reset-policy: enabled`),
-        minHealthy: fact("0%", `${NODE_DOWN}: how many others are down is not asked`),
-        whenSilent: fact("fence", `${NODE_DOWN}: whether the node is dead or cut off is not asked`),
+        minHealthy: fact("0%", `${NODE_DOWN}: the controller ignores how many other nodes are down`),
+        whenSilent: fact("fence", `${NODE_DOWN}: the controller treats an unreachable node as failed`),
       },
       settings: {
         after: notReadyFor(
           fact("195s", `${NODE_DOWN}: period 15 s and vmMigrationTimeout 180 s (1.6 and older: 300 s)`),
-          "a node that was not ready for so long is given up",
+          "how long a node must be NotReady before it is marked out of service",
         ),
       },
     },

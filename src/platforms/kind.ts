@@ -7,7 +7,7 @@ import { bareMetal } from "./bare-metal.ts";
 import type { Platform } from "./platform.ts";
 import { DEMAND, NONE, PAGED } from "./server.ts";
 
-const MACHINE = "a developer's machine";
+const MACHINE = "typical developer machine";
 
 export const kind: Platform = {
   ...bareMetal,
@@ -24,30 +24,30 @@ export const kind: Platform = {
     start: assumed("2m", MACHINE),
     failures: {
       reboot: {
-        mtbf: assumed("14d", "updates and reboots of a developer's machine"),
-        repair: assumed("3m..10m", "updates and reboots of a developer's machine"),
-        by: fact("nobody", "a reboot needs no hands"),
+        mtbf: assumed("14d", "a developer machine reboots for updates"),
+        repair: assumed("3m..10m", "a developer machine reboots for updates"),
+        by: fact("nobody", "a reboot needs no operator"),
       },
     },
   },
   instances: {
-    cpu: assumed(2, "kubeadm asks for 2 CPUs on a control-plane node"),
-    memory: assumed("2GiB", "kubeadm asks for 2 GB on a node"),
-    start: assumed("20s..60s", "a node container starts and its pods are back"),
+    cpu: assumed(2, "kubeadm requires 2 CPUs on a control-plane node"),
+    memory: assumed("2GiB", "kubeadm requires 2 GB on a node"),
+    start: assumed("20s..60s", "time for a node container and its pods to start"),
     failures: {},
   },
   policies: {
     recovery: {
-      concurrencyPerHost: fact(100, "containers start at once"),
+      concurrencyPerHost: fact(100, "containers start concurrently"),
       ...PAGED,
       restartOnReturn: fact(
         true,
-        "kind issue 3463: node containers restart once by themselves, as after a reboot (moby issue 47846)",
+        "kind issue 3463: node containers restart once automatically, for example after a reboot (moby issue 47846)",
       ),
     },
     maintenance: bareMetal.policies.maintenance,
   },
-  recovery: { none: { ...NONE, does: "everything is back when the machine is" } },
+  recovery: { none: { ...NONE, does: "All nodes restart when the machine is back." } },
   storage: {},
   options: {},
 };

@@ -9,7 +9,7 @@ import type { Platform } from "./platform.ts";
 
 const MANUAL = "Kubermatic Virtualization, High-Availability Deployment:";
 
-const STATE = "Kubernetes and Kube-OVN keep their state on three hosts";
+const STATE = "Kubernetes and Kube-OVN store their state on three hosts";
 
 export const kubermatic: Platform = {
   ...kubevirt,
@@ -17,9 +17,9 @@ export const kubermatic: Platform = {
   title: "Kubermatic Virtualization: KubeVirt with Kube-OVN",
   cluster: {
     ...kubevirt.cluster,
-    eviction: fact("migrate", `${MANUAL} its storage and network requirements are for live migration`),
+    eviction: fact("migrate", `${MANUAL} the storage and network requirements imply live migration`),
   },
-  hosts: { ...kubevirt.hosts, network: fact("10Gbps", `${MANUAL} 10 Gb/s recommended, 1 Gb/s the least`) },
+  hosts: { ...kubevirt.hosts, network: fact("10Gbps", `${MANUAL} 10 Gb/s recommended, 1 Gb/s minimum`) },
   management: {
     controllers: "apart",
     quorum: { "platform-etcd": STATE, "ovn-northbound": STATE, "ovn-southbound": STATE },

@@ -7,25 +7,28 @@ const SETTING = "longhorn-manager, types/setting.go:";
 
 /** Who works on its hosts knows what to wait for. */
 export const longhornWorkedOn = (maintenance: Fact): Store => ({
-  does: "volumes have copies on some of the hosts",
+  does: "Longhorn replicates each volume on a subset of the hosts.",
   copies: fact(3, "storage class harvester-longhorn, numberOfReplicas"),
   // auto-salvage: a volume lives while one replica is usable.
   need: () => 1,
   recovery: {
     diskTimeout: fact(
       "16s",
-      `${SETTING} engine-replica-timeout, twice: then the volume has a new device, and its VM stays paused until somebody stops and starts it (issue 11585)`,
+      `${SETTING} after twice the engine-replica-timeout, the volume gets a new device, and its VM stays paused until an operator restarts it (issue 11585)`,
     ),
-    resumedWithin: fact("0s", `${SETTING} I/O hangs without an error until then`),
+    resumedWithin: fact("0s", `${SETTING} I/O blocks without an error until the timeout`),
   },
   store: {
-    layout: fact("volumes", `${SETTING} replicas of each volume are on some nodes`),
+    layout: fact("volumes", `${SETTING} each volume has replicas on a subset of the nodes`),
     pause: fact("8s", `${SETTING} engine-replica-timeout`),
     rebuildAfter: fact("600s", `${SETTING} replica-replenishment-wait-interval`),
     rebuildAfterDiskLoss: fact("600s", `${SETTING} replica-replenishment-wait-interval`),
-    rebuildBandwidth: assumed("300MB/s", "rebuild of replicas on NVMe and 10 Gb/s; limit by default: none"),
+    rebuildBandwidth: assumed(
+      "300MB/s",
+      "replica rebuild on NVMe over 10 Gb/s; Longhorn sets no limit by default",
+    ),
     rebuildsPerHost: fact(5, `${SETTING} concurrent-replica-rebuild-per-node-limit`),
-    resync: assumed("2m..15m", "a replica that is back is compared by checksum; the difference is copied"),
+    resync: assumed("2m..15m", "a returning replica is compared by checksum, and changed data is copied"),
     restore: FROM_BACKUP,
     maintenance,
   },

@@ -16,35 +16,41 @@ export const openshift: Platform = {
   title: "Red Hat OpenShift Virtualization",
   cluster: {
     ...kubevirt.cluster,
-    eviction: fact("migrate", `${OPERATOR}: evictionStrategy LiveMigrate on clusters of several nodes`),
+    eviction: fact("migrate", `${OPERATOR}: evictionStrategy LiveMigrate on multi-node clusters`),
   },
   hosts: {
     ...kubevirt.hosts,
     reserved: {
-      cpu: assumed(2, "system reserve, 2 cores of KubeVirt per node with VMs"),
+      cpu: assumed(2, "system reserve and 2 cores for KubeVirt on each node that runs VMs"),
       memory: assumed(
         "8GB",
-        "OpenShift asks for more than plain Kubernetes: system reserve, monitoring, network, 360 MiB of KubeVirt per node",
+        "OpenShift reserves more than upstream Kubernetes: system reserve, monitoring, networking and 360 MiB per node for KubeVirt",
       ),
     },
   },
   rebalancing: {
     ...kubevirt.rebalancing,
     descheduler: {
-      does: "instances move from hosts whose load is above the mean to hosts below it",
+      does: "The descheduler moves instances from hosts with above-average load to hosts with below-average load.",
       rebalancing: {
         enabled: fact(true, DESCHEDULER),
-        strategy: fact("deviation", `${DESCHEDULER}: hosts that deviate from the mean`),
+        strategy: fact("deviation", `${DESCHEDULER}: acts on hosts whose load deviates from the mean`),
         deviation: fact("10%", `${DESCHEDULER}, devDeviationThresholds Low`),
-        interval: fact("30s", `${DESCHEDULER}, deschedulingIntervalSeconds of the manual's example`),
-        stability: assumed("1h", "a move must pay while the load stays as it is"),
+        interval: fact("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
+        stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MOVE_COST,
-        movesPerRun: fact(5, `${OPERATOR} parallelMigrationsPerCluster: evictions beyond them wait`),
+        movesPerRun: fact(
+          5,
+          `${OPERATOR} parallelMigrationsPerCluster: evictions beyond this limit are queued`,
+        ),
       },
       settings: {
         topologySpread: option(
-          fact(false, "the scheduler never breaks a required rule; others are not mended"),
-          "what is not spread evenly any more moves, too (RemovePodsViolatingTopologySpreadConstraint)",
+          fact(
+            false,
+            "the scheduler never violates a required rule, and violations of preferred rules are not corrected",
+          ),
+          "whether the descheduler also restores topology spread (RemovePodsViolatingTopologySpreadConstraint)",
           (repairsRules: boolean) => ({ rebalancing: { repairsRules } }),
         ),
       },

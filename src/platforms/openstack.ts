@@ -20,32 +20,32 @@ const WATCHER = "watcher/decision_engine/strategy/strategies";
 
 const RECOVERY: Choices = {
   // Nobody leaves the instances of a dead server off for the day its repair takes.
-  people: { ...PEOPLE, does: "people who are paged evacuate what a lost host ran" },
+  people: { ...PEOPLE, does: "Responders are paged and evacuate the instances of a failed host." },
   none: notStarted(`${COMPUTE} resume_guests_state_on_host_boot`),
   masakari: {
-    does: "a lost host is fenced, and what it ran is evacuated after four to six minutes",
+    does: "Pacemaker fences a failed host, and Masakari evacuates its instances after 4 to 6 min.",
     recovery: {
       by: fact("automatic", HOST_FAILURE),
       deadAfter: fact(
         "5s..68s",
-        "masakari-monitors, masakarimonitors/conf/host.py monitoring_interval 60 s, after corosync/exec/totemconfig.c: token 3 s + 650 ms for each host beyond two, consensus 1.2 times that",
+        "masakari-monitors, masakarimonitors/conf/host.py monitoring_interval 60 s, plus the timeouts in corosync/exec/totemconfig.c: token (3 s + 650 ms per host beyond two) and consensus (1.2 x token)",
       ),
-      whenSilent: fact("fence", "Pacemaker fences what left the membership (stonith)"),
+      whenSilent: fact("fence", "Pacemaker fences a host that leaves the cluster membership (STONITH)"),
       fencing: fact(
         "5s..60s",
-        "ClusterLabs/pacemaker stonith-timeout 60 s; IPMI asked for 5 s, 3 times 10 s apart (masakarimonitors/conf/host.py)",
+        "ClusterLabs/pacemaker stonith-timeout 60 s; the IPMI check has a 5 s timeout and 3 tries, 10 s apart (masakarimonitors/conf/host.py)",
       ),
       minHealthy: fact(
         "51%",
-        "masakarimonitors/hostmonitor/host_handler/handle_host.py: without quorum nothing is reported",
+        "masakarimonitors/hostmonitor/host_handler/handle_host.py: no failure is reported without quorum",
       ),
-      preparation: fact("180s", `${ENGINE} wait_period_after_service_update, slept in ${HOST_FAILURE}`),
+      preparation: fact("180s", `${ENGINE} wait_period_after_service_update, applied in ${HOST_FAILURE}`),
       attempts: fact(["120s"], `${ENGINE} process_unfinished_notifications_interval: retried once`),
     },
     settings: {
       atOnce: option(
         fact(3, `${ENGINE} host_failure_recovery_threads`),
-        "instances of one lost host that are evacuated at once",
+        "maximum number of concurrent evacuations per failed host",
         (concurrencyPerLostHost: number) => ({ recovery: { concurrencyPerLostHost } }),
       ),
     },
@@ -58,7 +58,10 @@ export const openstack: Platform = {
   ...HYPERVISOR,
   cluster: {
     ...HYPERVISOR.cluster,
-    storage: fact("shared", `${EVACUATE}: volumes or shared storage; local disks come back empty`),
+    storage: fact(
+      "shared",
+      `${EVACUATE}: evacuation preserves volumes and shared storage, but not local disks`,
+    ),
     overcommit: {
       cpu: fact(1.5, `Reference Architecture: Hypervisor, 1.5; ${COMPUTE} initial_cpu_allocation_ratio 4.0`),
       memory: fact(1, `Reference Architecture: Hypervisor, 1.0; ${COMPUTE} initial_ram_allocation_ratio`),
@@ -67,20 +70,26 @@ export const openstack: Platform = {
   hosts: { ...HYPERVISOR.hosts, reserved: { memory: fact("512MiB", `${COMPUTE} reserved_host_memory_mb`) } },
   policies: {
     recovery: {
-      detection: fact("management", "nova/servicegroup/drivers/db.py: reports reach the database"),
+      detection: fact(
+        "management",
+        "nova/servicegroup/drivers/db.py: compute services report their state to the database",
+      ),
       managementBackAfter: assumed(
         "10s..40s",
-        "computes reconnect after 1 to 30 s (oslo.messaging, impl_rabbit.py) and report every 10 s",
+        "compute services reconnect after 1 to 30 s (oslo.messaging, impl_rabbit.py) and report every 10 s",
       ),
       ...PAGED,
       handling: assumed(
         "10s..60s",
-        `one evacuation: scheduling, volume and port binding; given up after 90 s (${ENGINE} wait_period_after_evacuation)`,
+        `scheduling, volume attachment and port binding for one evacuation, which times out after 90 s (${ENGINE} wait_period_after_evacuation)`,
       ),
       concurrencyPerHost: fact(10, `${COMPUTE} max_concurrent_builds`),
       diskTimeout: NO_DISK_TIMEOUT,
-      whenNoRoom: fact("operator", "nova/conductor/manager.py rebuild_instance: NoValidHost, to ERROR"),
-      needsManagement: fact(true, "nova/compute/api.py: evacuation is a request to the API"),
+      whenNoRoom: fact(
+        "operator",
+        "nova/conductor/manager.py rebuild_instance: NoValidHost puts the instance in the ERROR state",
+      ),
+      needsManagement: fact(true, "nova/compute/api.py: evacuation requires the Nova API"),
       restartOnReturn: fact(false, `${COMPUTE} resume_guests_state_on_host_boot false`),
     },
     placement: {
@@ -89,7 +98,7 @@ export const openstack: Platform = {
     migration: {
       enabled: fact(true, "nova/doc/source/admin/live-migration-usage.rst"),
       streamBandwidth: fact("unlimited", `${LIBVIRT} live_migration_bandwidth 0`),
-      overhead: assumed("10s..30s", "checks on both computes, volume attachments and port bindings"),
+      overhead: assumed("10s..30s", "checks on both compute hosts, volume attachments and port bindings"),
       whenNotConverging: fact("go-on", `${LIBVIRT} live_migration_permit_auto_converge false`),
       timeoutLeastMemory: fact("2GiB", `${LIBVIRT} live_migration_completion_timeout: at least 2 GiB`),
     },
@@ -97,24 +106,26 @@ export const openstack: Platform = {
   },
   recovery: RECOVERY,
   rebalancing: {
-    none: { does: "nothing moves by itself: Watcher is optional, and only plans unless auto_trigger is set" },
+    none: {
+      does: "Instances are not rebalanced automatically; Watcher is optional and applies its plans only with auto_trigger.",
+    },
     watcher: {
-      does: "a continuous audit plans some moves",
+      does: "A continuous Watcher audit periodically migrates instances to balance load.",
       rebalancing: {
         enabled: fact(true, "Watcher with auto_trigger"),
         deviation: fact("10%", `${WATCHER}/workload_stabilization.py: thresholds 0.1`),
         above: fact("25%", `${WATCHER}/workload_balance.py: threshold 25 %`),
-        interval: assumed("1h", "of a continuous audit; the operator sets it"),
-        stability: assumed("1h", "a move must pay while the load stays as it is"),
+        interval: assumed("1h", "interval of a continuous audit, which the operator chooses"),
+        stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MOVE_COST,
       },
       settings: {
         strategy: option(
           assumed(
             "workload_stabilization",
-            "a plan of some moves, two at a time (watcher/decision_engine/planner/weight.py)",
+            "a plan contains several migrations, which run two at a time (watcher/decision_engine/planner/weight.py)",
           ),
-          "what the audit aims at: even loads, or no host above the threshold, one instance at a time",
+          "audit strategy: workload_stabilization evens out host loads; workload_balance moves one instance per audit off a host above the threshold",
           (strategy: string) => ({
             rebalancing:
               strategy === "workload_balance"
@@ -130,7 +141,7 @@ export const openstack: Platform = {
     ceph: cephWorkedOn(
       fact(
         "when-whole",
-        "Red Hat OpenStack Platform 16.1, Rebooting a Ceph Storage cluster: the next host when all placement groups are active+clean",
+        "Red Hat OpenStack Platform 16.1, Rebooting a Ceph Storage cluster: reboot the next host when all placement groups are active+clean",
       ),
       NO_OUT,
     ),
@@ -138,35 +149,38 @@ export const openstack: Platform = {
   options: {
     service_down_time: option(
       fact("60s", "nova/conf/service.py: service_down_time 60 s, report_interval 10 s"),
-      "a compute that did not report for so long is down",
+      "time without a report after which a compute service is considered down",
       (seconds: number) => ({
         recovery: { deadAfter: `${seconds - 10}s..${seconds}s`, managementGrace: `${seconds}s` },
       }),
     ),
     max_concurrent_live_migrations: option(
       fact(1, COMPUTE),
-      "migrations at once that leave one host",
+      "maximum number of concurrent outbound migrations per host",
       (outboundPerHost: number) => ({ migration: { outboundPerHost } }),
     ),
     live_migration_completion_timeout: option(
       fact("800s", LIBVIRT),
-      "a migration is given up after so long for each GiB of memory",
+      "migration timeout per GiB of memory",
       (seconds: number) => ({ migration: { timeoutPerByte: `${seconds}s/GiB` } }),
     ),
     live_migration_timeout_action: option(
       fact("abort", LIBVIRT),
-      "then it is given up, or the instance stands still until all is sent",
+      "whether a migration that times out aborts, or pauses the instance until all memory is copied",
       (action: string) => ({ migration: { timeoutAction: action === "abort" ? "abort" : "pause" } }),
       ["abort", "force_complete"],
     ),
     live_migration_downtime: option(
-      fact("500ms", `${LIBVIRT}; its ramp is not modelled`),
-      "pause aimed at for the switch-over",
+      fact("500ms", `${LIBVIRT}; the stepwise increase of this limit is not modeled`),
+      "target duration of the switchover pause",
       (seconds: number) => ({ migration: { downtimeTarget: `${seconds}s` } }),
     ),
     hw_watchdog_action: option(
-      fact("disabled", "glance, metadefs/compute-watchdog.json: disabled; Linux gives the i6300esb 30 s"),
-      "guests that crash are reset after 30s; otherwise people do that",
+      fact(
+        "disabled",
+        "glance, metadefs/compute-watchdog.json: disabled by default; the Linux i6300esb driver has a 30 s timeout",
+      ),
+      "whether a crashed guest is reset automatically after 30s instead of by a responder",
       (action: string) => ({ recovery: { resetsAfter: action === "reset" ? "30s" : "never" } }),
       ["disabled", "reset"],
     ),
@@ -175,8 +189,8 @@ export const openstack: Platform = {
     isShared: true,
     controllers: "apart",
     quorum: {
-      galera: "Nova, Neutron, Cinder and Keystone keep their state in the database",
-      rabbitmq: "Nova, Neutron and Cinder talk to each other through it",
+      galera: "Nova, Neutron, Cinder and Keystone store their state in the Galera database",
+      rabbitmq: "Nova, Neutron and Cinder communicate through RabbitMQ",
     },
   },
 };

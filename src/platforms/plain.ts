@@ -6,16 +6,16 @@ import { assumed, fact } from "../field-data/fact.ts";
 import type { Platform } from "./platform.ts";
 import { NO_BALANCING, NONE, PEOPLE } from "./server.ts";
 
-const SIZE = "size does not matter to a plain model unless it is given";
-const WATCHING = assumed("primary", "people hear of it while any host is up");
-const NO_DELAY = "no delays but those of the scenario";
+const SIZE = "placeholder; the plain platform does not require sizes";
+const WATCHING = assumed("primary", "responders are alerted as long as any host is up");
+const NO_DELAY = "the plain platform adds no delays";
 
 export const plain: Platform = {
   name: "plain",
-  title: "plain machines without a hypervisor",
+  title: "Machines without a hypervisor",
   cluster: {
-    storage: fact("local", "disks are in the machines"),
-    demand: fact("30%", "load does not matter to a plain model"),
+    storage: fact("local", "each machine has its own disks"),
+    demand: fact("30%", "placeholder; load has no effect on the plain platform"),
   },
   hosts: {
     cpu: fact(1, SIZE),

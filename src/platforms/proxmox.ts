@@ -24,8 +24,12 @@ import {
 const DOCS = "pve-docs/ha-manager.adoc";
 const NODE_STATUS = "pve-ha-manager/src/PVE/HA/NodeStatus.pm";
 const QEMU_SERVER = "qemu-server/PVE/QemuServer.pm";
-const ONBOOT = "pve-docs/qm.adoc: a guest starts with its host if onboot is set; it is not by default";
-const WATCHING = fact("management", `${DOCS}: who leaves the quorum is unknown, then fenced`);
+const ONBOOT =
+  "pve-docs/qm.adoc: a guest starts with its host only if onboot is set, which is off by default";
+const WATCHING = fact(
+  "management",
+  `${DOCS}: a node that leaves the quorum is marked unknown and then fenced`,
+);
 
 export const proxmox: Platform = {
   name: "proxmox",
@@ -42,12 +46,12 @@ export const proxmox: Platform = {
     recovery: {
       managementBackAfter: fact(
         "60s..80s",
-        `${NODE_STATUS}: a new master gives each host it does not see fence_delay 60 s; rounds of 10 s`,
+        `${NODE_STATUS}: a new master waits 60 s (fence_delay) for each unreachable host, and runs every 10 s`,
       ),
-      handling: assumed("2s..5s", "attach volumes and start QEMU"),
+      handling: assumed("2s..5s", "time to attach volumes and start QEMU"),
       attempts: fact(
         ["10s", "20s", "30s"],
-        `${DOCS}, start failure policy: max_restart 1, max_relocate 1: two nodes, two tries each, a round of 10 s apart; then the error state`,
+        `${DOCS}, start failure policy: max_restart 1 and max_relocate 1 allow two attempts on each of two nodes, 10 s apart; the guest then enters the error state`,
       ),
       ...PAGED,
       diskTimeout: NO_DISK_TIMEOUT,
@@ -55,34 +59,43 @@ export const proxmox: Platform = {
       restartOnReturn: fact(false, ONBOOT),
     },
     placement: {
-      strategy: fact("most-free", `${DOCS}: the node with fewest services, taken as the largest free share`),
+      strategy: fact(
+        "most-free",
+        `${DOCS}: selects the node with the fewest services, modeled as the node with the most free capacity`,
+      ),
     },
     migration: {
       enabled: fact(true, "pve-docs/qm.adoc: online migration"),
       streamBandwidth: fact("unlimited", `${QEMU_SERVER} migrate_speed 0`),
-      downtimeTarget: fact("100ms", `${QEMU_SERVER} migrate_downtime 0.1 s, raised until it converges`),
-      overhead: assumed("5s..10s", "starting QEMU at the target, SSH tunnel"),
+      downtimeTarget: fact(
+        "100ms",
+        `${QEMU_SERVER} migrate_downtime 0.1 s, raised until the migration converges`,
+      ),
+      overhead: assumed("5s..10s", "time to start QEMU on the target and open the SSH tunnel"),
       whenNotConverging: fact("throttle", "qemu-server QMPHelpers, set_migration_caps: auto-converge 1"),
     },
     maintenance: {
       ...PATCHING,
-      whenBlocked: fact("wait", `${DOCS}, maintenance mode: until all active services got moved`),
+      whenBlocked: fact("wait", `${DOCS}, maintenance mode: waits until all active services have moved`),
     },
   },
   recovery: {
     "ha-manager": {
-      does: "hosts that are cut off reset themselves, and what a lost host ran starts elsewhere after two minutes",
+      does: "The HA manager restarts the guests of a failed host on other hosts after about 2 min. A host that loses quorum resets itself.",
       recovery: {
         detection: WATCHING,
         by: fact("automatic", `${DOCS}: services of a fenced node are recovered`),
         deadAfter: fact(
           "110s..130s",
-          `lock of the lost host free 120 s after its last renewal (pve-cluster, pmxcfs/memdb.c CFS_LOCK_TIMEOUT), renewed and asked for every 10 s; not before 60 s (${NODE_STATUS} fence_delay)`,
+          `pve-cluster, pmxcfs/memdb.c CFS_LOCK_TIMEOUT: a host's lock expires 120 s after its last renewal, and is renewed and polled every 10 s; fencing waits at least 60 s (${NODE_STATUS} fence_delay)`,
         ),
-        preparation: fact("0s..20s", "one round of the manager and one of the host's agent, 10 s each"),
-        agentIsHeartbeat: fact(true, "pve-ha-manager, watchdog-mux.c: without its agent the watchdog fires"),
-        whenSilent: fact("fence", `${DOCS}: a silent node has been reset by its watchdog`),
-        restartOnReturn: fact(true, `${DOCS}: a service starts on its node when that is back with quorum`),
+        preparation: fact("0s..20s", "one 10 s cycle of the HA manager and one of the host's agent"),
+        agentIsHeartbeat: fact(
+          true,
+          "pve-ha-manager, watchdog-mux.c: the watchdog fires when the agent stops",
+        ),
+        whenSilent: fact("fence", `${DOCS}: an unreachable node is reset by its watchdog`),
+        restartOnReturn: fact(true, `${DOCS}: a service starts when its node is back and has quorum`),
         selfFenceAfter: fact("60s", `${DOCS}: the watchdog fires after 60 s without quorum`),
       },
     },
@@ -90,21 +103,29 @@ export const proxmox: Platform = {
     people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: WATCHING } },
   },
   rebalancing: {
-    none: { does: "nothing moves by itself: ha-auto-rebalance is off, and there since 9.2" },
+    none: {
+      does: "Guests are not rebalanced automatically; ha-auto-rebalance (since 9.2) is off by default.",
+    },
     "ha-auto-rebalance": {
-      does: "guests move while loads differ too much, one after the other",
+      does: "The HA manager migrates one guest at a time while the load imbalance exceeds the threshold.",
       rebalancing: {
         enabled: fact(true, `${DOCS}, CRS`),
-        strategy: assumed("deviation", "it acts on a relative imbalance; taken as deviation of loads"),
-        interval: fact("30s", "ha-auto-rebalance-hold-duration: 3 rounds of 10 s"),
-        stability: assumed("1h", "a move must pay while the load stays as it is"),
+        strategy: assumed(
+          "deviation",
+          "Proxmox VE acts on a relative imbalance, modeled as the standard deviation of host loads",
+        ),
+        interval: fact("30s", "ha-auto-rebalance-hold-duration: 3 cycles of 10 s"),
+        stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MOVE_COST,
-        movesPerRun: fact(1, "pve-ha-manager/src/PVE/HA/Manager.pm: one migration, then a new look"),
+        movesPerRun: fact(
+          1,
+          "pve-ha-manager/src/PVE/HA/Manager.pm: load is evaluated again after each migration",
+        ),
       },
       settings: {
         threshold: option(
           fact("30%", "pve-manager, cluster resource scheduling: ha-auto-rebalance-threshold 0.3"),
-          "acts while loads differ by more",
+          "load imbalance above which guests are migrated",
           (share: number) => ({ rebalancing: { deviation: `${share * 100}%` } }),
         ),
       },
@@ -114,7 +135,7 @@ export const proxmox: Platform = {
     ceph: cephWorkedOn(
       assumed(
         "while-available",
-        "Proxmox VE itself waits for nothing (pve-docs/pveceph.adoc); people who patch by hand look at Ceph before",
+        "Proxmox VE does not wait for Ceph (pve-docs/pveceph.adoc), but operators check its health before patching",
       ),
       NO_OUT,
     ),
@@ -122,15 +143,18 @@ export const proxmox: Platform = {
   options: {
     max_workers: option(
       fact(4, "pve-ha-manager/src/PVE/HA/Env/PVE2.pm get_max_workers: max_workers of datacenter.cfg"),
-      "starts and migrations at once on one host",
+      "maximum number of concurrent starts and outbound migrations per host",
       (workers: number) => ({
         recovery: { concurrencyPerHost: workers },
         migration: { outboundPerHost: workers },
       }),
     ),
-    watchdog: guestCheck("qm.conf: none unless given; Linux gives the i6300esb 30 s", "30s"),
+    watchdog: guestCheck(
+      "qm.conf: no watchdog by default; the Linux i6300esb driver has a 30 s timeout",
+      "30s",
+    ),
   },
   management: {
-    quorum: { corosync: "pve-docs/pvecm.adoc: all hosts vote, and nothing starts without a majority" },
+    quorum: { corosync: "pve-docs/pvecm.adoc: all hosts vote, and no guest starts without quorum" },
   },
 };

@@ -1,4 +1,4 @@
-/** docs/reference/field-data.md has a section per data set with every value; UPDATE_DOCS=1 writes them anew. */
+/** docs/reference/field-data.md has a generated summary of each data set. UPDATE_DOCS=1 regenerates them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type Facts, isFact } from "../../src/field-data/fact.ts";
@@ -6,46 +6,31 @@ import { FIELD_DATA, type FieldData } from "../../src/field-data/index.ts";
 import { shortText } from "../../src/scenario/language/type.ts";
 
 const FILE = "docs/reference/field-data.md";
-const BEGIN = "<!-- The sections below are written by test/field-data/documentation.test.ts. -->\n";
+const MARKER =
+  "<!-- Generated below this line: UPDATE_DOCS=1 npx vitest run test/field-data/documentation.test.ts -->\n";
+const RATE_LABELS = { mtbf: "MTBF", afr: "AFR", lifetime: "lifetime", chance: "probability" };
 
-/** Rows of a table: the path of each fact, its value and where it is from. */
-function rowsOf(facts: Facts, path: readonly string[]): string[] {
-  return Object.entries(facts).flatMap(([key, child]) => {
-    if (!isFact(child)) return rowsOf(child, [...path, key]);
-    const [kind, failure, ...field] = [...path, key];
-    const from = `${child.isAssumed ? "**assumption:** " : ""}${child.source}`;
-    return [`| ${kind} | ${failure} | ${field.join(".")} | ${shortText(child.value)} | ${from} |`];
-  });
+function rateText(failure: Facts): string {
+  for (const [key, label] of Object.entries(RATE_LABELS)) {
+    const rate = failure[key];
+    if (isFact(rate)) return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
+  }
+  throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
 }
 
-function section({ name, title, citation, says, leavesOut, kinds }: FieldData): string {
-  return [
-    `## ${name}`,
-    "",
-    `${capital(title)}. ${citation}.`,
-    "",
-    "What it says:",
-    ...says.map((line) => `- ${line}`),
-    "",
-    "What is left out or simplified:",
-    ...leavesOut.map((line) => `- ${line}`),
-    "",
-    "| of a | failure | key | value | from |",
-    "|---|---|---|---|---|",
-    ...rowsOf(kinds, []),
-    "",
-  ].join("\n");
+function summary({ name, title, citation, leavesOut, kinds }: FieldData): string {
+  const rates = Object.entries(kinds).flatMap(([kind, failures]) =>
+    Object.entries(failures).map(([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as Facts)}`),
+  );
+  const limitations = leavesOut.map((line) => `- ${line}\n`).join("");
+  return `## ${name}\n\n${title}. ${citation}.\n\nFailures: ${rates.join("; ")}.\n\nLimitations:\n\n${limitations}`;
 }
 
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
-test(`${FILE} lists every data set with its values and sources`, () => {
+test(`${FILE} summarizes every data set with its source, rates and limitations`, () => {
   const text = readFileSync(FILE, "utf8");
-  const head = text.slice(0, text.indexOf(BEGIN) + BEGIN.length);
-  expect(head).toContain(BEGIN);
-  const whole = `${head}\n${FIELD_DATA.map(section).join("\n")}`;
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, whole);
-  else expect(text).toBe(whole);
+  const head = text.slice(0, text.indexOf(MARKER) + MARKER.length);
+  expect(head).toContain(MARKER);
+  const page = `${head}\n${FIELD_DATA.map(summary).join("\n")}`;
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page);
+  else expect(text).toBe(page);
 });

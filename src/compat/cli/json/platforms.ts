@@ -1,7 +1,7 @@
 /**
  * `methods`, `settings` and `general` of `quorate platforms --json`, which describe the language of 0.1.0.
  *
- * platform-settings.json holds the descriptions as 0.1.0 printed them. It has `defaults` only for settings to which no
+ * platform-settings.json describes the settings of 0.1.0. It has `defaults` only for settings to which no
  * single current fact corresponds, such as a clock speed or the threshold of a balancer that is off by default.
  */
 import type { Platform } from "../../../platforms/index.ts";
