@@ -1,6 +1,7 @@
-/** `quorate explain`: every value of a scenario, with where it comes from. */
+/** `quorate explain`: prints every value of a scenario with its origin and source. */
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
+import { appearanceOf } from "../report/terminal/appearance.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 
 interface ExplainArguments {
@@ -11,20 +12,30 @@ interface ExplainArguments {
 export function register(program: Command): void {
   program
     .command("explain")
-    .description("print every resolved value of a scenario with its origin and source")
+    .description("print every value of a scenario, including defaults, with its origin and source")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
     .option("--json", "print JSON")
+    .addHelpText("after", HELP)
     .action(explain);
 }
+
+const HELP = `
+Each value has one of these origins:
+  set by you        the scenario file specifies it
+  field data        it comes from a data set that the scenario names
+  platform default  it comes from the cluster's platform
+  default           it is the default of the key or product option
+  assumption        it is an estimate without a verified source`;
 
 async function explain(file: string, { json = false, variant }: ExplainArguments): Promise<void> {
   const { namesIn } = await import("../scenario/index.ts");
   const { scenarioText } = await import("../scenario/readable.ts");
   const { parseVariant } = await import("../scenario/load/one-variant.ts");
-  const { explainReport } = await import("../report/terminal/explain.ts");
+  const { explainView } = await import("../report/views/explain.ts");
+  const { renderBlocks } = await import("../report/document/terminal.ts");
   const resolved = parseVariant(scenarioText(file), file, variant);
-  // What only shows when it is put together is wrong too.
+  // Resolving the names compiles the scenario, so errors of the compiler are reported too.
   const names = namesIn(resolved);
   const { name } = resolved;
   const values = resolved.values.map((row) => {
@@ -34,6 +45,6 @@ async function explain(file: string, { json = false, variant }: ExplainArguments
   process.stdout.write(
     json
       ? jsonText({ version: 1, file, name, values })
-      : explainReport(values, process.stdout.columns ?? 120),
+      : renderBlocks(explainView(values), appearanceOf(process.stdout)),
   );
 }

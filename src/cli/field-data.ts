@@ -1,47 +1,42 @@
-/** `quorate field-data`: the field data there are, and what one of them says and gives. */
+/** `quorate field-data`: lists the built-in failure data sets, or prints one. */
 import type { Command } from "commander";
 import { legacyJson } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { UsageError } from "../usage-error.ts";
+import { namedEntry } from "./input/named-entry.ts";
 
 export function register(program: Command): void {
   program
     .command("field-data")
-    .description("list published field data, or print one: what it says, where from, its failure processes")
-    .argument("[name]", "field data")
+    .description("list the built-in failure data sets, or print a data set's rates, sources and limitations")
+    .argument("[name]", "data set to describe")
     .option("--json", "print JSON")
     .addHelpText("after", HELP)
     .action(fieldData);
 }
 
 const HELP = `
-In a scenario, for hosts, or for domains of a kind the data has:
+To use a data set, name it under "failures" of a component that it applies to.
+With "from", you can also add failures or override individual values:
   failures: lanl-2005
-  failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}, node: {by: vendor}}`;
+  failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}, node: {repair: 8h}}`;
 
 async function fieldData(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { FIELD_DATA } = await import("../field-data/index.ts");
-  const { fieldDataSummary, fieldDataText } = await import("../report/terminal/field-data.ts");
-  const { withLevelNames, withLevels } = await legacyJson();
-  const look = appearanceOf(process.stdout);
-  if (name === undefined) {
-    const list = FIELD_DATA.map((data) => ({
-      name: data.name,
-      title: data.title,
-      kinds: Object.keys(data.kinds),
-    }));
-    const text = FIELD_DATA.flatMap((data) => fieldDataSummary(data, look)).join("\n");
-    process.stdout.write(json ? jsonText({ version: 1, fieldData: list.map(withLevelNames) }) : `${text}\n`);
+  const dataSet = name === undefined ? undefined : namedEntry("data set", name, FIELD_DATA);
+  if (json) {
+    const { withLevelNames, withLevels } = await legacyJson();
+    const list = FIELD_DATA.map(({ name, title, kinds }) => ({ name, title, kinds: Object.keys(kinds) }));
+    const fields = dataSet === undefined ? { fieldData: list.map(withLevelNames) } : withLevels(dataSet);
+    process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }
-  const data = FIELD_DATA.find((known) => known.name === name);
-  if (data === undefined) {
-    const { suggestion } = await import("../text/nearest.ts");
-    const names = FIELD_DATA.map((known) => known.name);
-    throw new UsageError(`there is no field data ${JSON.stringify(name)}; ${suggestion(name, names)}`);
-  }
+  const { dataSetsView, dataSetView } = await import("../report/views/catalog.ts");
+  const { renderBlocks, renderTerminal } = await import("../report/document/terminal.ts");
+  const style = appearanceOf(process.stdout);
   process.stdout.write(
-    json ? jsonText({ version: 1, ...withLevels(data) }) : `${fieldDataText(data, look).join("\n")}\n`,
+    dataSet === undefined
+      ? renderBlocks(dataSetsView(FIELD_DATA), style)
+      : renderTerminal(dataSetView(dataSet), style),
   );
 }

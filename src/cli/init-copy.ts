@@ -2,7 +2,11 @@
 import { lstatSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { packagePath } from "../package-path.ts";
+import { type Blocks, text } from "../report/document/document.ts";
+import { renderBlocks } from "../report/document/terminal.ts";
 import { shellWord } from "../report/shell-word.ts";
+import { appearanceOf } from "../report/terminal/appearance.ts";
+import { createdView, examplesView } from "../report/views/init.ts";
 import { onDisk } from "../results/results-error.ts";
 import { WholeFile } from "../results/whole-file.ts";
 import { STREAM } from "../scenario/load/read-file.ts";
@@ -12,54 +16,52 @@ import { nearest } from "../text/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
-const HOW_TO_LIST = "quorate init --example lists all names";
+const HOW_TO_LIST = "run quorate init --example to list the examples";
 
 /** Prints the names and titles. A file without the name of an example is an error, because nothing is written to it. */
 export function listExamples(path: string | undefined): void {
-  if (path !== undefined) throw new UsageError(`--example needs a name; ${HOW_TO_LIST}`);
-  const all = examples();
-  const width = Math.max(...all.map(({ name }) => name.length));
-  const list = all.map(({ name, title }) => `  ${name.padEnd(width)}  ${title}`).join("\n");
-  process.stdout.write(`Bundled scenarios:\n\n${list}\n\nTo copy one: quorate init FILE --example NAME\n`);
+  if (path !== undefined) throw new UsageError(`--example requires a name; ${HOW_TO_LIST}`);
+  print(examplesView(examples()));
 }
 
 export function copyExample(wanted: string, path: string | undefined, force: boolean): void {
-  const { name, title, text, hasVariants, inputs } = findExample(wanted);
+  const { name, title, text: scenario, hasVariants, inputs } = findExample(wanted);
   const file = path ?? `${name}.yaml`;
   const inputNames = inputs.map((input) => basename(input));
   if (inputs.length > 0 && (file === "-" || STREAM.test(file))) {
     throw new UsageError(
-      `${name} reads ${inputNames.join(", ")} from its folder; give a file name, not ${file}`,
+      `${name} reads ${inputNames.join(", ")} from its folder; specify a file name instead of ${file}`,
     );
   }
   if (inputNames.includes(basename(file))) {
-    throw new UsageError(`${file}: the example reads a file of this name; choose another name`);
+    throw new UsageError(`${file}: the example has an input file with this name; choose another name`);
   }
   if (file === "-") {
-    process.stdout.write(text);
+    process.stdout.write(scenario);
     return;
   }
-  const copies = copyFiles(inputs, dirname(file), force, () => writeNamedFile(file, text, force));
+  const copies = copyFiles(inputs, dirname(file), force, () => writeNamedFile(file, scenario, force));
   const commands = ["validate", "run", ...(hasVariants ? ["compare"] : [])];
-  const lines = [
-    `${file}: ${title}`,
-    ...copies.map((copy) => `${copy}: the scenario reads this file.`),
-    "",
-    "Next:",
-    ...commands.map((command) => `  quorate ${command} ${shellWord(file)}`),
+  const notes = [
+    `Created ${file}: ${title}`,
+    ...copies.map((copy) => `Copied ${copy}, which the scenario reads.`),
   ];
-  process.stdout.write(`${lines.join("\n")}\n`);
+  print(createdView(file, notes, commands));
 }
 
 export function copySample(sample: Sample, path: string | undefined, force: boolean): void {
   if (path !== undefined) {
-    throw new UsageError(`--sample copies its files into the current folder; leave out ${shellWord(path)}`);
+    throw new UsageError(
+      `--sample always copies into the current folder; remove the argument ${shellWord(path)}`,
+    );
   }
   const sources = SAMPLES[sample].map((file) => packagePath(`examples/${file}`));
   const copies = copyFiles(sources, ".", force);
-  process.stdout.write(
-    `Copied ${copies.join(", ")}.\nquorate ${sample} --help shows how to use the sample.\n`,
-  );
+  print(text(`Copied ${copies.join(", ")}.`, `For usage examples, run: quorate ${sample} --help`));
+}
+
+function print(blocks: Blocks): void {
+  process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
 }
 
 function findExample(wanted: string): Example {
@@ -70,8 +72,8 @@ function findExample(wanted: string): Example {
   if (example !== undefined) return example;
   const names = all.map(({ name }) => name);
   const near = nearest(stem, names) ?? names.find((name) => stem !== "" && name.includes(stem));
-  const suggestion = near === undefined ? "" : `did you mean ${JSON.stringify(near)}? `;
-  throw new UsageError(`there is no example ${JSON.stringify(wanted)}; ${suggestion}${HOW_TO_LIST}`);
+  const advice = near === undefined ? HOW_TO_LIST : `did you mean ${JSON.stringify(near)}?`;
+  throw new UsageError(`unknown example ${JSON.stringify(wanted)}; ${advice}`);
 }
 
 /**
@@ -108,14 +110,14 @@ function copyFiles(
 function needsWriting(path: string, bytes: Buffer, force: boolean): boolean {
   return onDisk(path, "written", () => {
     if (!statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory()) {
-      throw new UsageError(`${dirname(path)}: there is no such folder`);
+      throw new UsageError(`${dirname(path)}: the folder does not exist; create it first`);
     }
     const existing = lstatSync(path, { throwIfNoEntry: false });
     if (existing === undefined) return true;
     if (!existing.isFile())
-      throw new UsageError(`${path}: this exists and is not a regular file; move it away`);
+      throw new UsageError(`${path}: the path exists and is not a regular file; move or delete it`);
     if (existing.size === bytes.length && readFileSync(path).equals(bytes)) return false;
-    if (!force) throw new UsageError(`${path}: there is such a file already; --force replaces it`);
+    if (!force) throw new UsageError(`${path}: the file already exists; use --force to overwrite it`);
     return true;
   });
 }

@@ -1,9 +1,15 @@
-/** `quorate init`: a scenario to begin with, for one platform or from a bundled example, or sample input for a command. */
+/** `quorate init`: writes a starter scenario, or copies a bundled example or sample input files. */
 import { type Command, Option } from "commander";
+import pc from "picocolors";
 import type { Platform } from "../platforms/index.ts";
+import { code, text } from "../report/document/document.ts";
+import { renderBlocks } from "../report/document/terminal.ts";
 import { shellWord } from "../report/shell-word.ts";
+import { appearanceOf, widthOf } from "../report/terminal/appearance.ts";
+import { createdView } from "../report/views/init.ts";
 import { SAMPLES, type Sample } from "../starters/samples.ts";
 import { UsageError } from "../usage-error.ts";
+import { namedEntry } from "./input/named-entry.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
 interface InitArguments {
@@ -17,34 +23,35 @@ interface InitArguments {
 export function register(program: Command): void {
   program
     .command("init")
-    .description("write a scenario to begin with, for your platform or from a bundled example")
-    .argument("[file]", "where it goes; -: standard output (default: <name>.yaml)")
-    .option("--platform <name>", "what your hosts run; without it the platforms are listed")
+    .description("create a starter scenario for your platform, or copy a bundled example")
+    .argument("[file]", "file to create, or - for standard output (default: <name>.yaml)")
+    .option("--platform <name>", "platform that your hosts run; omit it to list the platforms")
     .addOption(
-      new Option("--example [name]", "copy a bundled scenario; without a name, list them").conflicts(
-        "platform",
-      ),
+      new Option(
+        "--example [name]",
+        "copy an example scenario; omit the name to list the examples",
+      ).conflicts("platform"),
     )
     .addOption(
-      new Option("--sample <command>", "copy sample input for a command into the current folder")
+      new Option("--sample <command>", "copy sample input files for a command into the current folder")
         .choices(Object.keys(SAMPLES))
         .conflicts(["platform", "example"]),
     )
-    .option("-f, --force", "replace the file if it exists")
+    .option("-f, --force", "overwrite existing files")
     .addHelpText("after", HELP)
     .action(init);
 }
 
 const HELP = `
-The scenario runs as it is and has the name of the file. With --platform it ends
-with a variant for quorate compare. With --example, the files that the scenario
-reads are copied beside it. The data in the samples is synthetic.`;
+The scenario runs without changes and is named after its file. With --platform,
+it includes a variant for quorate compare. With --example, any files that the
+scenario reads are copied to the same folder. All sample data is synthetic.`;
 
 const STANDARD_OUTPUT = "-";
 
 async function init(path: string | undefined, options: InitArguments): Promise<void> {
   const { platform, example, sample, force = false } = options;
-  if (path === "") throw new UsageError("the name of the file is empty");
+  if (path === "") throw new UsageError("the file name is empty; specify a file, or - for standard output");
   if (example === undefined && sample === undefined) return writeStarter(path, platform, force);
   const { copyExample, copySample, listExamples } = await import("./init-copy.ts");
   if (sample !== undefined) copySample(sample, path, force);
@@ -58,7 +65,9 @@ async function writeStarter(
   force: boolean,
 ): Promise<void> {
   const { PLATFORMS } = await import("../platforms/index.ts");
-  const platform = await chosen(wanted, PLATFORMS, path);
+  // There is no default platform, because the results depend on it more than on anything else.
+  if (wanted === undefined) throw new UsageError(await missingPlatformMessage(PLATFORMS, path));
+  const platform = namedEntry("platform", wanted, PLATFORMS);
   const { starterText } = await import("../starters/starter.ts");
   const file = path ?? `${platform.name}.yaml`;
   if (file === STANDARD_OUTPUT) {
@@ -66,51 +75,29 @@ async function writeStarter(
     return;
   }
   writeNamedFile(file, starterText(platform, inComment(file)), force);
-  process.stdout.write(report(file, platform));
+  const notes = [
+    `Created ${file}, a starter scenario for the ${platform.name} platform.`,
+    "You can run it now, and then edit it to describe your own infrastructure.",
+  ];
+  const view = createdView(file, notes, ["validate", "run", "compare"]);
+  process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
 }
 
-/** The platform that was asked for. It is not guessed: the answer depends on it more than on anything else. */
-async function chosen(
-  wanted: string | undefined,
-  known: readonly Platform[],
-  path: string | undefined,
-): Promise<Platform> {
-  if (wanted === undefined) throw new UsageError(whichPlatform(known, path));
-  const platform = known.find(({ name }) => name === wanted);
-  if (platform !== undefined) return platform;
-  const { suggestion } = await import("../text/nearest.ts");
-  const names = known.map(({ name }) => name);
-  throw new UsageError(`there is no platform ${JSON.stringify(wanted)}; ${suggestion(wanted, names)}`);
-}
-
-function whichPlatform(known: readonly Platform[], path: string | undefined): string {
-  const width = Math.max(...known.map(({ name }) => name.length));
-  const list = known.map(({ name, title }) => `  ${name.padEnd(width)}  ${title}`);
+async function missingPlatformMessage(known: readonly Platform[], path: string | undefined): Promise<string> {
+  const { platformsView } = await import("../report/views/catalog.ts");
   const file = path === undefined ? "" : ` ${shellWord(path)}`;
-  return [
-    "--platform is missing: which one is it?",
-    "",
-    ...list,
-    "",
-    `quorate init${file} --platform ${known[0].name}`,
-    "",
-    "To start from a bundled scenario instead, list them with quorate init --example.",
-  ].join("\n");
+  const blocks = [
+    text("--platform is required; specify one of these platforms:"),
+    platformsView(known),
+    text("For example:"),
+    code(`quorate init${file} --platform ${known[0].name}`),
+    text("To start from an example scenario instead, run: quorate init --example"),
+  ];
+  // Error messages are escaped when they are printed, so they cannot contain color codes.
+  return renderBlocks(blocks, { colors: pc.createColors(false), width: widthOf(process.stderr) }).trimEnd();
 }
 
-/** A file's name that would break the line is left to the reader. */
+/** Returns a placeholder if the file name has a control character, which could end the YAML comment. */
 function inComment(file: string): string {
   return /\p{Cc}/u.test(file) ? "FILE" : shellWord(file);
-}
-
-/** What was written, and what to type next. */
-function report(file: string, { title }: Platform): string {
-  const word = shellWord(file);
-  return `${file}: a scenario for ${title}. It runs as it is; put your own site in.
-
-Next:
-  quorate validate ${word}
-  quorate run ${word}
-  quorate compare ${word}
-`;
 }

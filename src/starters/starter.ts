@@ -1,7 +1,4 @@
-/**
- * What `quorate init` writes for somebody who has a platform and no scenario yet: a first site that runs as it is. All that
- * differs between platforms they bring themselves, but for what stands here.
- */
+/** The starter scenarios that `quorate init --platform` writes. Each one runs without changes. */
 import type { Platform } from "../platforms/index.ts";
 
 interface Site {
@@ -63,41 +60,60 @@ const OTHERS: Readonly<Record<string, Site>> = {
 /** Hosts that take no instances, where the platform has some. */
 const CONTROLLERS = "controllers: {count: 3, in: rack}, ";
 
-const RACKS = `domains:
+const RACKS = `# Failure domains and shared components.
+domains:
   rack: {count: 3, needs: switch}
-  switch: {count: 3, in: rack}
-`;
+  switch: {count: 3, in: rack}`;
 
-const PATCHES = "changes: {patches: {to: prod, every: 30d}}";
+const PATCHES = `# Planned maintenance.
+changes: {patches: {to: prod, every: 30d}}`;
 
-const OPERATIONS = `people: {engineers: {count: 2, hours: Mon..Fri 08:00..18:00, response: 10m, onCall: {median: 30m, p95: 4h}}}
+const OPERATIONS = `# The on-call team, with its response times during and outside working hours.
+people: {engineers: {count: 2, hours: Mon..Fri 08:00..18:00, response: 10m, onCall: {median: 30m, p95: 4h}}}
+# Planned maintenance and rollouts.
 changes:
   patches: {to: prod, every: 30d, hours: Mon..Fri 22:00..04:00}
   upgrades: {to: kubernetes-api, every: 14d, hours: Tue..Thu 10:00..16:00, failures: software-default}`;
 
-/** The text of a first scenario; `file` is how a shell names the file. */
+const SOFTWARE_NOTE = `# \`failures: software-default\` adds software failures and bad changes. To
+# exclude them, add \`only: infrastructure\` at the top level.`;
+
+/** Returns the starter scenario for a platform. `file` is the file name, quoted for a shell. */
 export function starterText({ name, title, management }: Platform, file: string): string {
   const { hasRacks = true, storage, hosts, instances, services, variant } = OTHERS[name] ?? VIRTUAL;
   const commands = [
-    [`run ${file}`, "how many nines does it give, and because of what not more?"],
-    [`compare ${file}`, "what would the variant at the end change?"],
-    [`explain ${file}`, "every value, and where it is from"],
-    [`platforms ${name}`, "what can be chosen and tuned"],
+    [`run ${file}`, "estimate availability and downtime"],
+    [`compare ${file}`, "compare the variant with the baseline"],
+    [`explain ${file}`, "print every value and its source"],
+    [`platforms ${name}`, "print the platform's options"],
   ];
   const width = Math.max(...commands.map(([command]) => command.length));
-  const lines = (indent: string, texts: readonly string[]) =>
-    texts.map((text) => `${indent}${text}\n`).join("");
-  return `# ${title}
-#
-# A first site, which runs as it is. Put your own in: what there is, what runs on it, what you promised.
-# Software fails where it is said; "only: infrastructure" takes that away. All else has a default, failures too:
-#
-${commands.map(([command, answers]) => `#   quorate ${command.padEnd(width)}   ${answers}\n`).join("")}${hasRacks ? RACKS : ""}${storage === undefined ? "" : `  ${storage}: {}\n`}clusters:
-  prod:
-    platform: ${name}
-${storage === undefined ? "" : `    storage: ${storage}\n`}    hosts: {${management?.controllers === "apart" ? CONTROLLERS : ""}${hosts}}
-${instances.length === 0 ? "" : `    instances:\n${lines("      ", instances)}`}${services === KUBERNETES ? OPERATIONS : PATCHES}
-services:
-${lines("  ", services)}variants: {${variant}}
-`;
+  const hasSoftwareFailures = services === KUBERNETES;
+  const lines = [
+    `# ${title}`,
+    "#",
+    "# This starter scenario runs without changes. Edit it to describe your own",
+    "# infrastructure. Anything you omit has a default, including hardware failures.",
+    hasSoftwareFailures && SOFTWARE_NOTE,
+    "#",
+    ...commands.map(([command, purpose]) => `#   quorate ${command.padEnd(width)}   ${purpose}`),
+    "#",
+    hasRacks && RACKS,
+    storage !== undefined && `  ${storage}: {}`,
+    instances.length === 0 ? "# Hosts." : "# Hosts and the instances (VMs or nodes) that run on them.",
+    "clusters:",
+    "  prod:",
+    `    platform: ${name}`,
+    storage !== undefined && `    storage: ${storage}`,
+    `    hosts: {${management?.controllers === "apart" ? CONTROLLERS : ""}${hosts}}`,
+    instances.length > 0 && "    instances:",
+    ...instances.map((group) => `      ${group}`),
+    hasSoftwareFailures ? OPERATIONS : PATCHES,
+    '# Services whose availability is estimated. The key "objective" sets an SLO.',
+    "services:",
+    ...services.map((service) => `  ${service}`),
+    "# An alternative design for quorate compare.",
+    `variants: {${variant}}`,
+  ];
+  return `${lines.filter(Boolean).join("\n")}\n`;
 }

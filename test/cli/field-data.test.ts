@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { register } from "../../src/cli/field-data.ts";
 import { type Fact, type Facts, isFact } from "../../src/field-data/fact.ts";
 import { FIELD_DATA } from "../../src/field-data/index.ts";
+import { listed } from "../../src/text/nearest.ts";
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -29,17 +30,17 @@ function factsIn(facts: Facts, prefix = ""): [string, Fact][] {
 
 const widest = (text: string) => Math.max(...text.split("\n").map(({ length }) => length));
 
-test("lists every data set with whom it is for, in 80 columns", async () => {
+test("lists every data set with the components that it applies to, in 80 columns", async () => {
   const text = await fieldData();
-  expect(text).toContain(
-    "google-storage-2010\n    storage nodes at Google: many short interruptions\n    for host, rack\n",
+  expect(text.replaceAll(/\s+/g, " ")).toContain(
+    "google-storage-2010 Storage nodes at Google, with many short outages. Applies to: host, rack. ",
   );
-  expect(text.split("\n").filter((line) => /^\S/.test(line))).toEqual(FIELD_DATA.map(({ name }) => name));
+  expect(text.match(/^\S+(?: set)?/gm)).toEqual(["data set", ...FIELD_DATA.map(({ name }) => name)]);
   expect(widest(text)).toBeLessThanOrEqual(80);
 });
 
 test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
-  "prints what %s says, where from, and every value with its source",
+  "prints the citation, findings, limitations and sourced values of %s",
   async (name, data) => {
     const text = await fieldData(name);
     expect(widest(text)).toBeLessThanOrEqual(80);
@@ -48,8 +49,8 @@ test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
     for (const [kind, failures] of Object.entries(data.kinds)) {
       expect(text).toContain(`Failures of each ${kind}\n`);
       for (const [path, { source, isAssumed }] of factsIn(failures)) {
-        expect(text).toContain(`\n  ${path}: `);
-        expect(words).toContain(`${isAssumed ? "assumption" : "source"}: ${source}`);
+        expect(text).toContain(`\n  - ${path}: `);
+        expect(words).toContain(`${isAssumed ? "Assumption" : "Source"}: ${source}`);
       }
     }
   },
@@ -67,8 +68,8 @@ test("--json: the list, or one data set", async () => {
 });
 
 test.each([
-  ["lanl-205", 'there is no field data "lanl-205"; did you mean "lanl-2005"?'],
-  ["xyzzy", 'there is no field data "xyzzy"; known here: google-cluster-year, '],
-])("does not know %s", async (name, message) => {
+  ["lanl-205", 'unknown data set "lanl-205"; did you mean "lanl-2005"?'],
+  ["xyzzy", `unknown data set "xyzzy"; ${listed(FIELD_DATA.map(({ name }) => name))}`],
+])("rejects the unknown data set %s", async (name, message) => {
   await expect(fieldData(name)).rejects.toThrow(message);
 });

@@ -16,11 +16,12 @@ const CSV = "outages-synthetic.csv";
 test("the list has every scenario in the current language", async () => {
   const { code, stdout } = await init("--example");
   expect(code).toBe(0);
-  const names = [...stdout.matchAll(/^ {2}(\S+) {2,}\S/gm)].map(([, name]) => name);
+  const names = [...stdout.matchAll(/^(\S+) {2,}\S/gm)].map(([, name]) => name);
   const current = readdirSync(join(REPOSITORY, "scenarios"))
     .filter((file) => file.endsWith(".yaml") && !bundled(`scenarios/${file}`).includes("\nname:"))
     .map((file) => file.replace(".yaml", ""));
-  expect(names).toEqual([...current, "gate", "tutorial"].sort());
+  expect(names).toEqual(["example", ...[...current, "gate", "tutorial"].sort()]);
+  expect(stdout.split("\n").filter(({ length }) => length > 80)).toEqual([]);
 });
 
 test("a scenario that reads other files loads from its copy", async () => {
@@ -58,7 +59,7 @@ test.each(["site.yaml", CSV])(
   async (file) => {
     writeFileSync(inFolder(file), "mine");
     const { code, stderr } = await init("site.yaml", "--example", "trace-bootstrap");
-    expect([code, stderr]).toEqual([2, `${file}: there is such a file already; --force replaces it\n`]);
+    expect([code, stderr]).toEqual([2, `${file}: the file already exists; use --force to overwrite it\n`]);
     expect([readdirSync(inFolder()), written(file)]).toEqual([[file], "mine"]);
     expect((await init("site.yaml", "--example", "trace-bootstrap", "--force")).code).toBe(0);
     expect(written("site.yaml")).toBe(bundled("scenarios/trace-bootstrap.yaml"));
@@ -87,13 +88,13 @@ test("a sample is copied byte for byte, and only if none of its files is in the 
 test.each([
   ["site.yaml --example kind-latpop", 'did you mean "kind-laptop"?'],
   ["site.yaml --example opencenter", 'did you mean "opencenter-vsphere"?'],
-  ["site.yaml --example ../package", "quorate init --example lists all names"],
-  ["site.yaml --example", "--example needs a name"],
+  ["site.yaml --example ../package", "run quorate init --example to list the examples"],
+  ["site.yaml --example", "--example requires a name"],
   ["site.yaml --example tutorial --platform kind", "cannot be used with"],
-  ["missing/site.yaml --example trace-bootstrap", "missing: there is no such folder"],
+  ["missing/site.yaml --example trace-bootstrap", "missing: the folder does not exist"],
   ["- --example trace-bootstrap", `reads ${CSV} from its folder`],
   [`${CSV} --example trace-bootstrap`, "choose another name"],
-  ["site.yaml --sample fit", "leave out site.yaml"],
+  ["site.yaml --sample fit", "remove the argument site.yaml"],
   ["--sample run", "import, fit, backtest"],
 ])("init %s is refused and writes nothing", async (line, message) => {
   const { code, stdout, stderr } = await init(...line.split(" "));

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PLATFORM_NAMES } from "../../src/platforms/index.ts";
+import { listed } from "../../src/text/nearest.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -42,7 +43,10 @@ test("without a file it is named after the platform; - is standard output", asyn
 test("without a platform, all of them and how to say which", async () => {
   const { code, stdout, stderr } = await init("site.yaml");
   expect([code, stdout]).toEqual([2, ""]);
-  expect([...stderr.matchAll(/^ {2}(\S+) {2,}/gm)].map(([, name]) => name)).toEqual(PLATFORM_NAMES);
+  expect([...stderr.matchAll(/^(\S+) {2,}/gm)].map(([, name]) => name)).toEqual([
+    "platform",
+    ...PLATFORM_NAMES,
+  ]);
   expect(stderr).toContain(`quorate init site.yaml --platform ${PLATFORM_NAMES[0]}\n`);
   expect(existsSync(inFolder("site.yaml"))).toBe(false);
 });
@@ -51,16 +55,16 @@ test("a file that is there is kept, unless --force is given", async () => {
   writeFileSync(inFolder("mine.yaml"), "name: mine\n");
   const { code, stdout, stderr } = await init("mine.yaml", "--platform", "kind");
   expect([code, stdout]).toEqual([2, ""]);
-  expect(stderr).toMatch(/^mine\.yaml: there is such a file already; --force .*\n$/);
+  expect(stderr).toMatch(/^mine\.yaml: the file already exists; use --force .*\n$/);
   expect(readFileSync(inFolder("mine.yaml"), "utf8")).toBe("name: mine\n");
   expect((await init("mine.yaml", "--platform", "kind", "--force")).code).toBe(0);
   expect(readFileSync(inFolder("mine.yaml"), "utf8")).toContain("platform: kind");
 });
 
 test.each([
-  ["missing/site.yaml", "missing/site.yaml: there is no such folder\n"],
-  ["folder", "folder: this is a folder, not a file\n"],
-  ["", "the name of the file is empty\n"],
+  ["missing/site.yaml", "missing/site.yaml: the parent folder does not exist; create it first\n"],
+  ["folder", "folder: this is a folder; specify a regular file\n"],
+  ["", "the file name is empty; specify a file, or - for standard output\n"],
 ])("2 for %s, where nothing can be written", async (file, message) => {
   mkdirSync(inFolder("folder"));
   const { code, stderr } = await init(file, "--platform", "kind", "--force");
@@ -68,8 +72,8 @@ test.each([
 });
 
 test.each([
-  ["vpshere", 'there is no platform "vpshere"; did you mean "vsphere"?\n'],
-  ["__proto__", 'there is no platform "__proto__"; known here: vsphere, '],
+  ["vpshere", 'unknown platform "vpshere"; did you mean "vsphere"?\n'],
+  ["__proto__", `unknown platform "__proto__"; ${listed(PLATFORM_NAMES)}`],
 ])("2 for the platform %s", async (platform, message) => {
   const { code, stdout, stderr } = await init("site.yaml", "--platform", platform);
   expect(stderr).toContain(message);

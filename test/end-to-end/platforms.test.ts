@@ -1,5 +1,9 @@
+import pc from "picocolors";
 import { expect, test } from "vitest";
 import { PLATFORMS } from "../../src/platforms/index.ts";
+import { renderTerminal } from "../../src/report/document/terminal.ts";
+import { platformView } from "../../src/report/views/catalog.ts";
+import { listed } from "../../src/text/nearest.ts";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -10,22 +14,34 @@ test("one line for each platform", async () => {
   const { code, stdout, stderr } = await platforms();
   expect([code, stderr]).toEqual([0, ""]);
   const lines = stdout.trimEnd().split("\n");
-  expect(lines.map((line) => line.split(/ {2,}/)[0])).toEqual(PLATFORMS.map(({ name }) => name));
+  expect(lines.map((line) => line.split(/ {2,}/)[0])).toEqual([
+    "platform",
+    ...PLATFORMS.map(({ name }) => name),
+  ]);
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
 });
 
-test("what can be chosen and tuned of one, each with its source, in 80 columns", async () => {
+test("prints a platform's choices, options and defaults with their sources, in 80 columns", async () => {
   const { code, stdout } = await platforms("vsphere");
   expect(code).toBe(0);
   expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-  expect(stdout).toContain(`
-    isolation: leave  what a host that is cut off does with its VMs
-      leave | power-off | shut-down
-      source: `);
-  expect(stdout).toMatch(/\n {2}start: 10m\n {4}assumption: /);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    "- isolation: leave. What a host does with its VMs when it is isolated from the management network. Values: leave, power-off, shut-down. Source: Terraform",
+  );
+  expect(stdout).toMatch(/\nHost defaults\n( .*\n)* {2}- start: 10m\. Assumption: /);
+  expect(stdout).toMatch(
+    /\n {2}ha \(default\)\n( .*\n|\n)* {4}Internal parameters\n {6}- recovery\.detection: /,
+  );
   const [{ recovery, rebalancing, storage, options }] = PLATFORMS;
-  for (const choices of [recovery, rebalancing, storage, options])
-    for (const name of Object.keys(choices)) expect(stdout).toMatch(new RegExp(`\\n {2}${name}[: ]`));
+  for (const name of [recovery, rebalancing, storage].flatMap(Object.keys))
+    expect(stdout).toMatch(new RegExp(`\\n {2}${name}( \\(default\\))?\\n`));
+  for (const name of Object.keys(options)) expect(stdout).toContain(`\n  - ${name}: `);
+});
+
+test.each(PLATFORMS)("the description of $name is complete and fits 80 columns", (platform) => {
+  const output = renderTerminal(platformView(platform), { colors: pc.createColors(false), width: 80 });
+  expect(output.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+  expect(output).not.toMatch(/undefined|\[object|\w\.\.\s/);
 });
 
 test("--json: the list, or one platform", async () => {
@@ -38,8 +54,8 @@ test("--json: the list, or one platform", async () => {
 });
 
 test.each([
-  ["vpshere", 'there is no platform "vpshere"; did you mean "vsphere"?'],
-  ["xyzzy", 'there is no platform "xyzzy"; known here: vsphere, '],
+  ["vpshere", 'unknown platform "vpshere"; did you mean "vsphere"?'],
+  ["xyzzy", `unknown platform "xyzzy"; ${listed(PLATFORMS.map(({ name }) => name))}`],
 ])("2 for the unknown platform %s", async (name, message) => {
   const { code, stdout, stderr } = await platforms(name);
   expect(stderr).toContain(message);

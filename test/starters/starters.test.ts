@@ -45,6 +45,7 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
   test("reads well in an editor: 25 lines at most", () => {
     const lines = text.trimEnd().split("\n");
     expect(lines.filter((line) => line.length > 120 || /\s$|\t/.test(line))).toEqual([]);
+    expect(lines.filter((line) => line.startsWith("#") && line.length > 80)).toEqual([]);
     expect(text).not.toMatch(/\n{2}|undefined|\[object/);
     expect(lines.filter((line) => !line.startsWith("#")).length).toBeLessThanOrEqual(25);
   });

@@ -1,0 +1,15 @@
+/** Looks up a platform or a data set that is named on the command line. */
+import { suggestion } from "../../text/nearest.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/** Throws a UsageError that suggests a name if no entry matches. `noun` says what the entries are. */
+export function namedEntry<Entry extends { readonly name: string }>(
+  noun: string,
+  wanted: string,
+  entries: readonly Entry[],
+): Entry {
+  const entry = entries.find(({ name }) => name === wanted);
+  if (entry !== undefined) return entry;
+  const names = entries.map(({ name }) => name);
+  throw new UsageError(`unknown ${noun} ${JSON.stringify(wanted)}; ${suggestion(wanted, names)}`);
+}

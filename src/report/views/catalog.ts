@@ -1,0 +1,113 @@
+/** The output of `quorate platforms` and `quorate field-data`: built-in values with their sources. */
+import { type Fact, type Facts, isFact } from "../../field-data/fact.ts";
+import type { FieldData } from "../../field-data/index.ts";
+import type { Choices, Options, Platform, Policies } from "../../platforms/platform.ts";
+import { POLICY_SETTINGS } from "../../scenario/language/policies.ts";
+import { type Settings, shortText } from "../../scenario/language/type.ts";
+import { type Blocks, type Document, list, section, table, text } from "../document/document.ts";
+
+export function platformsView(platforms: readonly Platform[]): Blocks {
+  return table("Platforms", platforms, [
+    ["platform", ({ name }) => name],
+    ["description", ({ title }) => title],
+  ]);
+}
+
+export function platformView(platform: Platform): Document {
+  const { name, title, recovery, rebalancing, storage, options, cluster, hosts, instances } = platform;
+  const datastores = Object.entries(storage).map(([key, { does, copies, witnesses, need, ...policies }]) =>
+    section(
+      { title: key },
+      text(does),
+      settingList([entry("copies", copies, "number of data replicas")]),
+      parameterList(policies),
+    ),
+  );
+  return {
+    title: `${name}: ${title}`,
+    blocks: [
+      text(
+        "You can set the options and override the defaults in a scenario. Internal parameters follow from them and are not scenario keys.",
+      ),
+      section({ title: "Recovery after a host failure (cluster key: recovery)" }, choiceSections(recovery)),
+      section({ title: "Load rebalancing (cluster key: rebalancing)" }, choiceSections(rebalancing)),
+      section({ title: "Replicated datastores on the hosts (cluster key: storage)" }, datastores),
+      section({ title: `Platform options (cluster key: platform.${name})` }, list(optionEntries(options))),
+      section({ title: "Cluster defaults" }, list(factEntries(cluster))),
+      section({ title: "Host defaults" }, list(factEntries(hosts))),
+      section({ title: "Instance defaults" }, list(factEntries(instances))),
+      section(
+        { title: "Internal parameters that apply unless a choice above overrides them" },
+        list(parameterEntries(platform.policies)),
+      ),
+    ],
+  };
+}
+
+export function dataSetsView(dataSets: readonly FieldData[]): Blocks {
+  return table("Field data", dataSets, [
+    ["data set", ({ name }) => name],
+    ["description", ({ title, kinds }) => `${title}. Applies to: ${Object.keys(kinds).join(", ")}.`],
+  ]);
+}
+
+export function dataSetView({ name, title, citation, says, leavesOut, kinds }: FieldData): Document {
+  return {
+    title: `${name}: ${title}`,
+    blocks: [
+      section({ title: "Source" }, text(citation)),
+      section({ title: "Findings" }, list(says)),
+      section({ title: "Limitations" }, list(leavesOut)),
+      Object.entries(kinds).map(([kind, failures]) =>
+        section({ title: `Failures of each ${kind}` }, list(factEntries(failures))),
+      ),
+    ],
+  };
+}
+
+/** The first choice is the default. */
+function choiceSections(choices: Choices): Blocks {
+  return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
+    section(
+      { title: i === 0 ? `${name} (default)` : name },
+      text(does),
+      settingList(optionEntries(settings)),
+      parameterList(policies),
+    ),
+  );
+}
+
+function settingList(entries: readonly string[]): Blocks {
+  return section({ title: "Options" }, list(entries));
+}
+
+function parameterList(policies: Policies): Blocks {
+  return section({ title: "Internal parameters" }, list(parameterEntries(policies)));
+}
+
+function optionEntries(options: Options): string[] {
+  return Object.entries(options).map(([name, { meaning, otherwise, words }]) =>
+    entry(name, otherwise, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
+  );
+}
+
+function parameterEntries(policies: Policies): string[] {
+  const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
+  return Object.entries(policies).flatMap(([policy, facts]) =>
+    Object.entries<Fact>(facts).map(([key, fact]) =>
+      entry(`${policy}.${key}`, fact, settings[policy][key].meaning),
+    ),
+  );
+}
+
+function factEntries(facts: Facts, prefix = ""): string[] {
+  return Object.entries(facts).flatMap(([key, child]) =>
+    isFact(child) ? entry(prefix + key, child) : factEntries(child, `${prefix}${key}.`),
+  );
+}
+
+function entry(key: string, { value, source, isAssumed }: Fact, meaning?: string): string {
+  const description =
+    meaning === undefined ? "" : `. ${meaning.replace(/^[a-z](?=[a-z-]* )/, (first) => first.toUpperCase())}`;
+  return `${key}: ${shortText(value)}${description}. ${isAssumed ? "Assumption" : "Source"}: ${source}.`;
+}

@@ -1,0 +1,61 @@
+/**
+ * The output of `quorate explain`. Sources are long and repeat in every group of hosts or instances, so they
+ * are numbered notes rather than a table column.
+ */
+import type { ExplainedValue } from "../../scenario/index.ts";
+import { type Blocks, section, table, text } from "../document/document.ts";
+
+const LEGEND =
+  "Each note gives the source of a default or the meaning of a value that you set. A note is printed once, below the first table that refers to it.";
+
+export function explainView(values: readonly ExplainedValue[]): Blocks {
+  const sections = new Map<string, ExplainedValue[]>();
+  for (const row of values) {
+    const rows = sections.get(row.section);
+    if (rows === undefined) sections.set(row.section, [row]);
+    else rows.push(row);
+  }
+  const noteNumbers = new Map<string, string>();
+  return [text(LEGEND), [...sections].map(([path, rows]) => valuesSection(path, rows, noteNumbers))];
+}
+
+/** Adds the notes that first appear in this section to `noteNumbers`. */
+function valuesSection(
+  path: string,
+  rows: readonly ExplainedValue[],
+  noteNumbers: Map<string, string>,
+): Blocks {
+  const isInternal = /\.policies(\.\w+)?$/.test(path);
+  const newNotes: string[] = [];
+  const noteNumberOf = (row: ExplainedValue): string | undefined => {
+    const note = noteOf(row, isInternal);
+    if (note !== "" && !noteNumbers.has(note)) {
+      noteNumbers.set(note, `[${noteNumbers.size + 1}]`);
+      newNotes.push(`${noteNumbers.get(note)} ${note}`);
+    }
+    return noteNumbers.get(note);
+  };
+  const title = path || "scenario";
+  const values = table(title, rows, [
+    [isInternal ? "parameter" : "key", (row) => (path === "" ? row.path : row.path.slice(path.length + 1))],
+    ["value", ({ value }) => value],
+    [
+      "origin",
+      ({ origin }) => ({
+        estimate: origin,
+        interval: "",
+        tone: origin === "assumption" ? "warn" : undefined,
+      }),
+    ],
+    ["note", noteNumberOf],
+  ]);
+  const heading = isInternal ? `${title} (internal parameters, not scenario keys)` : title;
+  return section({ title: heading }, values, text(...newNotes));
+}
+
+/** The scenario reference does not list internal parameters, so their notes also give the meaning. */
+function noteOf({ origin, source, meaning, standsFor }: ExplainedValue, isInternal: boolean): string {
+  const label = origin === "assumption" ? "Assumption" : "Source";
+  const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;
+  return [description, standsFor && `Resolves to ${standsFor}`].filter(Boolean).join(". ");
+}

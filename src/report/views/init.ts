@@ -1,0 +1,19 @@
+/** The output of `quorate init`. */
+import { type Blocks, code, table, text } from "../document/document.ts";
+import { shellWord } from "../shell-word.ts";
+
+/** `notes` describe the files that were written, and `commands` are those to try on `file` next. */
+export function createdView(file: string, notes: readonly string[], commands: readonly string[]): Blocks {
+  const lines = commands.map((command) => `quorate ${command} ${shellWord(file)}`);
+  return [text(...notes), text("Next steps:"), code(lines.join("\n"))];
+}
+
+export function examplesView(examples: readonly { readonly name: string; readonly title: string }[]): Blocks {
+  return [
+    table("Example scenarios", examples, [
+      ["example", ({ name }) => name],
+      ["description", ({ title }) => title],
+    ]),
+    text("To copy an example, run: quorate init FILE --example NAME"),
+  ];
+}
