@@ -1,4 +1,4 @@
-/** `quorate sweep`: many designs of one scenario, which of their parameters matter, and which design to take. */
+/** `quorate sweep`: parameter sweeps, sensitivity analysis, and ranking and selection. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
@@ -7,20 +7,20 @@ import type { SweepAsked } from "../experiment/parts/request.ts";
 import type { Progress } from "../experiment/replicate/progress.ts";
 import type { Method } from "../experiment/run/method.ts";
 import type { Plan } from "../experiment/sweep/design.ts";
-import type { SweepOutcome } from "../experiment/sweep/outcome.ts";
+import { isAnySimulated, type SweepOutcome } from "../experiment/sweep/outcome.ts";
 import { formatCount } from "../format/format.ts";
-import type { Sentence } from "../report/brief/brief.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { nothingFinished } from "../report/terminal/nothing-finished.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { OBJECTIVE_MISSED, overridesOf, withHistoryOptions } from "./options/run.ts";
 import { parseDesigns, parseDuration, parseReplications, parseSamples } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { MIDDLE_VALUES, notesText } from "./running/answer.ts";
 import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
+import { writePages } from "./running/pages.ts";
 import { doPart } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 
@@ -42,6 +42,7 @@ interface SweepArguments {
   readonly out?: string;
   readonly part?: Share;
   readonly resumes?: boolean;
+  readonly report: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -49,45 +50,61 @@ interface SweepArguments {
 export function register(program: Command): void {
   const command = program
     .command("sweep")
-    .description("simulate many designs of one scenario: which parameters matter, and which design to take")
+    .description("vary parameters to measure their effect or to select the best design")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
     .addOption(
-      new Option(
-        "--set <path=values>",
-        "what to vary: PATH=8,12,16 or PATH=500h..8000h; again for each",
-      ).argParser((text: string, before: readonly string[] = []) => [...before, text]),
+      new Option("--set <path=values>", "parameter to vary, such as PATH=8,12,16; can be repeated").argParser(
+        (text: string, before: readonly string[] = []) => [...before, text],
+      ),
     )
-    .option("--latin <designs>", "so many designs, spread evenly (Latin hypercube)", parseDesigns)
-    .option("--morris <trajectories>", "which of many parameters matter, cheaply: 10 to 50", parseSamples)
-    .option("--sobol <samples>", "how much of the variance each parameter explains: 64 or more", parseSamples)
-    .option("--one-at-a-time", "the scenario as it is, and with each value of one parameter")
-    .option("--select", "pick the best design, with replications where they decide")
+    .option("--latin <designs>", "sample this number of designs from a Latin hypercube", parseDesigns)
+    .option(
+      "--morris <trajectories>",
+      "screen parameters by their elementary effects (typically 10 to 50 trajectories)",
+      parseSamples,
+    )
+    .option(
+      "--sobol <samples>",
+      "estimate first-order and total Sobol indices (typically 64 or more base samples)",
+      parseSamples,
+    )
+    .option("--one-at-a-time", "change one parameter at a time and compare with the baseline")
+    .option("--select", "select the best design, adding replications only where they are needed")
     .option(
       "--indifference <duration>",
-      "downtime a year not worth telling apart, for --select",
+      "indifference zone for --select: the smallest difference in downtime per year that matters (default: 10 % of the error budget)",
       parseDuration,
     )
     .option(
       "-n, --replications <number>",
-      "histories of each design; with --select the most of one",
+      "replications per design (default: 30, or 200 with plain Monte Carlo); with --select, the limit per design (default: 10000)",
       parseReplications,
-    );
-  withHistoryOptions(command, "where tables go (default: results/<scenario>-sweep-<seed>)")
+    )
+    .option("--no-report", "do not write the HTML report (report.html)");
+  withHistoryOptions(command, "results folder (default: results/<scenario>-sweep-<seed>)")
     .addHelpText("after", HELP)
     .action(sweep);
 }
 
 const HELP = `
-All combinations of the values are simulated unless another design is named.
-PATH+PATH=8,12 sets several paths to the same value, such as a number of hosts
-and how many of them are paid for. LOW..HIGH is a range, LOW..HIGH:log one in
-equal ratios; ranges are for --latin, --morris, --sobol and --one-at-a-time.
+By default, the sweep simulates every combination of the values. Each
+combination is called a design.
 
---select picks the cheapest design that meets every objective, or, without
-costs or objectives, the one with the least downtime. Ctrl-C keeps what is
-finished. Exit codes: 0 done, 2 wrong input, 99 no design meets the objectives,
-130 interrupted.`;
+Forms of --set:
+  PATH=8,12,16         a list of values
+  PATH+PATH=8,12       several paths that are set to the same value
+  PATH+PATH=4h+2,8h+1  several paths, each with its own value
+  PATH=LOW..HIGH       a range, for --latin, --morris, --sobol and
+                       --one-at-a-time
+  PATH=LOW..HIGH:log   a range that is sampled on a logarithmic scale
+
+--select runs a ranking and selection procedure. It finds the cheapest design
+that meets every SLO or, if costs or SLOs are missing, the design with the
+lowest downtime. Ctrl-C keeps the finished replications.
+
+Exit codes: 0 success, 2 invalid input, 99 no design meets its SLOs,
+130 interrupted. Guide: docs/guides/sweep.md`;
 
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
@@ -107,7 +124,7 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
   );
 }
 
-/** Plans the sweep and simulates it, says what came of it, and sets the exit code. `folderOf` is asked when the plan is right. */
+/** Runs the sweep, prints its result and sets the exit code. `folderOf` is called only for a valid plan. */
 export async function answerSweep(
   base: Resolved,
   { set, plan, select }: SweepAsked,
@@ -148,38 +165,30 @@ export async function answerSweep(
   );
   if (isTold(interrupt, options)) {
     process.stdout.write(await printed(outcome, options.json ?? false));
-    if (!options.json) process.stdout.write(notesText(leftOutOf(base)));
+    if (options.report && isAnySimulated(outcome)) await writePages([folder], options.json ?? false);
   }
   sayHowToGoOn(interrupt, folder);
   process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
-}
-
-/** What a sweep does not look at. */
-function leftOutOf({ ranges, scenario }: Resolved): Sentence[] {
-  const objectives = Object.values(scenario.services ?? {}).flatMap(({ objective = [] }) => objective);
-  const text = "Objectives with years are not judged here; run and compare do that.";
-  return [
-    ...(ranges.length > 0 ? [MIDDLE_VALUES] : []),
-    ...(objectives.some((one) => typeof one !== "number") ? [{ text, tone: "warn" } as const] : []),
-  ];
 }
 
 function checkOptions(options: SweepArguments): void {
   const { set = [], latin, morris, sobol, oneAtATime, select, indifference } = options;
   if (set.length === 0)
     throw new UsageError(
-      "--set is missing: what is to vary, such as --set clusters.prod.hosts.esx.count=8,12,16",
+      "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16",
     );
   const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime })
     .filter(([, value]) => value !== undefined)
     .map(([name]) => `--${name}`);
   if (designs.length > 1)
-    throw new UsageError(`${designs.join(" and ")} exclude each other: name one design`);
+    throw new UsageError(`${designs.join(" and ")} cannot be combined; specify only one of them`);
   if (select && designs.length > 0 && latin === undefined)
-    throw new UsageError(`--select picks from all combinations or from --latin, not from ${designs[0]}`);
+    throw new UsageError(`--select cannot be combined with ${designs[0]}; use it alone or with --latin`);
   if (select && options.replications === 1)
-    throw new UsageError("--select needs two replications of a design at least; leave --replications out");
-  if (indifference !== undefined && !select) throw new UsageError("--indifference goes with --select");
+    throw new UsageError(
+      "--select requires at least two replications per design; increase or omit --replications",
+    );
+  if (indifference !== undefined && !select) throw new UsageError("--indifference requires --select");
 }
 
 function planOf({ latin, morris, sobol, oneAtATime }: SweepArguments): Plan {
@@ -203,6 +212,11 @@ async function printed(outcome: SweepOutcome, isJson: boolean): Promise<string> 
     const { sweepJson } = await import("../report/json/sweep.ts");
     return jsonText(sweepJson(outcome));
   }
-  const { sweepReport } = await import("../report/terminal/sweep/sweep.ts");
-  return sweepReport(outcome, appearanceOf(process.stdout));
+  const { sweep, options, replaced } = outcome;
+  const style = appearanceOf(process.stdout);
+  if (!isAnySimulated(outcome)) return nothingFinished(sweep.scenario.title, options.folder, style);
+  const { renderTerminal } = await import("../report/document/terminal.ts");
+  const { sweepDataOf } = await import("../report/read/sweep.ts");
+  const { sweepSummary } = await import("../report/views/sweep/sweep.ts");
+  return renderTerminal(sweepSummary(sweepDataOf(outcome), options.folder, replaced), style);
 }

@@ -250,6 +250,37 @@ const DEFAULTS = {
   },
 } satisfies Entries;
 
+const SWEEP = {
+  "sweep-interrupted": {
+    description: "The sweep was stopped early.",
+    message: (
+      _,
+      { designs, complete, partial = 0 }: { designs: number; complete?: number; partial?: number },
+    ) =>
+      complete === undefined
+        ? "The sweep was interrupted before the selection was decided."
+        : `The sweep was interrupted with ${formatCount(complete)} of ${formatCount(designs)} designs ` +
+          `complete and ${formatCount(partial)} partly simulated.`,
+  },
+  "sweep-fixes-uncertain-parameters": {
+    description: "Parameter uncertainty is excluded.",
+    message: (_, _figures: { parameters: number }) =>
+      "A sweep fixes uncertain parameters at their median, so the CIs cover sampling error only. " +
+      "To include parameter uncertainty, use quorate run or quorate compare.",
+  },
+  "sweep-ignores-yearly-slos": {
+    description: "SLOs with `years` are ignored.",
+    message: (services) =>
+      `A sweep ignores SLOs that set "years", as specified for ${names(services)}. ` +
+      "To evaluate them, use quorate run or quorate compare.",
+  },
+  "sweep-without-sensitivity": {
+    description: "Too few replications for sensitivity analysis.",
+    message: (_, { minimum }: { replications: number; minimum: number }) =>
+      `Sensitivity analysis requires at least ${replications(minimum)} per design. Increase --replications.`,
+  },
+} satisfies Entries;
+
 const STORED = {
   "stored-text": {
     description: "An earlier release stored this text.",
@@ -264,10 +295,19 @@ export const CATALOG = {
   statistics: STATISTICS,
   "single point of failure": SINGLE_POINTS,
   default: DEFAULTS,
+  sweep: SWEEP,
   stored: STORED,
 };
 
-const ENTRIES = { ...INTERRUPTION, ...SCENARIO, ...STATISTICS, ...SINGLE_POINTS, ...DEFAULTS, ...STORED };
+const ENTRIES = {
+  ...INTERRUPTION,
+  ...SCENARIO,
+  ...STATISTICS,
+  ...SINGLE_POINTS,
+  ...DEFAULTS,
+  ...SWEEP,
+  ...STORED,
+};
 
 export type WarningCode = keyof typeof ENTRIES;
 export type WarningKind = keyof typeof CATALOG;

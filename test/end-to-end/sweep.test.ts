@@ -61,7 +61,7 @@ describe("a grid", () => {
     );
     expect(code).toBe(0);
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    expect(stdout).toMatch(/failure\.mttr +\d+ % +\d+ % … \d+ % +█+/);
+    expect(stdout).toMatch(/failure\.mttr +[\d.]+ % \([\d.]+ … [\d.]+ %\) +█+/);
     const table = arrow("sweep.arrow");
     const rows = rowsOf(table);
     expect(rows.length).toBe(6);
@@ -188,7 +188,7 @@ describe("a selection", () => {
     // One host: 1.2 and 9.1 % of the time; two: 0.02 and 0.8 %. 18, 11, 28 and 21 kEUR.
     const { code, stdout } = await sweep("--select", ...designs);
     expect(code).toBe(0);
-    expect(stdout).toContain("Take design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
+    expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
     expect(stdout).toContain("18 kEUR");
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
     const { selection, replications } = runFile();
@@ -207,7 +207,7 @@ describe("a selection", () => {
 
   test("99 when none meets it, and the least downtime without costs", async () => {
     const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
-    expect(none.stdout).toContain("No design meets every objective (host).");
+    expect(none.stdout).toContain("No design meets the SLO of host.");
     expect(none.code).toBe(99);
     writeScenario(inFolder("small.yaml"), UNPRICED);
     const least = await sweep("--select", "--set", `${FAILURE}.mttr=60h,20h,3600m`, "--json");
@@ -220,17 +220,18 @@ describe("a selection", () => {
   });
 });
 
-describe("too few histories to tell", () => {
+describe("with too few replications", () => {
   const rare = UNPRICED.replace("95%", "99.99%");
 
-  test("which parameters matter: no bar without an interval", async () => {
+  test("an effect without an interval gets no bar", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const { stdout } = await sweep("-n", "20", "--set", `${FAILURE}.mtbf=300000h,100000h`);
-    expect(stdout).toMatch(/failure\.mtbf +100 % +not known\n/);
-    expect(stdout).toContain("0 of the 2 designs meet every objective, 0 do not, 2 are undecided.");
+    expect(stdout).toMatch(/failure\.mtbf +100 % \(too few outages for a CI\)\n/);
+    expect(stdout).toContain("Of 2 designs, 0 meet every SLO, 0 do not, 2 are undecided.");
+    expect(stdout).toContain("undecided (CI includes the SLO)");
   });
 
-  test("which design is best: so it is said, in whole sentences and to machines", async () => {
+  test("the selection is reported as undecided, in sentences and in JSON fields", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const designs = ["--select", "-n", "20", "--set", `${FAILURE}.mtbf=200000000h,100000000h`];
     const { version, seed, confidence, conclusion, points } = JSON.parse(
@@ -240,10 +241,10 @@ describe("too few histories to tell", () => {
     expect(conclusion).toMatchObject({ design: 0, decided: false, confidence: 0.95 });
     expect(conclusion.sentences).toEqual([
       expect.stringMatching(
-        /^Design 0 \(.*\) has the least downtime so far\. No outage of host was seen \(downtime below \d+ d \d+ h a year\)\.$/,
+        /^Design 0 \(.*\) has the lowest downtime so far, but the selection is undecided\. No outage of host was observed \(downtime below \d+ d per year\)\.$/,
       ),
-      "2 designs are still standing after 20 replications of each, the most allowed: raise --replications, or --indifference from 5 min 15 s.",
-      "It took 40 replications, 20 of each design.",
+      "2 designs could still be the best at the limit of 20 replications per design. Increase --replications or --indifference (currently 5 min 15 s per year).",
+      "The selection used 40 replications (20 per design).",
     ]);
     // Not 0.9998999999999999.
     expect(points.map(({ objective }: Row) => objective)).toEqual([0.9999, 0.9999]);
@@ -261,17 +262,26 @@ test("same input, same bytes, whatever the number of workers", async () => {
     await hashes("--latin", "5", "--select", "-w", "1"),
   ];
   expect(two).toEqual(one);
-  expect(Object.keys(two)).toEqual(["run.json", "scenario.yaml", "sensitivity.arrow", "sweep.arrow"]);
+  expect(Object.keys(two)).toEqual([
+    "report.html",
+    "run.json",
+    "scenario.yaml",
+    "sensitivity.arrow",
+    "sweep.arrow",
+  ]);
 });
 
 describe("wrong input", () => {
   test.each([
-    [[], "--set is missing"],
+    [[], "--set is required"],
     [["--set", `${FAILURE}.mttr=5h..9h`], "is a range"],
     [["--set", "clusters.sit.hosts.count=3"], `did you mean "site"?`],
-    [["--set", `${HOST}.count=2,0,-1`], "design 1 cannot be simulated (clusters.site.hosts.host.count=0)"],
-    [["--set", `${HOST}.count=1..9`, "--sobol", "9000"], "too many"],
-    [["--set", "services.host.objective=100%,99%", "--select"], "cannot be shown to be met"],
+    [["--set", `${HOST}.count=2,0,-1`], "design 1 (clusters.site.hosts.host.count=0) is invalid"],
+    [
+      ["--set", `${HOST}.count=1..9`, "--sobol", "9000"],
+      "the sweep has 27,000 designs, but the limit is 10,000",
+    ],
+    [["--set", "services.host.objective=100%,99%", "--select"], "no simulation can confirm"],
   ])("%j: %s", async (args, message) => {
     const { code, stdout, stderr } = await sweep(...args);
     expect(stderr).toContain(message);

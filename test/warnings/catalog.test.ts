@@ -49,6 +49,10 @@ const EXAMPLES: { [Code in WarningCode]: Omit<Finding<Code>, "code"> } = {
   },
   "single-storage-array": { parts: ["san", "nas", "shop"], figures: { points: 2, place: "room-1" } },
   "depends-on-default": { parts: ["array"], figures: { cause: "array outage", rate: "every 10y" } },
+  "sweep-interrupted": { parts: [], figures: { designs: 3, complete: 1, partial: 1 } },
+  "sweep-fixes-uncertain-parameters": { parts: [], figures: { parameters: 2 } },
+  "sweep-ignores-yearly-slos": { parts: ["api"] },
+  "sweep-without-sensitivity": { parts: [], figures: { replications: 4, minimum: 10 } },
   "stored-text": { parts: [], figures: { text: "Nothing stands in for array." } },
 };
 

@@ -13,11 +13,11 @@ import { UsageError } from "../../usage-error.ts";
 
 /** What is not a property of a design. */
 const NOT_TO_SET: Readonly<Record<string, string>> = {
-  name: "designs are numbered",
-  title: "designs are numbered",
+  name: "remove it, as designs are identified by number",
+  title: "remove it, as designs are identified by number",
   replications: "use --replications",
   horizon: "use --horizon",
-  variants: "a sweep is of the scenario itself",
+  variants: "use --variant to sweep one variant",
 };
 
 const VALUES_MAX = 1000;
@@ -27,7 +27,8 @@ export function parseParameters(texts: readonly string[]): Parameter[] {
   const parameters = texts.map(parseParameter);
   const seen = new Set<string>();
   for (const path of parameters.flatMap(({ paths }) => paths)) {
-    if (seen.has(path)) throw new UsageError(`--set ${path} is given twice; give all its values at once`);
+    if (seen.has(path))
+      throw new UsageError(`--set ${path} is specified twice; list all its values in one --set`);
     seen.add(path);
   }
   return parameters;
@@ -37,7 +38,7 @@ function parseParameter(text: string): Parameter {
   const [left, ...rest] = splitOutsideQuotes(text, "=");
   if (rest.length === 0) {
     throw new UsageError(
-      `--set ${shown(text)}: write a path, "=" and values, such as clusters.prod.hosts.esx.count=8,12,16`,
+      `--set ${shown(text)}: expected PATH=VALUES, such as clusters.prod.hosts.esx.count=8,12,16`,
     );
   }
   const paths = splitOutsideQuotes(left, "+").map((path) => parsePathText(path.trim()));
@@ -65,16 +66,20 @@ function parseValues(name: string, paths: number, text: string): Value[] | Range
   const range = /^([^"'].*?)\.\.(.+)$/.exec(parts[0]);
   if (range !== null) {
     if (parts.length === 1) return parseRange(name, range[1].trim(), range[2].trim());
-    throw new UsageError(`--set ${name}: a range stands alone, without other values beside it`);
+    throw new UsageError(
+      `--set ${name}: a range cannot be combined with other values; specify either one range or a list`,
+    );
   }
   if (parts.length > VALUES_MAX)
-    throw new UsageError(`--set ${name}: ${parts.length} values are too many: at most ${VALUES_MAX}`);
+    throw new UsageError(
+      `--set ${name}: the list has ${parts.length} values, but the limit is ${VALUES_MAX}; list fewer`,
+    );
   const values = parts.map((part) => parseValue(name, paths, part));
   const repeated = values.find(({ raw }, i) =>
     values.slice(0, i).some((other) => other.raw.every((scalar, at) => scalar === raw[at])),
   );
   if (repeated !== undefined)
-    throw new UsageError(`--set ${name}: ${shown(repeated.text)} is there twice among its values`);
+    throw new UsageError(`--set ${name}: ${shown(repeated.text)} is listed twice; remove the duplicate`);
   return values;
 }
 
@@ -82,7 +87,9 @@ function parseValues(name: string, paths: number, text: string): Value[] | Range
 function parseValue(name: string, paths: number, text: string): Value {
   const parts = paths === 1 ? [text] : splitOutsideQuotes(text, "+").map((part) => part.trim());
   if (parts.length !== 1 && parts.length !== paths)
-    throw new UsageError(`--set ${name}: ${shown(text)} has ${parts.length} values for ${paths} paths`);
+    throw new UsageError(
+      `--set ${name}: ${shown(text)} has ${parts.length} values for ${paths} paths; specify one value, or one per path`,
+    );
   const scalars = parts.map((part) => parseScalar(name, part));
   return {
     text: scalars.map(String).join("+"),
@@ -93,14 +100,15 @@ function parseValue(name: string, paths: number, text: string): Value {
 
 function parseScalar(name: string, text: string): Scalar {
   const wrong = (why: string) => new UsageError(`--set ${name}: ${shown(text)} ${why}`);
-  if (text === "") throw new UsageError(`--set ${name}: a value is missing; write them as 8,12,16`);
+  if (text === "") throw new UsageError(`--set ${name}: a value is missing; list the values as in 8,12,16`);
   const document = parseDocument(text, { prettyErrors: false });
   if (document.errors.length + document.warnings.length > 0 || !isScalar(document.contents))
-    throw wrong("is not a single value; put quotes around a text with special characters");
+    throw wrong("is not a single value; quote text that contains special characters");
   const raw: unknown = document.contents.value;
   if (raw !== null && typeof raw !== "string" && typeof raw !== "number" && typeof raw !== "boolean")
-    throw wrong("is no number, text or flag");
-  if (typeof raw === "string" && /\p{Cc}/u.test(raw)) throw wrong("holds a line break or control character");
+    throw wrong("is not a number, string or boolean; quote it to use it as text");
+  if (typeof raw === "string" && /\p{Cc}/u.test(raw))
+    throw wrong("contains a line break or control character; remove it");
   if (typeof raw === "number" && !Number.isFinite(raw)) throw wrong("is not a finite number");
   return raw;
 }
@@ -112,13 +120,17 @@ function parseRange(name: string, lowText: string, rest: string): Range {
   const [low, high] = [lowText, highText].map((text) => parseEnd(name, text));
   if (low.quantity.unit !== high.quantity.unit) {
     throw new UsageError(
-      `--set ${name}: ${lowText} and ${highText} are not of one kind; both ends need the same kind of unit`,
+      `--set ${name}: ${lowText} and ${highText} have incompatible units; use the same kind of unit for both ends`,
     );
   }
   if (!(low.quantity.value < high.quantity.value))
-    throw new UsageError(`--set ${name}: ${lowText} is not below ${highText}; write LOW..HIGH`);
+    throw new UsageError(
+      `--set ${name}: ${lowText} is not less than ${highText}; write the range as LOW..HIGH`,
+    );
   if (isLogarithmic && !(low.quantity.value > 0))
-    throw new UsageError(`--set ${name}: a logarithmic range begins above 0, not at ${lowText}`);
+    throw new UsageError(
+      `--set ${name}: a logarithmic range must start above 0, but this one starts at ${lowText}`,
+    );
   // In the unit of the low end, so that a person finds it again.
   const one = low.unit === "" ? 1 : (quantityOf(`1${low.unit}`)?.value ?? 1);
   return {
@@ -142,7 +154,7 @@ function parseEnd(name: string, text: string): End {
   const quantity = number === undefined ? undefined : quantityOf(unit === "" ? Number(number) : text);
   if (quantity === undefined) {
     throw new UsageError(
-      `--set ${name}: ${shown(text)} cannot be the end of a range; write 8..16 or 500h..8000h, and quotes around a text with two dots`,
+      `--set ${name}: ${shown(text)} is not a valid end of a range; write a range as 8..16 or 500h..8000h, or quote text that contains ".."`,
     );
   }
   return { number: Number(number), unit, quantity };

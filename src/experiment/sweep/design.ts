@@ -65,7 +65,7 @@ export function createDesign(plan: Plan, parameters: readonly Parameter[], unifo
 function grid(parameters: readonly Parameter[]): Point[] {
   let points: Point[] = [[]];
   for (const { name, values } of parameters) {
-    if (isRange(values)) throw new RangeError(`${name} is a range, which a grid has no values of`);
+    if (isRange(values)) throw new RangeError(`${name} is a range, but a grid needs a list of values`);
     points = points.flatMap((point) => values.map((value) => [...point, value]));
   }
   return points;
@@ -107,11 +107,11 @@ export function overridesOfPoint(parameters: readonly Parameter[], point: Point)
   return Object.fromEntries(pairs);
 }
 
-/** `clusters.prod.hosts.esx.count=8, mtbf=1y`: a point in words; "the scenario as it is" for one without a change. */
+/** `clusters.prod.hosts.esx.count=8, mtbf=1y`: the changes of a design, or "baseline" without any. */
 export function pointText(parameters: readonly Parameter[], point: Point): string {
   const changes = parameters.flatMap(({ name }, i) => {
     const value = point[i];
     return value === undefined ? [] : [`${name}=${value.text}`];
   });
-  return changes.length === 0 ? "the scenario as it is" : changes.join(", ");
+  return changes.length === 0 ? "baseline" : changes.join(", ");
 }

@@ -1,16 +1,88 @@
-/** What of a sweep goes into run.json: no absolute paths, and nothing but `timing` differs between two of the same. */
-import { manifestHead } from "../result/manifest.ts";
+/** The run.json of a sweep. It has no absolute paths, and only `timing` differs between identical sweeps. */
+import { z } from "zod";
+import { PROVENANCE } from "../../results/provenance.ts";
+import { parsePath } from "../../scenario/paths.ts";
+import { manifestHead, RUN, SCENARIO } from "../result/manifest.ts";
+import { scenarioOf } from "../run/scenario.ts";
 import type { SweepOutcome } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
-import type { Choice } from "./selector.ts";
+import { type Choice, GOALS, STANDINGS } from "./selector.ts";
+import { sweepWarnings } from "./warnings.ts";
 
-export function sweepManifest(outcome: SweepOutcome): Record<string, unknown> {
+const SCALAR = z.union([z.string(), z.number(), z.boolean(), z.null()]);
+
+const PATHS = z.object({
+  name: z.string().refine((path) => parsePath(path).length > 0),
+  paths: z.array(z.string()).readonly(),
+});
+
+const PARAMETER = z.union([
+  PATHS.extend({ values: z.array(z.union([SCALAR, z.array(SCALAR).readonly()])) }),
+  PATHS.extend({
+    low: z.string(),
+    high: z.string(),
+    whole: z.boolean(),
+    scale: z.enum(["linear", "logarithmic"]),
+  }),
+]);
+
+const SELECTION = z.object({
+  goal: z.enum(GOALS),
+  services: z.array(z.string()).min(1).readonly(),
+  /** By service. It is null if the sweep was interrupted before the pilot had determined it. */
+  indifference_s_per_year: z.array(z.number().nullable()).readonly(),
+  confidence: z.number(),
+  selected: z.int().nullable(),
+  decided: z.boolean(),
+  /** Every design in order, including those that were not simulated. */
+  points: z.array(z.object({ point: z.int(), standing: z.enum(STANDINGS), replications: z.int() })),
+});
+
+/** Accepts the run.json of every release, so a new field must be optional. */
+export const SWEEP_MANIFEST = PROVENANCE.extend({
+  version: z.number(),
+  command: z.literal("sweep"),
+  scenario: SCENARIO,
+  parameters: z.array(PARAMETER),
+  design: z.object({
+    kind: z.enum(["grid", "one-at-a-time", "latin", "morris", "sobol"]),
+    size: z.int().optional(),
+    rows: z.int(),
+    points: z.int(),
+  }),
+  services: z.array(z.string()).min(1).readonly(),
+  seed: z.string(),
+  horizon_s: z.number(),
+  warm_up_s: z.number(),
+  confidence: z.number(),
+  /** The period that the column `cost_period` covers. Releases before 0.3.0 did not store it. */
+  cost: z.object({ currency: z.string(), period_s: z.number() }).optional(),
+  replications: z.object({ per_point: z.int(), finished: z.int() }),
+  selection: SELECTION.optional(),
+  interrupted: z.boolean(),
+  /** All warnings, the most important first. Releases before 0.3.0 did not store them. */
+  diagnostics: RUN.shape.diagnostics.optional(),
+  tables: z.record(z.string(), z.int()),
+  timing: z.object({
+    workers: z.number(),
+    wall_s: z.number(),
+    events: z.number(),
+    simulated_years: z.number(),
+  }),
+});
+
+export type SweepManifest = z.infer<typeof SWEEP_MANIFEST>;
+export type StoredParameter = z.infer<typeof PARAMETER>;
+export type StoredSelection = z.infer<typeof SELECTION>;
+
+export function sweepManifest(outcome: SweepOutcome): SweepManifest {
   const { sweep, options, points, choice, timing } = outcome;
-  const { scenario, design } = sweep;
-  return {
+  const { design } = sweep;
+  const [cost] = sweep.candidates.flatMap((candidate) => candidate.cost ?? []);
+  const run: SweepManifest = {
     ...manifestHead(options.version),
     command: "sweep",
-    scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
+    scenario: scenarioOf(sweep.scenario),
     parameters: sweep.parameters.map(parameterJson),
     design: { ...design.plan, rows: design.rows.length, points: points.length },
     services: outcome.services,
@@ -18,6 +90,7 @@ export function sweepManifest(outcome: SweepOutcome): Record<string, unknown> {
     horizon_s: sweep.horizon,
     warm_up_s: sweep.warmUp,
     confidence: options.confidence,
+    ...(cost !== undefined && { cost: { currency: cost.currency, period_s: cost.period } }),
     replications: {
       per_point: options.replications,
       finished: points.reduce((sum, { replications }) => sum + replications, 0),
@@ -32,9 +105,10 @@ export function sweepManifest(outcome: SweepOutcome): Record<string, unknown> {
       simulated_years: timing.simulatedYears,
     },
   };
+  return { ...run, diagnostics: sweepWarnings(run, points, sweep.warnings) };
 }
 
-function parameterJson({ name, paths, values }: Parameter): Record<string, unknown> {
+function parameterJson({ name, paths, values }: Parameter): StoredParameter {
   if (!isRange(values))
     return { name, paths, values: values.map(({ raw }) => (raw.length === 1 ? raw[0] : raw)) };
   const { low, high, unit, isWhole, isLogarithmic } = values;
@@ -42,7 +116,7 @@ function parameterJson({ name, paths, values }: Parameter): Record<string, unkno
   return { name, paths, low: `${low}${unit}`, high: `${high}${unit}`, whole: isWhole, scale };
 }
 
-function choiceJson(choice: Choice, { points }: SweepOutcome): Record<string, unknown> {
+function choiceJson(choice: Choice, { points }: SweepOutcome): StoredSelection {
   return {
     goal: choice.goal,
     services: choice.services,

@@ -1,5 +1,6 @@
 /** What a sweep is, how it is run, and what it came to. */
 import type { Model } from "../../model/model.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import type { Progress } from "../replicate/progress.ts";
 import type { Method } from "../run/method.ts";
 import type { RunScenario } from "../run/scenario.ts";
@@ -25,6 +26,8 @@ export interface Sweep {
   /** By point. */
   readonly candidates: readonly Candidate[];
   readonly modelOf: (point: number) => Model;
+  /** The warnings about features of the scenario that a sweep does not evaluate. */
+  readonly warnings: readonly Warning[];
   /** Of the scenario itself, s. */
   readonly horizon: number;
   readonly warmUp: number;

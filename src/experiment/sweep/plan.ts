@@ -17,6 +17,7 @@ import {
   valuesAsIs,
 } from "./points.ts";
 import { sweepRandom } from "./random.ts";
+import { scenarioWarnings } from "./warnings.ts";
 
 /** Designs that one can be selected from, as all of them are in memory at once. */
 const SELECTED_FROM_MAX = 200;
@@ -54,6 +55,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
     asIs,
     candidates,
     modelOf,
+    warnings: scenarioWarnings(base, model),
     horizon,
     warmUp,
   };
@@ -63,16 +65,18 @@ function checkSize(plan: Plan, parameters: readonly Parameter[], selects: boolea
   const range = parameters.find(({ values }) => isRange(values));
   if (plan.kind === "grid" && range !== undefined) {
     throw new UsageError(
-      `--set ${range.name} is a range: list the values (8,12,16), or name a design with --latin, --morris, --sobol or --one-at-a-time`,
+      `--set ${range.name} is a range, which requires --latin, --morris, --sobol or --one-at-a-time; add one of them, or list the values (8,12,16)`,
     );
   }
   const rows = rowsOfPlan(plan, parameters);
   const most = selects ? SELECTED_FROM_MAX : POINTS_MAX;
   if (rows > most) {
-    const advice = plan.kind === "grid" ? "give fewer values, or --latin" : "give a smaller number";
+    const advice =
+      plan.kind === "grid" ? "list fewer values, or sample them with --latin" : "use fewer samples or values";
     throw new UsageError(
-      `${formatCount(rows)} designs are too many${selects ? " to select from" : ""}: at most ${formatCount(most)}; ${advice}`,
+      `the sweep has ${formatCount(rows)} designs, but the limit${selects ? " for --select" : ""} is ${formatCount(most)}; ${advice}`,
     );
   }
-  if (selects && rows < 2) throw new UsageError("--select needs two designs at least");
+  if (selects && rows < 2)
+    throw new UsageError("--select requires at least two designs; add a value to --set");
 }

@@ -19,13 +19,13 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
       const parent = valueAt(raw, path.slice(0, depth - 1));
       const at = depth === 1 ? "the scenario" : pathText(path.slice(0, depth - 1));
       if (typeof parent !== "object" || parent === null)
-        throw new UsageError(`--set ${text}: ${at} holds a value, so nothing is below it`);
+        throw new UsageError(`--set ${text}: ${at} is a single value and has no keys; shorten the path`);
       if (valueAt(parent, [path[depth - 1]]) !== undefined) continue;
       // `explain` lists a cluster's policies, but a scenario cannot set them.
       const isCluster = path[0] === "clusters" && depth === 3;
       const names = Object.keys(parent).filter((name) => !(isCluster && name === "policies"));
       throw new UsageError(
-        `--set ${text}: ${at} has no ${JSON.stringify(path[depth - 1])}; ${suggestion(path[depth - 1], names)}`,
+        `--set ${text}: ${at} has no key ${JSON.stringify(path[depth - 1])}; ${suggestion(path[depth - 1], names)}`,
       );
     }
   }
@@ -51,7 +51,7 @@ export function changesOnly(
     const others = values.filter(({ raw }) => raw.length > 1 || raw[0] !== asIs[i]?.raw[0]);
     if (others.length > 0) return { ...parameter, values: others };
     throw new UsageError(
-      `--set ${name}: ${asIs[i]?.text} is what the scenario has already; give another value`,
+      `--set ${name}: ${asIs[i]?.text} is already the baseline value; specify a different value`,
     );
   });
 }
@@ -90,8 +90,8 @@ export function checkPoints(
   });
   if (messages.size === 0) return candidates;
   const told = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
-    const more = others.length === 0 ? "" : ` and ${others.length} more`;
-    return `design ${first}${more} cannot be simulated (${pointText(parameters, points[first])}):\n${message}`;
+    const subject = others.length === 0 ? "is" : `and ${others.length} more are`;
+    return `design ${first} (${pointText(parameters, points[first])}) ${subject} invalid:\n${message}`;
   });
   if (messages.size > MESSAGES_MAX) told.push(`... and ${messages.size - MESSAGES_MAX} more problems`);
   throw new UsageError(told.join("\n"));
@@ -100,15 +100,17 @@ export function checkPoints(
 /** Costs are beside each other, so they are in one currency and over one period; and there is a service to report. */
 export function checkCandidates(candidates: readonly Candidate[], services: readonly string[]): void {
   if (services.length === 0)
-    throw new UsageError("no service is there at every point of the sweep, so there is nothing to compare");
+    throw new UsageError(
+      "the designs have no service in common to compare; keep at least one service in every design",
+    );
   const costs = candidates.flatMap(({ cost }) => cost ?? []);
   for (const { currency, period } of costs) {
     if (currency !== costs[0].currency)
       throw new UsageError(
-        `costs of the designs are in ${costs[0].currency} and ${currency}; they need one currency`,
+        `the designs have costs in both ${costs[0].currency} and ${currency}; use one currency`,
       );
     if (period !== costs[0].period)
-      throw new UsageError("costs of the designs are summed up over different periods; they need one period");
+      throw new UsageError("the designs have different cost periods; use the same period for all of them");
   }
 }
 
@@ -118,7 +120,7 @@ export function checkObjectives(candidates: readonly Candidate[]): void {
     const absolute = services.find(({ objective }) => objective === 1);
     if (absolute === undefined) continue;
     throw new UsageError(
-      `--select: the objective of ${JSON.stringify(absolute.name)} is 100%, which cannot be shown to be met; 99.999%, say, can`,
+      `--select: the SLO of ${JSON.stringify(absolute.name)} is 100%, which no simulation can confirm; set a lower objective, such as 99.999%`,
     );
   }
 }

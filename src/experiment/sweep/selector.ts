@@ -8,7 +8,8 @@ export const TOLERANCE_SHARE = 0.1;
  * - `cheapest`: of those that meet every objective.
  * - `least-downtime`: of one service.
  */
-export type Goal = "cheapest" | "least-downtime";
+export const GOALS = ["cheapest", "least-downtime"] as const;
+export type Goal = (typeof GOALS)[number];
 
 /**
  * - `meets`, `misses`: every objective, or one of them at least.
@@ -16,7 +17,16 @@ export type Goal = "cheapest" | "least-downtime";
  * - `standing`, `eliminated`: may still be the one with least downtime, or not.
  * - `alike`: given up for another with the same downtime in every replication.
  */
-export type Standing = "meets" | "misses" | "undecided" | "dropped" | "standing" | "eliminated" | "alike";
+export const STANDINGS = [
+  "meets",
+  "misses",
+  "undecided",
+  "dropped",
+  "standing",
+  "eliminated",
+  "alike",
+] as const;
+export type Standing = (typeof STANDINGS)[number];
 
 export interface Choice {
   readonly goal: Goal;

@@ -32,9 +32,9 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
   return {
     name: "sweep",
     file: SWEEP_FILE,
-    description: "One service at one point of a sweep: what was set, and what came of it.",
+    description: "One service in one design of a sweep: the parameter values and the estimates.",
     columns: [
-      { name: "point", type: "uint32", description: "Number of the point, from 0." },
+      { name: "point", type: "uint32", description: "Number of the design, starting at 0." },
       SERVICE,
       ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
       ...RESULT_COLUMNS,
@@ -43,30 +43,30 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
         type: "float64",
         nullable: true,
         ...(currency !== undefined && { unit: currency }),
-        description: "What has to be paid over the period of the costs, without what is optional.",
+        description: "Total cost over the scenario's cost period, excluding optional items.",
       },
     ],
   };
 }
 
 function parameterColumns({ name, paths }: Parameter, index: number, unit: string | undefined): Column[] {
-  const also = paths.length > 1 ? ` (set with ${paths.slice(1).join(", ")})` : "";
+  const also = paths.length > 1 ? ` (set together with ${paths.slice(1).join(", ")})` : "";
   const written: Column = {
     name: unit === undefined ? name : writtenName(name),
     type: "name",
     dictionary: `parameter ${index}`,
     nullable: true,
-    description: `Value of ${name}${also} as written, null where the scenario has none.`,
+    description: `Value of ${name}${also} as written; null if the scenario does not set it.`,
   };
   if (unit === undefined) return [written];
   return [
-    { name, type: "float64", unit, nullable: true, description: `Value of ${name}${also} in SI.` },
+    { name, type: "float64", unit, nullable: true, description: `Value of ${name}${also} in SI units.` },
     written,
   ];
 }
 
-/** The column with the values as they were written, beside that in SI. */
-function writtenName(name: string): string {
+/** The name of the column that holds a numeric parameter's values as they were written. */
+export function writtenName(name: string): string {
   return `${name} as written`;
 }
 
@@ -80,7 +80,7 @@ function unitOf(points: readonly SimulatedPoint[], parameter: number): string | 
 }
 
 const RESULT_COLUMNS: readonly Column[] = [
-  { name: "replications", type: "uint32", description: "Replications that were simulated." },
+  { name: "replications", type: "uint32", description: "Number of replications simulated for this design." },
   ...METRICS.flatMap(({ column, unit, description }): Column[] => [
     { name: column, type: "float64", unit, nullable: true, description },
     ...boundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
@@ -95,7 +95,7 @@ const RESULT_COLUMNS: readonly Column[] = [
     type: "float64",
     unit: "1",
     nullable: true,
-    description: "Availability wanted, null when none is.",
+    description: "The SLO as an availability; null if the service has none.",
   },
   {
     name: "verdict",
@@ -103,7 +103,7 @@ const RESULT_COLUMNS: readonly Column[] = [
     dictionary: "verdicts",
     nullable: true,
     description:
-      "met or missed when the whole interval of the availability is at the objective or above, or below it; else undecided.",
+      "SLO verdict: met if the whole CI of the availability is at or above the SLO, missed if it is below, and undecided otherwise or with too few replications.",
   },
 ];
 

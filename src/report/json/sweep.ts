@@ -1,12 +1,13 @@
-/** What `quorate sweep --json` prints: run.json, the folder, the answer, and the rows of both tables. */
-import { sweepManifest } from "../../experiment/sweep/manifest.ts";
+/** The output of `quorate sweep --json`: run.json, the conclusion, the folder and the rows of both tables. */
 import type { SweepOutcome } from "../../experiment/sweep/outcome.ts";
 import { sweepRows } from "../../experiment/sweep/tables.ts";
-import { answerOf } from "../terminal/sweep/choice.ts";
+import { type SweepData, sweepDataOf } from "../read/sweep.ts";
+import { answerOf, hasSlo } from "../views/sweep/answer.ts";
 
 export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
   const { sweep, options, points, sensitivities } = outcome;
-  const { version, quorate, format, engine, command, seed, confidence, ...rest } = sweepManifest(outcome);
+  const data = sweepDataOf(outcome);
+  const { version, quorate, format, engine, command, seed, confidence, ...rest } = data.run;
   return {
     version,
     quorate,
@@ -15,7 +16,7 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
     command,
     seed,
     confidence,
-    conclusion: conclusionOf(outcome),
+    conclusion: conclusionOf(data),
     ...rest,
     folder: options.folder,
     points: sweepRows(sweep.parameters, points),
@@ -24,17 +25,18 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
 }
 
 /**
- * The design to take, if there is one, and its answer in words. Only that of a selection that is decided holds at the
- * confidence; null where no design can be named.
+ * Returns null if there is neither a selection nor an SLO. Without a selection, `design` is only ever the
+ * cheapest design that meets every SLO, and it is not decided at any confidence level.
  */
-function conclusionOf(outcome: SweepOutcome): Record<string, unknown> | null {
-  const answer = answerOf(outcome);
-  if (answer === undefined) return null;
-  const { design, isDecided, sentences } = answer;
+function conclusionOf(data: SweepData): Record<string, unknown> | null {
+  const { selection } = data.run;
+  if (selection === undefined && !data.designs.some(hasSlo)) return null;
+  const { design, goal, sentences } = answerOf(data);
+  const cheapest = goal === "cheapest" ? design?.number : undefined;
   return {
-    design: design ?? null,
-    decided: isDecided,
-    confidence: outcome.choice?.confidence ?? null,
+    design: selection === undefined ? (cheapest ?? null) : selection.selected,
+    decided: selection?.decided ?? false,
+    confidence: selection?.confidence ?? null,
     sentences,
   };
 }

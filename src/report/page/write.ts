@@ -7,6 +7,7 @@ import { writeWhole } from "../../results/whole-file.ts";
 import { readResults, type SeveralRuns } from "../read/results.ts";
 import { retell } from "../read/retold.ts";
 import type { RunData, ShellCommand, ToldRun } from "../read/run-data.ts";
+import { isSweepFolder, sweepPage } from "../sweep-page.ts";
 import { commandsForRun, commandsForSeveral, commandsForVariant } from "./commands.ts";
 import { comparisonPage, runPage, type ToldComparison } from "./page.ts";
 
@@ -20,6 +21,12 @@ export async function writeReport(
   file = join(folder, REPORT_FILE),
 ): Promise<{ readonly file: string; readonly size: number; readonly original?: string }> {
   const check = stillTheSame(folder);
+  if (isSweepFolder(folder)) {
+    const page = await sweepPage(folder);
+    check();
+    writeWhole(file, [page]);
+    return { file, size: Buffer.byteLength(page) };
+  }
   const results = await readResults(folder);
   const text =
     results.kind === "run"

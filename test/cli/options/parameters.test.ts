@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseParameters } from "../../../src/cli/options/parameters.ts";
-import { shortNames } from "../../../src/report/terminal/sweep/names.ts";
+import { shortNames } from "../../../src/report/views/sweep/names.ts";
 import { UsageError } from "../../../src/usage-error.ts";
 
 const only = (text: string) => parseParameters([text])[0];
@@ -58,15 +58,15 @@ describe("ranges", () => {
 });
 
 test.each([
-  [["a.b"], `write a path, "="`],
+  [["a.b"], "expected PATH=VALUES"],
   [["=5"], "is not a path"],
-  [[`"a.b=5`], `write a path, "="`],
+  [[`"a.b=5`], "expected PATH=VALUES"],
   [["a..b=5"], "is not a path"],
   [["a.b="], "a value is missing"],
   [["a.b=5,,6"], "a value is missing"],
-  [["a.b=5,6,5"], `"5" is there twice`],
-  [["a.b=5", "c=1", `"a".b=6`], "--set a.b is given twice"],
-  [["a+b+a=5"], "--set a is given twice"],
+  [["a.b=5,6,5"], `"5" is listed twice`],
+  [["a.b=5", "c=1", `"a".b=6`], "--set a.b is specified twice"],
+  [["a+b+a=5"], "--set a is specified twice"],
   [["a+b+c=1+2"], "has 2 values for 3 paths"],
   [["a=[1]"], "is not a single value"],
   [["a={b: 1}"], "is not a single value"],
@@ -74,12 +74,12 @@ test.each([
   [["a=!!js/function x"], "is not a single value"],
   [["a=.inf"], "is not a finite number"],
   [[`a="x\\ny"`], "line break or control character"],
-  [["a=1..2,3"], "a range stands alone"],
-  [["a=x..y"], "cannot be the end of a range"],
-  [["a=1h..2"], "not of one kind"],
-  [["a=1h..2GiB"], "not of one kind"],
-  [["a=5..5"], "is not below"],
-  [["a=0..5:log"], "begins above 0"],
+  [["a=1..2,3"], "a range cannot be combined with other values"],
+  [["a=x..y"], "is not a valid end of a range"],
+  [["a=1h..2"], "have incompatible units"],
+  [["a=1h..2GiB"], "have incompatible units"],
+  [["a=5..5"], "is not less than"],
+  [["a=0..5:log"], "must start above 0"],
   [["name=x"], "cannot be varied"],
   [["replications=5"], "use --replications"],
   [["a.__proto__.b=5"], `"__proto__" cannot be set`],

@@ -43,11 +43,11 @@ describe("a grid", () => {
   });
 });
 
-test("one at a time: the scenario as it is, then each value, the ends of a range", () => {
+test("one at a time: simulates the baseline, then each listed value and both ends of a range", () => {
   const parameters = [list("a", 1, 2), range("b", { low: 5, high: 9, unit: "h" })];
   const { points } = createDesign({ kind: "one-at-a-time" }, parameters, Math.random);
   expect(points.map((point) => pointText(parameters, point))).toEqual([
-    "the scenario as it is",
+    "baseline",
     "a=1",
     "a=2",
     "b=5h",

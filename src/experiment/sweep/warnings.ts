@@ -1,0 +1,44 @@
+/** The warnings of a sweep. */
+import type { Model } from "../../model/model.ts";
+import type { Resolved } from "../../scenario/index.ts";
+import { toWarning } from "../../warnings/catalog.ts";
+import type { Warning } from "../../warnings/warning.ts";
+import type { SweepManifest } from "./manifest.ts";
+import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
+
+/** Warns of the features of a scenario that a sweep does not evaluate. */
+export function scenarioWarnings({ ranges }: Resolved, { services }: Model): Warning[] {
+  const parameters = new Set(ranges.map(({ input }) => input)).size;
+  const yearly = services.filter((service) => service.yearly?.length).map(({ name }) => name);
+  const warnings: Warning[] = [];
+  if (parameters > 0)
+    warnings.push(
+      toWarning({ code: "sweep-fixes-uncertain-parameters", parts: [], figures: { parameters } }),
+    );
+  if (yearly.length > 0) warnings.push(toWarning({ code: "sweep-ignores-yearly-slos", parts: yearly }));
+  return warnings;
+}
+
+/**
+ * Puts the warnings about the progress and size of a sweep around those about its scenario. They follow from
+ * fields that every release stored, so an older results folder gets them too.
+ */
+export function sweepWarnings(
+  { design, replications, selection, interrupted }: SweepManifest,
+  designs: readonly { readonly replications: number }[],
+  ofScenario: readonly Warning[],
+): Warning[] {
+  const warnings = [...ofScenario];
+  if (interrupted) {
+    const complete = designs.filter((each) => each.replications >= replications.per_point).length;
+    const partial = designs.filter((each) => each.replications > 0).length - complete;
+    const figures = { designs: design.points, ...(selection === undefined && { complete, partial }) };
+    warnings.unshift(toWarning({ code: "sweep-interrupted", parts: [], figures }));
+  }
+  const hasSensitivity = selection === undefined && design.kind !== "latin";
+  if (hasSensitivity && replications.per_point < SENSITIVITY_REPLICATIONS_MIN) {
+    const figures = { replications: replications.per_point, minimum: SENSITIVITY_REPLICATIONS_MIN };
+    warnings.push(toWarning({ code: "sweep-without-sensitivity", parts: [], figures }));
+  }
+  return warnings;
+}

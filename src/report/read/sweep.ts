@@ -1,0 +1,159 @@
+/** The data that the views of a sweep show. It is read from a results folder, or made from an outcome. */
+
+import type { Verdict } from "../../experiment/metrics/service/objective.ts";
+import { earlierResultIn, type Request } from "../../experiment/parts/request.ts";
+import { readStoredScenario, type StoredScenario } from "../../experiment/run/stored-run.ts";
+import { SWEEP_MANIFEST, type SweepManifest, sweepManifest } from "../../experiment/sweep/manifest.ts";
+import type { SweepOutcome } from "../../experiment/sweep/outcome.ts";
+import type { Sensitivity } from "../../experiment/sweep/sensitivity.ts";
+import { sweepRows, writtenName } from "../../experiment/sweep/tables.ts";
+import { sweepWarnings } from "../../experiment/sweep/warnings.ts";
+import type { Estimate } from "../../format/format.ts";
+import { checked, readJson } from "../../results/folder/checksums.ts";
+import { PROVENANCE, readableProvenance } from "../../results/provenance.ts";
+import { readRows } from "../../results/read-rows.ts";
+import { damaged } from "../../results/results-error.ts";
+import { RUN_FILE, SWEEP_FILE } from "../../results/run-folder.ts";
+import type { Column, ColumnType } from "../../results/table.ts";
+import { openTable } from "../../results/table-migrations.ts";
+import { SENSITIVITY } from "../../results/tables.ts";
+import type { CellValue } from "../../results/write-rows.ts";
+
+export interface SweepData {
+  readonly run: SweepManifest;
+  /** The designs that have at least one replication, in order of their numbers. */
+  readonly designs: readonly DesignResult[];
+  readonly sensitivities: readonly Sensitivity[];
+  /** The currency of the costs; empty if there are none. */
+  readonly currency: string;
+}
+
+export interface DesignResult {
+  readonly number: number;
+  /** The value of each parameter as written; undefined if neither the design nor the scenario sets it. */
+  readonly values: readonly (string | undefined)[];
+  readonly cost: number | undefined;
+  readonly replications: number;
+  /** In the order of `run.services`. */
+  readonly services: readonly ServiceResult[];
+}
+
+export interface ServiceResult {
+  readonly name: string;
+  readonly availability: Estimate;
+  /** In seconds per year. */
+  readonly downtime: Estimate;
+  readonly slo: { readonly availability: number; readonly verdict: Verdict } | undefined;
+}
+
+/** A sweep with the inputs that are needed to reproduce it. */
+export interface StoredSweep extends SweepData {
+  readonly scenario: StoredScenario;
+  /** Undefined for quorate 0.1.0, which did not store it. */
+  readonly request: Request | undefined;
+}
+
+type Row = Readonly<Record<string, CellValue>>;
+
+const VERDICT_NAMES: readonly Verdict[] = ["met", "missed", "undecided"];
+
+/** The columns that the views need, apart from the parameters. Every release wrote them. */
+const COLUMN_TYPES: Readonly<Record<string, ColumnType>> = {
+  point: "uint32",
+  service: "name",
+  replications: "uint32",
+  availability: "float64",
+  availability_lower: "float64",
+  availability_upper: "float64",
+  downtime_per_year_s: "float64",
+  downtime_per_year_s_lower: "float64",
+  downtime_per_year_s_upper: "float64",
+  objective: "float64",
+  verdict: "name",
+  cost_period: "float64",
+};
+
+export function sweepDataOf(outcome: SweepOutcome): SweepData {
+  const run = sweepManifest(outcome);
+  const designs = designsOf(run, sweepRows(outcome.sweep.parameters, outcome.points));
+  return { run, designs, sensitivities: outcome.sensitivities, currency: run.cost?.currency ?? "" };
+}
+
+/** Neither compiles nor simulates the scenario. Rejects with a ResultsError if a file is missing or damaged. */
+export async function readSweep(folder: string): Promise<StoredSweep> {
+  const runFile = checked(folder, RUN_FILE);
+  readableProvenance(readJson(runFile, PROVENANCE), runFile);
+  const run = readJson(runFile, SWEEP_MANIFEST);
+  const path = checked(folder, SWEEP_FILE);
+  const { rows, currency } = await readDesignRows(path, run);
+  const designs = designsOf(run, rows);
+  const isComplete = ({ services }: DesignResult): boolean =>
+    run.services.every((name, i) => services[i]?.name === name);
+  if (designs.length === 0 || !designs.every(isComplete))
+    throw damaged(path, `its rows do not match the services in ${RUN_FILE}`);
+  return {
+    run: { ...run, diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []) },
+    designs,
+    sensitivities: await readRows(checked(folder, SENSITIVITY.file), SENSITIVITY),
+    currency,
+    scenario: readStoredScenario(folder, run.scenario.sha256),
+    request: earlierResultIn(folder)?.request,
+  };
+}
+
+/** The file's schema gives the currency, and which parameters have a separate column for their text. */
+async function readDesignRows(path: string, run: SweepManifest): Promise<{ rows: Row[]; currency: string }> {
+  const source = await openTable(path);
+  await source.close();
+  const units = new Map(source.columns.map(({ name, unit }) => [name, unit]));
+  const column = (name: string, type: ColumnType): Column => ({
+    name,
+    type,
+    nullable: true,
+    description: "",
+  });
+  const columns = [
+    ...Object.entries(COLUMN_TYPES).map(([name, type]) => column(name, type)),
+    ...run.parameters.map(({ name }) =>
+      column(units.has(writtenName(name)) ? writtenName(name) : name, "name"),
+    ),
+  ];
+  const rows = await readRows(path, { name: "sweep", file: SWEEP_FILE, description: "", columns });
+  return { rows, currency: units.get("cost_period") ?? "" };
+}
+
+function designsOf({ parameters }: SweepManifest, rows: readonly Row[]): DesignResult[] {
+  const designs = new Map<CellValue, DesignResult & { services: ServiceResult[] }>();
+  for (const row of rows) {
+    const design = designs.get(row.point) ?? {
+      number: Number(row.point),
+      values: parameters.map(({ name }) => (row[writtenName(name)] ?? row[name])?.toString()),
+      cost: finite(row.cost_period),
+      replications: Number(row.replications),
+      services: [] as ServiceResult[],
+    };
+    design.services.push(serviceOf(row));
+    designs.set(row.point, design);
+  }
+  return [...designs.values()];
+}
+
+function serviceOf(row: Row): ServiceResult {
+  const estimateOf = (column: string): Estimate => ({
+    estimate: finite(row[column]) ?? Number.NaN,
+    lower: finite(row[`${column}_lower`]) ?? Number.NEGATIVE_INFINITY,
+    upper: finite(row[`${column}_upper`]) ?? Number.POSITIVE_INFINITY,
+  });
+  const availability = finite(row.objective);
+  const verdict = VERDICT_NAMES.find((name) => name === row.verdict);
+  return {
+    name: String(row.service),
+    availability: estimateOf("availability"),
+    downtime: estimateOf("downtime_per_year_s"),
+    slo: availability === undefined || verdict === undefined ? undefined : { availability, verdict },
+  };
+}
+
+function finite(value: CellValue): number | undefined {
+  return typeof value === "number" && Number.isFinite(value) ? value : undefined;
+}

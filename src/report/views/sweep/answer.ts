@@ -1,0 +1,182 @@
+/** The conclusion of a sweep: the selected or best design, and how certain that is. */
+import type { Verdict } from "../../../experiment/metrics/service/objective.ts";
+import type { StoredSelection } from "../../../experiment/sweep/manifest.ts";
+import {
+  formatCount,
+  formatDuration,
+  formatDurationInterval,
+  formatExactPercent,
+  formatMoney,
+} from "../../../format/format.ts";
+import { nameList } from "../../../format/name-list.ts";
+import { inBrackets } from "../../../format/rough.ts";
+import { formatSpan } from "../../../format/span.ts";
+import type { Tone } from "../../document/document.ts";
+import type { DesignResult, SweepData } from "../../read/sweep.ts";
+import { counted, designName } from "./names.ts";
+
+export interface Answer {
+  /** The first sentence is the conclusion. The others say how certain it is. */
+  readonly sentences: readonly string[];
+  readonly tone?: Tone;
+  /** The design that the sentences name, if any. */
+  readonly design?: DesignResult;
+  /** Whether that design is named for its cost or for its downtime. */
+  readonly goal: StoredSelection["goal"];
+}
+
+export function answerOf(data: SweepData): Answer {
+  const { selection, interrupted } = data.run;
+  if (selection === undefined) return answerWithoutSelection(data);
+  const { goal, selected, decided } = selection;
+  const design = data.designs.find(({ number }) => number === selected);
+  const sentencesOf = goal === "cheapest" ? cheapestSentences : lowestDowntimeSentences;
+  const [conclusion, certainty] = sentencesOf(data, selection, design);
+  const decidedTone = design === undefined ? "bad" : "good";
+  return {
+    // An interrupted selection did not reach the replication limit, so advice to raise it would mislead.
+    sentences: [
+      conclusion,
+      ...(interrupted || certainty === undefined ? [] : [certainty]),
+      effort(selection),
+    ],
+    tone: decided ? decidedTone : "warn",
+    design,
+    goal,
+  };
+}
+
+/** The index of the service whose downtime ranks the designs: the first with an SLO, or else the first. */
+export function rankedService({ designs: [design], run }: SweepData): number {
+  const name = run.selection?.services[0] ?? design?.services.find(({ slo }) => slo !== undefined)?.name;
+  return name === undefined ? 0 : Math.max(0, run.services.indexOf(name));
+}
+
+export function hasSlo({ services }: DesignResult): boolean {
+  return services.some(({ slo }) => slo !== undefined);
+}
+
+export function costsDiffer(designs: readonly DesignResult[]): boolean {
+  return new Set(designs.map(({ cost }) => cost)).size > 1;
+}
+
+/** Sorts by cost or by the downtime of a service, lowest first. */
+export function ranked(designs: readonly DesignResult[], by: "cost" | number): DesignResult[] {
+  const key = ({ cost = Number.MAX_VALUE, services }: DesignResult): number =>
+    by === "cost" ? cost : services[by].downtime.estimate;
+  return designs.toSorted((a, b) => key(a) - key(b));
+}
+
+function cheapestSentences(data: SweepData, selection: StoredSelection, design?: DesignResult): string[] {
+  const { services, decided, points } = selection;
+  const slos = `${services.length === 1 ? "the SLO" : "all SLOs"} of ${nameList(services, 4)}`;
+  const open = points.filter(({ standing }) => standing === "undecided").length;
+  const certainty = decided
+    ? `${guarantee(selection)} A design within ${zone(selection)} of its error budget (the indifference zone) may be judged either way.`
+    : `${counted(open, "design")} ${open === 1 ? "is" : "are"} undecided ${atLimit(data)}. Increase --replications or --indifference.`;
+  if (design === undefined)
+    return [decided ? `No design meets ${slos}.` : `No design has been shown to meet ${slos}.`, certainty];
+  const [name, cost] = [designName(data, design), costText(data, design)];
+  const conclusion = decided
+    ? `Selected: design ${name}, the cheapest that meets ${slos}. It costs ${cost}.`
+    : `Design ${name} meets ${slos} and costs ${cost}, but a cheaper design may also qualify.`;
+  return [conclusion, certainty];
+}
+
+function lowestDowntimeSentences(
+  data: SweepData,
+  selection: StoredSelection,
+  design?: DesignResult,
+): string[] {
+  if (design === undefined) return ["There are too few replications to rank the designs."];
+  const [name, downtime] = [designName(data, design), downtimeSentence(data, design)];
+  const remaining = selection.points.filter(({ standing }) => standing === "standing").length;
+  return selection.decided
+    ? [
+        `Selected: design ${name}, which has the lowest downtime. ${downtime}`,
+        `${guarantee(selection)} Any design within ${zone(selection)} of the best (the indifference zone) counts as correct.`,
+      ]
+    : [
+        `Design ${name} has the lowest downtime so far, but the selection is undecided. ${downtime}`,
+        `${counted(remaining, "design")} could still be the best ${atLimit(data)}. Increase --replications or --indifference (currently ${zone(selection)}).`,
+      ];
+}
+
+function guarantee({ confidence }: StoredSelection): string {
+  return `The probability of correct selection is at least ${formatExactPercent(confidence)}.`;
+}
+
+function zone({ indifference_s_per_year: zones }: StoredSelection): string {
+  const texts = zones.flatMap((seconds) => (seconds === null ? [] : formatDuration(seconds)));
+  return `${[...new Set(texts)].join(" or ")} per year`;
+}
+
+function atLimit({ run }: SweepData): string {
+  return `at the limit of ${formatCount(run.replications.per_point)} replications per design`;
+}
+
+/** Compares the replications used with giving every design as many as the one that received the most. */
+function effort({ points }: StoredSelection): string {
+  const counts = points.map(({ replications }) => replications);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  const range = least === most ? formatCount(most) : `${formatCount(least)} to ${formatCount(most)}`;
+  const saved = Math.round(100 * (1 - total / (points.length * most)));
+  const saving = saved > 0 ? `, ${saved} % fewer than with ${formatCount(most)} for every design` : "";
+  return `The selection used ${counted(total, "replication")} (${range} per design)${saving}.`;
+}
+
+function answerWithoutSelection(data: SweepData): Answer {
+  const judged = data.designs.filter(hasSlo);
+  const having = (verdict: Verdict): DesignResult[] =>
+    judged.filter((design) => verdictOf(design) === verdict);
+  const [met, missed, open] = [having("met"), having("missed"), having("undecided")];
+  const priced = costsDiffer(data.designs) ? met.filter(({ cost }) => cost !== undefined) : [];
+  const goal = priced.length > 0 ? "cheapest" : "least-downtime";
+  const design: DesignResult | undefined = (
+    goal === "cheapest" ? ranked(priced, "cost") : ranked(data.designs, rankedService(data))
+  )[0];
+  if (design === undefined) return { sentences: [], goal };
+  const name = designName(data, design);
+  const count = ({ length }: DesignResult[], singular: string, plural: string): string =>
+    `${formatCount(length)} ${length === 1 ? singular : plural}`;
+  const tally = [
+    `Of ${counted(judged.length, "design")}${data.run.interrupted ? " simulated so far" : ""}`,
+    `${count(met, "meets", "meet")} every SLO`,
+    `${count(missed, "does", "do")} not`,
+    ...(open.length > 0 ? [`${count(open, "is", "are")} undecided`] : []),
+  ];
+  const sentences = [
+    judged.length > 0 && `${tally.join(", ")}.`,
+    goal === "cheapest"
+      ? `The cheapest that meets every SLO is design ${name}. It costs ${costText(data, design)}.`
+      : `Design ${name} has the lowest estimated downtime. ${downtimeSentence(data, design)}`,
+    data.designs.length > 1 &&
+      `The CIs are not adjusted for multiple comparisons; --select chooses a design with ${formatExactPercent(data.run.confidence)} confidence.`,
+  ].filter((sentence) => sentence !== false);
+  const unmetTone = open.length > 0 ? "warn" : "bad";
+  const tone = met.length > 0 ? "good" : unmetTone;
+  return { sentences, tone: judged.length > 0 ? tone : undefined, design, goal };
+}
+
+/** Combines the verdicts of all SLOs of a design. */
+function verdictOf({ services }: DesignResult): Verdict {
+  const verdicts = services.flatMap(({ slo }) => slo?.verdict ?? []);
+  if (verdicts.includes("missed")) return "missed";
+  return verdicts.includes("undecided") ? "undecided" : "met";
+}
+
+function downtimeSentence(data: SweepData, { services }: DesignResult): string {
+  const { name, downtime } = services[rankedService(data)];
+  const formatted = formatDurationInterval(downtime);
+  if (downtime.estimate !== 0)
+    return `The expected downtime of ${name} is ${inBrackets(formatted)} per year.`;
+  const bound = formatted.interval === "" ? "" : ` (downtime ${formatted.interval} per year)`;
+  return `No outage of ${name} was observed${bound}.`;
+}
+
+function costText({ run, currency }: SweepData, { cost = 0 }: DesignResult): string {
+  return (
+    formatMoney(cost, currency) + (run.cost === undefined ? "" : ` over ${formatSpan(run.cost.period_s)}`)
+  );
+}

@@ -1,0 +1,250 @@
+/** Tables and charts of the designs of a sweep. */
+import { REPLICATIONS_TO_DECIDE_MIN } from "../../../experiment/metrics/service/objective.ts";
+import type { Standing } from "../../../experiment/sweep/selector.ts";
+import {
+  formatAvailability,
+  formatCount,
+  formatDuration,
+  formatDurationInterval,
+  formatExactPercent,
+  formatMoney,
+} from "../../../format/format.ts";
+import { joined } from "../../../format/joined.ts";
+import { inBrackets } from "../../../format/rough.ts";
+import { SWEEP_FILE } from "../../../results/run-folder.ts";
+import { YEAR } from "../../../text/units.ts";
+import { VERDICTS } from "../../brief/brief.ts";
+import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
+import {
+  type Blocks,
+  type Cell,
+  type ColumnOf,
+  type Figure,
+  figure,
+  type Line,
+  numeric,
+  quiet,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { DesignResult, ServiceResult, SweepData } from "../../read/sweep.ts";
+import { type Answer, costsDiffer, ranked } from "./answer.ts";
+import { counted, parameterNames } from "./names.ts";
+
+/** The most services that a view lists, and the most designs or parameters that it lists for each. */
+export interface Limits {
+  readonly services: number;
+  readonly rows: number;
+}
+
+const CHART_ROWS_MAX = 10;
+
+/** A chart becomes logarithmic if the largest downtime exceeds the error budget by more than this factor. */
+const LINEAR_RATIO_MAX = 10;
+
+const STANDINGS: Readonly<Record<Standing, Cell | string>> = {
+  meets: VERDICTS.met,
+  misses: { ...VERDICTS.missed, estimate: `SLO ${VERDICTS.missed.estimate}` },
+  undecided: { ...VERDICTS.undecided, interval: "too few replications" },
+  dropped: "more expensive",
+  standing: "candidate",
+  eliminated: "eliminated",
+  alike: "identical to another",
+};
+
+const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
+
+/** One section per service. Beyond the limit, the best, the worst and the design of the answer remain. */
+export function designSections(data: SweepData, answer: Answer, limits: Limits): Blocks {
+  const { designs, run } = data;
+  const worst = Math.floor(limits.rows / 4);
+  const best = limits.rows - worst;
+  const sections = run.services.slice(0, limits.services).map((name, service) => {
+    const isShown = (design: DesignResult, rank: number): boolean =>
+      rank < best || rank >= designs.length - worst || design === answer.design;
+    const shown = designs.length > limits.rows ? ranked(designs, service).filter(isShown) : designs;
+    const slo = commonSlo(designs, service);
+    return section(
+      {
+        title:
+          slo === undefined ? name : `${name}: SLO ${formatExactPercent(slo)}, ${budgetText(slo)} per year`,
+      },
+      designTable(data, shown, service),
+      shown.length < designs.length &&
+        text(
+          quiet(
+            `The table shows the ${best} designs with the lowest downtime and the ${worst} with the highest. All ${formatCount(designs.length)} are in ${SWEEP_FILE}.`,
+          ),
+        ),
+    );
+  });
+  const skipped = run.design.points - designs.length;
+  const reason = run.interrupted ? "before the interruption" : "(more expensive than the chosen design)";
+  return [
+    sections,
+    text(
+      skipped > 0 && quiet(`Not simulated ${reason}: ${counted(skipped, "design")}.`),
+      moreServices(data, limits.services, SWEEP_FILE),
+    ),
+  ];
+}
+
+/** Points to the file that has the services beyond the first `shown`. */
+export function moreServices({ run }: SweepData, shown: number, file: string): Line | false {
+  const rest = run.services.length - shown;
+  return rest > 0 && quiet(`See ${file} for ${counted(rest, "more service")}.`);
+}
+
+/** The services of one design, side by side. */
+export function serviceTable(data: SweepData, design: DesignResult, limit: number): Table | undefined {
+  return table(
+    `Design ${design.number}`,
+    design.services.slice(0, limit),
+    [
+      ["Service", ({ name }) => name],
+      [numeric("SLO"), ({ slo }) => slo && formatExactPercent(slo.availability)],
+      ["SLO verdict", (service) => verdictCell(data, design, service)],
+      [numeric(withCi("Availability", data)), ({ availability }) => formatAvailability(availability)],
+      [numeric(withCi("Downtime per year", data)), ({ downtime }) => formatDurationInterval(downtime)],
+      [numeric("Error budget per year"), ({ slo }) => slo && formatDuration(budgetOf(slo.availability))],
+    ],
+    { isStacked: true, hasTitle: true },
+  );
+}
+
+/** Charts the downtime of a service for the designs that rank closest to the design of the answer. */
+export function downtimeFigure(data: SweepData, answer: Answer, service: number): Figure {
+  const isByCost = answer.goal === "cheapest" && answer.design !== undefined && costsDiffer(data.designs);
+  const all = ranked(data.designs, isByCost ? "cost" : service);
+  const centered = (answer.design === undefined ? 0 : all.indexOf(answer.design)) - CHART_ROWS_MAX / 2;
+  const first = Math.max(0, Math.min(centered, all.length - CHART_ROWS_MAX));
+  const shown = all.slice(first, first + CHART_ROWS_MAX);
+  const order = `${isByCost ? "cheapest" : "lowest"} first`;
+  const range = `ranks ${first + 1} to ${first + shown.length} of ${formatCount(all.length)}`;
+  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data)} by design, ${order}${shown.length < all.length ? `: ${range}` : ""}`;
+  return figure(
+    title,
+    () => drawDesigns(data, shown, answer.design, service, title),
+    designTable(data, shown, service),
+  );
+}
+
+/** The no-break space keeps the confidence level on one line when the heading wraps. */
+export function withCi(heading: string, { run }: SweepData): string {
+  return `${heading} (${formatExactPercent(run.confidence)}\u00a0CI)`;
+}
+
+function designTable(data: SweepData, designs: readonly DesignResult[], service: number): Table | undefined {
+  const hasCosts = costsDiffer(data.designs);
+  const hasOneSlo = commonSlo(data.designs, service) !== undefined;
+  const sloOf = ({
+    services: {
+      [service]: { slo },
+    },
+  }: DesignResult): string | undefined => slo && formatExactPercent(slo.availability);
+  return table(`Results of ${data.run.services[service]} by design`, designs, [
+    ["Design", ({ number }) => String(number)],
+    ...parameterNames(data).map(
+      (name, i): ColumnOf<DesignResult> => [name, ({ values }) => values[i] ?? "unchanged"],
+    ),
+    [numeric("Cost"), (design) => hasCosts && costCell(data, design)],
+    ["Selection", (design) => selectionCell(data, design)],
+    [numeric("SLO"), (design) => !hasOneSlo && sloOf(design)],
+    ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
+    [
+      numeric(withCi("Downtime per year", data)),
+      ({ services }) => formatDurationInterval(services[service].downtime),
+    ],
+    [
+      { ...numeric("Availability"), isOptional: true },
+      ({ services }) => formatAvailability(services[service].availability).estimate,
+    ],
+    [
+      { ...numeric("Replications"), isOptional: true },
+      ({ replications }) =>
+        (data.run.selection !== undefined || data.run.interrupted) && formatCount(replications),
+    ],
+  ]);
+}
+
+/** The selection of the cheapest design tests the SLOs itself, so the verdicts of the CIs are left out. */
+function verdictCell({ run }: SweepData, design: DesignResult, { slo }: ServiceResult): Cell | undefined {
+  if (slo === undefined || run.selection?.goal === "cheapest") return undefined;
+  if (slo.verdict !== "undecided") return VERDICTS[slo.verdict];
+  const hasTooFew = design.replications < REPLICATIONS_TO_DECIDE_MIN;
+  return { ...VERDICTS.undecided, interval: hasTooFew ? "too few replications" : "CI includes the SLO" };
+}
+
+function selectionCell(
+  { run: { selection } }: SweepData,
+  { number }: DesignResult,
+): Cell | string | undefined {
+  if (selection === undefined) return undefined;
+  if (number !== selection.selected) return STANDINGS[selection.points[number]?.standing];
+  return selection.decided ? { estimate: "selected", interval: "", tone: "good" } : "best so far";
+}
+
+function costCell({ currency }: SweepData, { cost }: DesignResult): string | undefined {
+  return cost === undefined ? undefined : formatMoney(cost, currency);
+}
+
+/** The only logarithmic scale is that of availability, on which the error budget is the SLO. */
+function drawDesigns(
+  data: SweepData,
+  designs: readonly DesignResult[],
+  best: DesignResult | undefined,
+  service: number,
+  title: string,
+): string | undefined {
+  const results = designs.map(({ services }) => services[service]);
+  const budgets = results.flatMap(({ slo }) => (slo === undefined ? [] : budgetOf(slo.availability)));
+  const largest = Math.max(...results.map(({ downtime }) => downtime.estimate));
+  const isLog = budgets.some((budget) => budget > 0 && largest > LINEAR_RATIO_MAX * budget);
+  const group = `Values of ${joined(parameterNames(data))}`;
+  const rows = designs.map((design, i): IntervalRow => {
+    const { slo, availability, downtime } = results[i];
+    const status = selectionCell(data, design) ?? verdictCell(data, design, results[i]);
+    const details = [
+      costsDiffer(data.designs) && costCell(data, design),
+      typeof status === "object" ? status.estimate : status,
+    ];
+    return {
+      ...(isLog ? availability : downtime),
+      group,
+      label: `Design ${design.number}${design === best ? " (best)" : ""}: ${design.values.map((value) => value ?? "unchanged").join(", ")}`,
+      value: formatDurationInterval(downtime).estimate,
+      detail: details.filter(Boolean).join(", ") || undefined,
+      verdict: slo && CHART_VERDICTS[slo.verdict],
+      reference: slo && (isLog ? slo.availability : budgetOf(slo.availability)),
+    };
+  });
+  const slo = commonSlo(designs, service);
+  return drawIntervals({
+    id: `downtime-${service}`,
+    title,
+    description: designs
+      .map(({ number }, i) => `Design ${number}: ${inBrackets(formatDurationInterval(results[i].downtime))}.`)
+      .join(" "),
+    rows,
+    scale: isLog ? "availability" : "duration",
+    axis: isLog ? "availability (log scale; higher is better)" : "expected downtime per year",
+    reference: slo === undefined ? "error budget" : budgetText(slo),
+  });
+}
+
+/** The SLO of a service, if all designs have the same one. */
+function commonSlo(designs: readonly DesignResult[], service: number): number | undefined {
+  const [first, ...others] = new Set(designs.map(({ services }) => services[service].slo?.availability));
+  return others.length === 0 ? first : undefined;
+}
+
+/** The error budget in seconds per year. */
+function budgetOf(slo: number): number {
+  return (1 - slo) * YEAR;
+}
+
+function budgetText(slo: number): string {
+  return `error budget ${formatDuration(budgetOf(slo))}`;
+}

@@ -1,0 +1,33 @@
+/** Short names for the parameters and designs of a sweep. */
+import { formatCount } from "../../../format/format.ts";
+import { parsePath, pathText } from "../../../scenario/paths.ts";
+import type { DesignResult, SweepData } from "../../read/sweep.ts";
+
+/** Shortens each path to its last two keys, or to as many as distinguish it from the other paths. */
+export function shortNames(paths: readonly string[]): string[] {
+  const keys = paths.map(parsePath);
+  return keys.map((path, i) => {
+    for (let length = Math.min(2, path.length); length < path.length; length++) {
+      const end = pathText(path.slice(-length));
+      if (!keys.some((other, j) => j !== i && pathText(other.slice(-length)) === end)) return end;
+    }
+    return paths[i];
+  });
+}
+
+export function parameterNames({ run }: SweepData): string[] {
+  return shortNames(run.parameters.map(({ name }) => name));
+}
+
+/** For example `3 (hosts.count=8, failure.mttr=5h)`. */
+export function designName(data: SweepData, { number, values }: DesignResult): string {
+  const set = parameterNames(data).flatMap((name, i) =>
+    values[i] === undefined ? [] : `${name}=${values[i]}`,
+  );
+  return `${number} (${set.join(", ") || "baseline"})`;
+}
+
+/** For example `1 design` or `1,200 designs`. */
+export function counted(count: number, noun: string): string {
+  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,73 @@
+/** The section of a sweep's report that says how to run the sweep again. */
+import type { Request } from "../../../experiment/parts/request.ts";
+import type { StoredParameter } from "../../../experiment/sweep/manifest.ts";
+import { joined } from "../../../format/joined.ts";
+import { provenanceOf } from "../../../results/provenance.ts";
+import { FILES_FILE, SCENARIO_FILE } from "../../../results/run-folder.ts";
+import { type Blocks, code, list, section, table, text } from "../../document/document.ts";
+import type { StoredSweep } from "../../read/sweep.ts";
+import { shellWord } from "../../shell-word.ts";
+
+export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks {
+  const { quorate, engine } = provenanceOf(run);
+  const files = Object.keys(scenario.files);
+  const command = request && commandOf(request, run.replications.per_point);
+  return [
+    command === undefined
+      ? text(`quorate ${quorate} did not store the options of this sweep, so its command cannot be shown.`)
+      : [
+          text("The same scenario, seed and version give the same figures. Run this in the results folder:"),
+          code(command),
+        ],
+    files.length > 0 &&
+      text(`The scenario reads ${joined(files)}. Restore these files from ${FILES_FILE} before you run it.`),
+    table("Swept parameters", run.parameters, [
+      ["Scenario path", ({ paths }) => paths.join(" + ")],
+      ["Values", valuesText],
+    ]),
+    list([
+      `Version: quorate ${quorate}, engine version ${engine}`,
+      `Seed: ${run.seed}`,
+      `SHA-256 of the scenario: ${run.scenario.sha256}`,
+    ]),
+    text("To convert the Arrow tables to CSV, run:"),
+    code("quorate export . --format csv"),
+    section({ title: "Scenario file", fold: "screen" }, code(scenario.text)),
+  ];
+}
+
+function commandOf(
+  { sweep, scenarios, seed, method, confidence }: Request,
+  replications: number,
+): string | undefined {
+  if (sweep === undefined) return undefined;
+  const { set, plan, select } = sweep;
+  const [{ variant, changes: { horizon } = {} }] = scenarios;
+  const options = {
+    variant,
+    horizon,
+    ...("size" in plan && { [plan.kind]: plan.size }),
+    indifference: select?.indifference && `${select.indifference}s`,
+    replications,
+    method,
+    seed,
+    confidence: `${Number((100 * confidence).toPrecision(12))}%`,
+    out: "../again",
+  };
+  const flags = [
+    ...(plan.kind === "one-at-a-time" ? ["--one-at-a-time"] : []),
+    ...(select ? ["--select"] : []),
+  ];
+  return [
+    ["quorate sweep", SCENARIO_FILE, ...flags].join(" "),
+    ...set.map((parameter) => `--set ${shellWord(parameter)}`),
+    Object.entries(options)
+      .flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${shellWord(String(value))}`))
+      .join(" "),
+  ].join(" \\\n  ");
+}
+
+function valuesText(parameter: StoredParameter): string {
+  if (!("values" in parameter)) return `${parameter.low} to ${parameter.high} (${parameter.scale} scale)`;
+  return parameter.values.map((value) => [...new Set([value].flat())].map(String).join("+")).join(", ");
+}

@@ -1,0 +1,190 @@
+/** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
+import type { Measure, Sensitivity } from "../../../experiment/sweep/sensitivity.ts";
+import { type Formatted, formatDurationChange } from "../../../format/format.ts";
+import { inBrackets, roughly, TIME } from "../../../format/rough.ts";
+import { SENSITIVITY } from "../../../results/tables.ts";
+import { drawIntervals, drawShares } from "../../charts/index.ts";
+import {
+  type Blocks,
+  type Cell,
+  type Figure,
+  figure,
+  numeric,
+  quiet,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { SweepData } from "../../read/sweep.ts";
+import { type Limits, moreServices, withCi } from "./designs.ts";
+import { counted, parameterNames } from "./names.ts";
+
+/** How the parameters are ranked for one kind of sweep. */
+interface Analysis {
+  readonly measure: Measure;
+  readonly heading: string;
+  /** The measure in lower case, for sentences and chart axes. */
+  readonly term: string;
+  readonly explanation: string;
+  readonly second?: { readonly measure: Measure; readonly heading: string };
+}
+
+const ANALYSES: readonly Analysis[] = [
+  {
+    measure: "main_effect",
+    heading: "Main effect",
+    term: "share of variance",
+    explanation:
+      "A main effect is the share of the variance in downtime between the designs that one parameter explains alone. Interactions explain the rest.",
+  },
+  {
+    measure: "ST",
+    heading: "Total Sobol index",
+    term: "total Sobol index",
+    explanation:
+      "The first-order index is the share of the variance in downtime that a parameter explains alone. The total index includes its interactions.",
+    second: { measure: "S1", heading: "First-order index" },
+  },
+  {
+    measure: "mu_star",
+    heading: "Mean absolute effect, mu*",
+    term: "mean absolute elementary effect",
+    explanation:
+      "An elementary effect is a change in downtime per year, scaled to the whole range of a parameter. A large sigma indicates interactions or nonlinearity.",
+    second: { measure: "sigma", heading: "Standard deviation, sigma" },
+  },
+  {
+    measure: "change",
+    heading: "Change in downtime per year",
+    term: "change in downtime per year",
+    explanation: "Each row is a paired comparison with the baseline (design 0).",
+  },
+];
+
+const SHARES: readonly Measure[] = ["main_effect", "S1", "ST"];
+const CHART_ROWS_MAX = 10;
+
+/** The effects of the parameters on one service, largest first. */
+export interface Ranking extends Analysis {
+  readonly service: string;
+  readonly effects: readonly Effect[];
+}
+
+interface Effect extends Sensitivity {
+  readonly label: string;
+  /** The second measure of the analysis, for the same parameter. */
+  readonly second: Sensitivity | undefined;
+}
+
+/** Returns undefined if the sweep has no sensitivity measures for the service. */
+export function rankingOf(data: SweepData, service: string): Ranking | undefined {
+  const rows = data.sensitivities.filter((row) => row.service === service);
+  const analysis = ANALYSES.find(({ measure }) => rows.some((row) => row.measure === measure));
+  if (analysis === undefined) return undefined;
+  const names = new Map(parameterNames(data).map((name, i) => [data.run.parameters[i].name, name]));
+  const size = ({ estimate }: Sensitivity): number => (Number.isNaN(estimate) ? -1 : magnitude(estimate));
+  const magnitude = analysis.measure === "change" ? Math.abs : (estimate: number) => Math.max(0, estimate);
+  const effects = rows
+    .filter(({ measure }) => measure === analysis.measure)
+    .toSorted((a, b) => size(b) - size(a))
+    .map((row) => ({
+      ...row,
+      label: (names.get(row.parameter) ?? row.parameter) + (row.value === null ? "" : `=${row.value}`),
+      second: rows.find(
+        ({ measure, parameter }) => measure === analysis.second?.measure && parameter === row.parameter,
+      ),
+    }));
+  return { ...analysis, service, effects };
+}
+
+/** Names the parameter with the largest effect, and says whether the runner-up could be as large. */
+export function largestEffect({ service, term, measure, effects: [first, second] }: Ranking): string {
+  if (!hasInterval(first) || first.estimate === 0)
+    return `No parameter had a measurable effect on the downtime of ${service}.`;
+  const sentence = `${first.label} has the largest estimated effect on the downtime of ${service}. Its ${term} is ${inBrackets(formatted(first))}${measure === "mu_star" ? " per year" : ""}.`;
+  const least = Math.max(first.lower, -first.upper);
+  const isClose = second !== undefined && !(Math.max(second.upper, -second.lower) < least);
+  return isClose ? `${sentence} The CIs do not rule out that ${second.label} has a larger effect.` : sentence;
+}
+
+export function sensitivitySections(data: SweepData, limits: Limits): Blocks {
+  const sections = data.run.services.slice(0, limits.services).flatMap((service, i) => {
+    const ranking = rankingOf(data, service);
+    if (ranking === undefined) return [];
+    const rest = ranking.effects.length - limits.rows;
+    return section(
+      { title: `Sensitivity of ${service}` },
+      effectTable(data, ranking, limits.rows),
+      text(
+        i === 0 && quiet(ranking.explanation),
+        rest > 0 && quiet(`See ${SENSITIVITY.file} for ${counted(rest, "smaller effect")}.`),
+      ),
+    );
+  });
+  return [sections, sections.length > 0 && text(moreServices(data, limits.services, SENSITIVITY.file))];
+}
+
+export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
+  const { service, heading, term, measure, effects } = ranking;
+  const shown = effects.slice(0, CHART_ROWS_MAX);
+  const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
+  const title = `Sensitivity of ${service}: ${withCi(term, data)}${part}`;
+  const isShare = SHARES.includes(measure);
+  const chart = {
+    id: `sensitivity-${data.run.services.indexOf(service)}`,
+    title,
+    description: `${heading}. ${shown.map((effect) => `${effect.label}: ${inBrackets(formatted(effect))}.`).join(" ")}`,
+    axis: isShare ? "share of the variance in downtime" : "change in downtime per year",
+    rows: shown.map((effect) => ({
+      label: effect.label,
+      estimate: isShare ? clamped(effect.estimate) : effect.estimate,
+      lower: effect.lower,
+      upper: effect.upper,
+      value: formatted(effect).estimate,
+      detail: formatted(effect).interval,
+      reference: 0,
+    })),
+  };
+  const draw = (): string | undefined =>
+    isShare ? drawShares(chart) : drawIntervals({ ...chart, scale: "duration", reference: "no effect" });
+  return figure(title, draw, effectTable(data, ranking, CHART_ROWS_MAX));
+}
+
+/** An effect without an interval gets no bar, because its size may be sampling error alone. */
+function effectTable(data: SweepData, ranking: Ranking, limit: number): Table | undefined {
+  const { service, measure, heading, second, effects } = ranking;
+  const sizes = effects.filter(hasInterval).map(({ estimate }) => Math.abs(estimate));
+  const full = SHARES.includes(measure) ? 1 : Math.max(0, ...sizes);
+  const withBar = (effect: Effect): Cell => {
+    const size = measure === "change" ? Math.abs(effect.estimate) : effect.estimate;
+    return { ...formatted(effect), bar: hasInterval(effect) && full > 0 ? clamped(size / full) : undefined };
+  };
+  return table(`Sensitivity of ${service} by parameter`, effects.slice(0, limit), [
+    ["Parameter", ({ label }) => label],
+    [numeric(withCi(heading, data)), withBar],
+    [numeric(withCi(second?.heading ?? "", data)), (effect) => effect.second && formatted(effect.second)],
+  ]);
+}
+
+function formatted(effect: Sensitivity): Formatted {
+  const { measure, estimate, lower, upper } = effect;
+  if (Number.isNaN(estimate)) return { estimate: "downtime does not vary", interval: "" };
+  const decimals = upper - lower < 0.015 && upper > lower ? 1 : 0;
+  const percent = (share: number): string => (100 * clamped(share)).toFixed(decimals);
+  const result = SHARES.includes(measure)
+    ? { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${percent(upper)} %` }
+    : measure === "change"
+      ? formatDurationChange(effect)
+      : roughly(effect, TIME);
+  return hasInterval(effect) ? result : { ...result, interval: "too few outages for a CI" };
+}
+
+function hasInterval({ upper }: Sensitivity): boolean {
+  return Number.isFinite(upper);
+}
+
+/** Sampling error can take the estimate of a share below 0 or above 1. */
+function clamped(share: number): number {
+  return Math.min(1, Math.max(0, share));
+}

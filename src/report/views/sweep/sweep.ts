@@ -1,0 +1,128 @@
+/** The result of a sweep as a document: a summary for the terminal, and the HTML report. */
+import { formatCount, formatDuration, formatExpected } from "../../../format/format.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { engineNotice } from "../../../results/provenance.ts";
+import { SWEEP_FILE } from "../../../results/run-folder.ts";
+import { warningLine } from "../../../warnings/warning.ts";
+import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
+import type { StoredSweep, SweepData } from "../../read/sweep.ts";
+import { type Answer, answerOf, rankedService } from "./answer.ts";
+import { designSections, downtimeFigure, type Limits, moreServices, serviceTable } from "./designs.ts";
+import { counted } from "./names.ts";
+import { reproduceBlocks } from "./reproduce.ts";
+import {
+  largestEffect,
+  type Ranking,
+  rankingOf,
+  sensitivityFigure,
+  sensitivitySections,
+} from "./sensitivity.ts";
+
+const TERMINAL_DESIGNS: Limits = { services: 6, rows: 16 };
+const TERMINAL_EFFECTS: Limits = { services: 3, rows: 20 };
+const REPORT: Limits = { services: 10, rows: 200 };
+
+/** The most services that get a chart in the report. */
+const CHARTS_MAX = 3;
+
+/** `replaced` is true if the sweep replaced an earlier result in `folder`. */
+export function sweepSummary(data: SweepData, folder: string, replaced: boolean): Document {
+  const { scenario, design, replications, timing } = data.run;
+  const answer = answerOf(data);
+  // The designs of these two methods are only samples from which the sensitivity is estimated.
+  const listsDesigns = design.kind !== "morris" && design.kind !== "sobol";
+  const blocks = [
+    text(quiet(setupText(data))),
+    conclusion(answer, leadingRanking(data)),
+    listsDesigns && designSections(data, answer, TERMINAL_DESIGNS),
+    sensitivitySections(data, TERMINAL_EFFECTS),
+    warnings(data),
+    text(
+      quiet(
+        `Simulated ${counted(replications.finished, "replication")} (${formatExpected(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${counted(timing.workers, "thread")}.`,
+      ),
+      quiet(`Results folder: ${folder}${replaced ? " (replaced an earlier result)" : ""}`),
+    ),
+  ];
+  return { title: scenario.title, blocks };
+}
+
+/** Shows neither the timing nor the folder, so that identical sweeps have identical reports. */
+export function sweepReport(data: StoredSweep): Document {
+  const { run, designs } = data;
+  const answer = answerOf(data);
+  const ranking = leadingRanking(data);
+  const notice = engineNotice(run);
+  const first = rankedService(data);
+  const charted = [...new Set([first, ...run.services.keys()])].slice(0, CHARTS_MAX);
+  const chartOf = (service: number): Blocks => {
+    const effects = ranking && rankingOf(data, run.services[service]);
+    return effects ? sensitivityFigure(data, effects) : downtimeFigure(data, answer, service);
+  };
+  const title = run.selection === undefined ? "Best design" : "Ranking and selection";
+  const blocks = [
+    notice !== undefined &&
+      text(warn(`${notice} This report shows the stored figures; running the sweep again may give others.`)),
+    section(
+      { id: "answer", title: ranking ? "Largest effect and best design" : title, label: "Result" },
+      conclusion(answer, ranking),
+      answer.design && serviceTable(data, answer.design, CHARTS_MAX),
+      charted.map(chartOf),
+      text(moreServices(data, CHARTS_MAX, `"All designs" or ${SWEEP_FILE}`), quiet(setupText(data))),
+    ),
+    section({ id: "warnings", title: "Warnings" }, warnings(data)),
+    section(
+      {
+        id: "designs",
+        title: "All designs",
+        label: "Designs",
+        summary: `${counted(designs.length, "design")} simulated${designs.length > REPORT.rows ? `; ${REPORT.rows} are listed per service` : ""}`,
+        fold: "screen",
+      },
+      designSections(data, answer, REPORT),
+    ),
+    section(
+      {
+        id: "sensitivity",
+        title: "Sensitivity",
+        summary: "The effect of each parameter on downtime",
+        fold: "screen",
+      },
+      sensitivitySections(data, REPORT),
+    ),
+    section(
+      { id: "reproduce", title: "Reproduce", summary: "Command, parameters and scenario", fold: "screen" },
+      reproduceBlocks(data),
+    ),
+  ];
+  return { title: run.scenario.title, blocks };
+}
+
+/** The effects on the ranked service, if the purpose of the sweep is a sensitivity analysis. */
+function leadingRanking(data: SweepData): Ranking | undefined {
+  const { design, services } = data.run;
+  return design.kind === "grid" ? undefined : rankingOf(data, services[rankedService(data)]);
+}
+
+function conclusion({ sentences: [first, ...others], tone }: Answer, ranking: Ranking | undefined): Blocks {
+  return text(ranking && largestEffect(ranking), { text: first, tone }, ...others);
+}
+
+function setupText({ run }: SweepData): string {
+  const { design, replications, selection, scenario } = run;
+  const size = formatCount(design.size ?? 0);
+  const method = {
+    grid: "all combinations",
+    latin: "Latin hypercube",
+    morris: `Morris screening, ${size} trajectories`,
+    sobol: `Sobol indices, ${size} base samples`,
+    "one-at-a-time": "one parameter at a time",
+  }[design.kind];
+  const variant = scenario.variant === undefined ? "" : ` of variant ${scenario.variant}`;
+  const each = `${selection === undefined ? "" : "up to "}${counted(replications.per_point, "replication")}`;
+  return `${counted(design.points, "design")}${variant} (${method}); ${each} of ${formatSpan(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
+}
+
+function warnings({ run: { diagnostics = [] } }: SweepData): Blocks {
+  return text(...diagnostics.map(warningLine).map(warn));
+}
