@@ -1,7 +1,6 @@
 /**
- * The commands of docs/guides/sweep.md print what it shows, but for the last lines, which tell how long it took. Where a block
- * begins with "...", it shows which parameters matter. UPDATE_ANSWERS=1 writes the blocks anew, also that of the Sobol
- * indices, which takes too long (25 s of CPU) to be run each time.
+ * Runs the commands of docs/guides/sweep.md and compares their output with the guide, up to the line with the
+ * timing. A block that begins with "..." shows only the sensitivity table. UPDATE_ANSWERS=1 rewrites them.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -13,27 +12,30 @@ const PATH = `${REPOSITORY}/docs/guides/sweep.md`;
 const BLOCK = /```console\n\$ quorate ((?:.*\\\n)*.*)\n([\s\S]*?)```\n/g;
 const isUpdate = process.env.UPDATE_ANSWERS !== undefined;
 
-/** Words of a command of several lines, some of them in single quotes. */
+/** Splits a multi-line command into its arguments, some of which are in single quotes. */
 function wordsOf(command: string): string[] {
   const words = command.replaceAll("\\\n", " ").matchAll(/'([^']*)'|(\S+)/g);
   return [...words].map(([, quoted, plain]) => quoted ?? plain);
 }
 
-test("docs/guides/sweep.md shows what is printed", async () => {
+test("docs/guides/sweep.md shows the real output of its commands", async () => {
   const text = readFileSync(PATH, "utf8");
   writeFileSync(inFolder("edge-site.yaml"), /```yaml\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
-  const blocks = [...text.matchAll(BLOCK)].filter(([, command]) => isUpdate || !command.includes("--sobol"));
-  expect(blocks.length).toBeGreaterThan(3);
+  const blocks = [...text.matchAll(BLOCK)];
+  expect(blocks).toHaveLength(3);
   let shown = text;
   for (const [block, command, before] of blocks) {
     const { stdout, stderr } = await quorate([...wordsOf(command), "--quiet"], inFolder());
     expect(stderr).toBe("");
-    const printed = stdout.slice(0, stdout.indexOf("\nTables in "));
+    const paragraphs = stdout.slice(0, stdout.indexOf("\n\nSimulated ")).split("\n\n");
+    const isSensitivity = (paragraph: string): boolean => paragraph.startsWith("Sensitivity of ");
+    const end = paragraphs.findIndex(isSensitivity);
+    // The heading is left out, and so is the sensitivity in the blocks that are about the designs.
     const part = before.startsWith("...\n")
-      ? `...\n${printed.slice(printed.indexOf("capacity: which"))}`
-      : printed;
-    shown = shown.replace(block, () => `\`\`\`console\n$ quorate ${command}\n${part}\`\`\`\n`);
+      ? `...\n${paragraphs[end]}`
+      : paragraphs.slice(1, end < 0 ? undefined : end).join("\n\n");
+    shown = shown.replace(block, () => `\`\`\`console\n$ quorate ${command}\n${part}\n\`\`\`\n`);
   }
   if (isUpdate) writeFileSync(PATH, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 writes it anew").toBe(text);
+  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
 });

@@ -79,7 +79,7 @@ export function sweepDataOf(outcome: SweepOutcome): SweepData {
   return { run, designs, sensitivities: outcome.sensitivities, currency: run.cost?.currency ?? "" };
 }
 
-/** Neither compiles nor simulates the scenario. Rejects with a ResultsError if a file is missing or damaged. */
+/** Does not compile the scenario. Rejects with a ResultsError if a file is missing or damaged. */
 export async function readSweep(folder: string): Promise<StoredSweep> {
   const runFile = checked(folder, RUN_FILE);
   readableProvenance(readJson(runFile, PROVENANCE), runFile);
