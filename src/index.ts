@@ -16,8 +16,9 @@ export type {
   ServiceResult,
 } from "./compat/api/index.ts";
 export type { Progress } from "./experiment/replicate/progress.ts";
-export type { Conclusion } from "./report/conclusion.ts";
+export type { Conclusion } from "./report/views/compare/conclusion.ts";
 export { ResultsError } from "./results/results-error.ts";
 export { type Problem, ScenarioError } from "./scenario/index.ts";
 export type { Interval } from "./statistics/interval.ts";
 export { version } from "./version.ts";
+export type { Warning } from "./warnings/warning.ts";

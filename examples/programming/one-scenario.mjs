@@ -11,7 +11,7 @@ const seconds = (value) => `${Number(value.toPrecision(2))} s`;
 for (const { name, metrics } of result.services) {
   const { estimate, lower, upper, confidence } = metrics.downtime_per_year;
   const interval = `${seconds(lower)} to ${seconds(upper)} at ${100 * confidence} % confidence`;
-  console.log(`${name}: down ${seconds(estimate)} a year, ${interval}`);
+  console.log(`${name}: ${seconds(estimate)} of downtime per year, ${interval}`);
   console.log(`  at least ${metrics.nines.lower.toFixed(1)} nines`);
 }
-for (const warning of result.run.warnings) console.log(`! ${warning}`);
+for (const { message } of result.run.diagnostics) console.log(`! ${message}`);

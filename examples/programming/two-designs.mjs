@@ -9,6 +9,6 @@ const { conclusions, differences } = await compare(designs, { replications: 30 }
 
 for (const { service, sentences } of conclusions) console.log(`${service}: ${sentences.join(" ")}`);
 for (const { service, metric, variant, than, estimate, variance_saved } of differences) {
-  const saved = `${Math.round(100 * variance_saved)} % of the variance saved`;
-  console.log(`${service} ${metric}: ${variant} less ${than} = ${estimate.toPrecision(3)} (${saved})`);
+  const saved = `variance reduction ${Math.round(100 * variance_saved)} %`;
+  console.log(`${service} ${metric}: ${variant} minus ${than} = ${estimate.toPrecision(3)} (${saved})`);
 }

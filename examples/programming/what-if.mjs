@@ -17,6 +17,6 @@ const { runs, conclusions } = await compare([asItIs, ...faster], { replications:
 
 for (const { run, services } of runs) {
   const minutes = services[0].metrics.downtime_per_year.estimate / 60;
-  console.log(`${run.scenario.name}: ${minutes.toFixed(0)} min a year`);
+  console.log(`${run.scenario.name}: ${minutes.toFixed(0)} min of downtime per year`);
 }
 console.log(conclusions[0].sentences.join(" "));

@@ -14,7 +14,7 @@ import type { RunOptions as ExperimentOptions } from "../experiment/run/options.
 import { KNOWN_WELL } from "../experiment/run/precision.ts";
 import { runExperiment } from "../experiment/run/run.ts";
 import type { Model } from "../model/model.ts";
-import { type Conclusion, conclusionsOfRuns } from "../report/conclusion.ts";
+import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
 

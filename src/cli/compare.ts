@@ -1,8 +1,9 @@
-/** `quorate compare`: variants on the same histories, and which of them is better. */
+/** `quorate compare`: simulates variants with common random numbers and tests which is better. */
+import { join } from "node:path";
 import type { Command } from "commander";
 import type { CompareOutcome } from "../experiment/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { variantFolder } from "../results/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { type Choice, checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
@@ -16,30 +17,30 @@ import {
   withRunOptions,
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
 import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
 import { doPartOfRuns } from "./running/part.ts";
 import { withProgress } from "./running/progress.ts";
+import { render } from "./running/render.ts";
 
 export function register(program: Command): void {
   const command = program
     .command("compare")
-    .description("say which of several scenarios is better, by how much, and how sure that is")
-    .argument("<file...>", "scenario files; or one that holds its variants")
-    .option(VARIANT_OPTION[0], "only this variant, against the file as written");
+    .description("compare designs: which has less downtime, by how much, and at what cost")
+    .argument("<file...>", "several scenario files, or one file with variants")
+    .option(VARIANT_OPTION[0], "compare only this variant with the baseline");
   withRunOptions(command, OUT).addHelpText("after", HELP).action(compare);
 }
 
-const OUT = "where tables go, a folder for each variant in it (default: results/<names>-<seed>)";
+const OUT = "result folder, with a subfolder for each variant (default: results/<names>-<seed>)";
 
 const HELP = `
-All variants run on the same randomness: what a host suffers in one it suffers
-in all, as far as it has the same name. So differences show with far fewer
-replications than between separate runs. The first variant is what the others
-are measured by. Ctrl-C keeps what is finished. Exit codes: 0 done, 2 wrong
-input, 99 no variant meets its objectives, 130 interrupted.`;
+The first scenario is the baseline. All variants use common random numbers: a
+host with the same name fails at the same times in each, so a difference needs
+far fewer replications than with separate runs. Ctrl-C keeps finished work.
+Exit codes: 0 success, 2 invalid input, 99 every variant misses an SLO,
+130 interrupted.`;
 
 async function compare(files: string[], options: RunArguments): Promise<void> {
   const variants = await readVariants(files, options);
@@ -68,7 +69,7 @@ export async function answerComparison(
     }),
   );
   if (isTold(interrupt, options)) {
-    process.stdout.write(await printed(variants, outcome, folder, options));
+    process.stdout.write(await printed(outcome, folder, options));
     if (options.report && hasResults(outcome))
       await writePages([folder], options.json ?? options.markdown ?? false);
   }
@@ -83,12 +84,12 @@ async function readVariants(files: readonly string[], options: RunArguments): Pr
   const { variant } = options;
   const read = (choice: Choice) => readScenarios(files, overridesOf(options), choice);
   if (variant !== undefined && files.length > 1)
-    throw new UsageError("--variant is of one file, which it is compared with");
+    throw new UsageError("--variant takes a single file, and compares that variant with its baseline");
   const variants = await read(files.length === 1 && variant === undefined ? "all" : { variant: undefined });
   if (variant !== undefined) variants.push(...(await read({ variant })));
   if (variants.length === 1) {
     throw new UsageError(
-      `${files[0]} has no variants to compare; name another scenario file, or write them in it:\nvariants:\n  larger:\n    clusters.prod.hosts.esx.count: 16`,
+      `${files[0]} has no variants to compare; pass a second scenario file, or add variants to this one:\nvariants:\n  larger:\n    clusters.prod.hosts.esx.count: 16`,
     );
   }
   checkNames(variants);
@@ -105,7 +106,9 @@ function checkSharedServices(variants: readonly ReadScenario[]): void {
     const own = model.services.map(({ name }) => name).join(", ");
     return `${label}: ${own === "" ? "none" : own}`;
   });
-  throw new UsageError(`no two of these have a service of the same name to compare\n${lists.join("\n")}`);
+  throw new UsageError(
+    `these scenarios have no service name in common; give the services to compare the same name\n${lists.join("\n")}`,
+  );
 }
 
 /** Named after the scenarios, or after the file that holds all of them. */
@@ -120,29 +123,22 @@ function defaultFolder(
   return ownFolder(`${name}-${seed}`, files, variant, models);
 }
 
-async function printed(
-  variants: readonly ReadScenario[],
-  outcome: CompareOutcome,
-  folder: string,
-  options: RunArguments,
-): Promise<string> {
+async function printed(outcome: CompareOutcome, folder: string, options: RunArguments): Promise<string> {
   if (options.json) {
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));
   }
-  const { compareReport } = await import("../report/terminal/compare.ts");
-  const { areScripts, comparisonBrief, headline } = await import("../report/brief/comparison.ts");
   const { hasResults } = await import("../experiment/compare/compare.ts");
-  const { runs, differences, notRun } = outcome;
-  const notes = notesOn(variants, runs);
-  if ((options.full && !areScripts(runs)) || !hasResults(outcome))
-    return compareReport(outcome, folder, appearanceOf(process.stdout)) + notesText(notes);
-  const next = options.report ? [] : [`Tables in ${folder}`];
-  return answerText(
-    headline(runs, differences),
-    comparisonBrief(runs, differences),
-    [...notBegun(notRun), ...notes],
-    next,
-    options,
-  );
+  const { nothingFinished } = await import("../report/views/nothing-finished.ts");
+  if (!hasResults(outcome)) return render(nothingFinished("Comparison", folder), options);
+  const { severalOutput } = await import("../report/views/compare/output.ts");
+  const { headline } = await import("../report/views/compare/summary.ts");
+  const { runs, differences, notRun, replaced } = outcome;
+  const finished = runs.map((result) => ({
+    result,
+    replaced,
+    folder: join(folder, variantFolder(result.run.scenario.name)),
+  }));
+  const several = { title: headline(outcome), finished, differences, notRun };
+  return render(severalOutput(several, options.report ? [] : [`Results: ${folder}`], options), options);
 }

@@ -1,4 +1,4 @@
-/** `quorate report`: the page of a run, as one HTML file. */
+/** `quorate report`: writes the HTML report of a result folder. */
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
@@ -11,31 +11,32 @@ interface ReportArguments {
 export function register(program: Command): void {
   program
     .command("report")
-    .description("write the page of a run or a comparison: one HTML file that works offline and prints")
-    .argument("<run>", "folder of a run or a comparison")
-    .option("-o, --out <file>", "where the page goes (default: report.html in the folder)")
+    .description("write the HTML report of a run, comparison or sweep")
+    .argument("<run>", "result folder")
+    .option("-o, --out <file>", "output file (default: report.html in the result folder)")
     .addHelpText("after", HELP)
     .action(report);
 }
 
 const HELP = `
-quorate run and quorate compare write the page themselves; this writes it anew.
-What is on it and how to read it: docs/guides/report.md.`;
+The report is one file that works offline and prints. run, compare and sweep
+write it by default; this command writes it again from the stored results.
+See docs/guides/report.md.`;
 
 async function report(folder: string, { out }: ReportArguments): Promise<void> {
   if (out !== undefined) checkOut(out);
-  const { writeReport } = await import("../report/page/write.ts");
+  const { writeReport } = await import("../report/write.ts");
   const { file, size, original } = await writeReport(folder, out);
   process.stdout.write(`${file}: ${Math.ceil(size / 1000)} kB\n`);
   if (original !== undefined) process.stderr.write(`The original report is kept as ${original}.\n`);
 }
 
-/** Before anything is read, as that takes a while. */
+/** Runs before the results are read, because reading takes a while. */
 function checkOut(file: string): void {
   if (!statSync(dirname(file), { throwIfNoEntry: false })?.isDirectory()) {
-    throw new UsageError(`${file}: there is no such folder`);
+    throw new UsageError(`${file}: the parent folder does not exist; create it first`);
   }
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) {
-    throw new UsageError(`${file}: this is a folder, not a file`);
+    throw new UsageError(`${file}: this is a folder; specify a regular file`);
   }
 }

@@ -1,10 +1,9 @@
-/** `quorate run`: replications of a scenario, their tables and what they tell. */
+/** `quorate run`: simulates scenarios, writes their tables and prints the results. */
 import { join } from "node:path";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { shellWord } from "../report/shell-word.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import type { FinishedRun } from "../report/terminal/run/side-by-side.ts";
+import type { FinishedRun } from "../report/views/run/output.ts";
 import { isThere } from "../results/folder/entries.ts";
 import { variantFolder } from "../results/folder/variant-folder.ts";
 import { RUN_FILE, UNFINISHED } from "../results/run-folder.ts";
@@ -21,28 +20,29 @@ import {
   withRunOptions,
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { answerText, notBegun, notesOn, notesText } from "./running/answer.ts";
 import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
 import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
 import { doPartOfRuns } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
+import { render } from "./running/render.ts";
 
 export function register(program: Command): void {
   const command = program
     .command("run")
-    .description("simulate a scenario many times and say how often its services are down, and why")
-    .argument("<file...>", "scenario files; several are put side by side");
+    .description("estimate the availability of each service, and check its SLO")
+    .argument("<file...>", "scenario files; several are shown side by side");
   withRunOptions(command.option(...VARIANT_OPTION), OUT)
     .addHelpText("after", HELP)
     .action(run);
 }
 
-const OUT = "where tables go, in a folder each if several (default: results/<scenario>-<seed>)";
+const OUT =
+  "result folder, with a subfolder for each of several scenarios (default: results/<scenario>-<seed>)";
 
 const HELP = `
-Ctrl-C keeps what is finished, and quorate resume goes on from there. Exit
-codes: 0 done, 2 wrong input, 99 an objective is not met, 130 interrupted.`;
+Ctrl-C keeps the finished replications, and quorate resume continues the run.
+Exit codes: 0 success, 2 invalid input, 99 an SLO is not met, 130 interrupted.`;
 
 /** A scenario and where its run goes. */
 interface Planned extends ReadScenario {
@@ -52,7 +52,9 @@ interface Planned extends ReadScenario {
 async function run(files: string[], options: RunArguments): Promise<void> {
   const { part } = options;
   if (part !== undefined && files.length > 1)
-    throw new UsageError("--part is of one scenario; several go with quorate compare");
+    throw new UsageError(
+      "--part takes a single scenario; to shard several scenarios, use quorate compare --part",
+    );
   const scenarios = await readScenarios(files, overridesOf(options), { variant: options.variant });
   checkRunOptions(
     options,
@@ -117,9 +119,7 @@ async function plan(
     files.length > 1 &&
     [RUN_FILE, UNFINISHED].some((name) => isThere(join(out, name)))
   )
-    throw new UsageError(
-      `${out} holds a result of its own, which would stand beside these; name another folder with --out`,
-    );
+    throw new UsageError(`${out} already holds the result of a single run; choose another folder with --out`);
   const planned = scenarios.map((one, i) => {
     const { name } = one.model;
     const told = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
@@ -146,19 +146,13 @@ async function printedAlone(planned: Planned, run: FinishedRun, options: RunArgu
     const { runJson } = await import("../report/json/run.ts");
     return jsonText(runJson(result, folder));
   }
-  const { runBrief } = await import("../report/brief/run.ts");
-  const { nextStep, runReport } = await import("../report/terminal/run/run.ts");
-  const notes = notesOn([planned], [result]);
-  if (options.full || result.run.replications.finished === 0)
-    return runReport(run, folder, appearanceOf(process.stdout)) + notesText(notes);
+  const { replayHint, runOutput } = await import("../report/views/run/output.ts");
   const hasVariants = planned.variants.length > 0 && options.variant === undefined;
-  const next = [
-    ...(hasVariants
-      ? [`Next: quorate compare ${shellWord(planned.label)}`]
-      : nextStep(result.services, folder)),
-    ...(options.report ? [] : [`Tables in ${folder}`]),
+  const hints = [
+    ...(hasVariants ? [`Next: quorate compare ${shellWord(planned.label)}`] : replayHint(run)),
+    ...(options.report ? [] : [`Results: ${folder}`]),
   ];
-  return answerText(result.run.scenario.title, runBrief(result), notes, next, options);
+  return render(runOutput(run, hints, options), options);
 }
 
 async function printedTogether(
@@ -171,18 +165,13 @@ async function printedTogether(
     const { severalJson } = await import("../report/json/side-by-side.ts");
     return jsonText(severalJson(runs, notRun));
   }
-  const { areScripts, comparisonBrief } = await import("../report/brief/comparison.ts");
-  const { sideBySide } = await import("../report/terminal/run/side-by-side.ts");
-  const results = runs.map(({ result }) => result);
-  const notes = notesOn(planned, results);
-  if (options.full && !areScripts(results))
-    return sideBySide(runs, notRun, "scenario", appearanceOf(process.stdout)) + notesText(notes);
-  const next = ["Next: quorate compare says which is better, and how sure that is."];
-  return answerText(
-    `${planned.length} scenarios side by side`,
-    comparisonBrief(results, []),
-    [...notBegun(notRun), ...notes],
-    next,
-    options,
-  );
+  const { severalOutput } = await import("../report/views/compare/output.ts");
+  const several = {
+    title: `${planned.length} scenarios side by side`,
+    finished: runs,
+    differences: [],
+    notRun,
+  };
+  const hints = ["Next: quorate compare, with the same files, tests which one is better."];
+  return render(severalOutput(several, hints, options), options);
 }

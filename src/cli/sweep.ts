@@ -10,8 +10,7 @@ import type { Plan } from "../experiment/sweep/design.ts";
 import { isAnySimulated, type SweepOutcome } from "../experiment/sweep/outcome.ts";
 import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import { nothingFinished } from "../report/terminal/nothing-finished.ts";
+import { nothingFinished } from "../report/views/nothing-finished.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
@@ -23,6 +22,7 @@ import { ownFolder } from "./running/own-folder.ts";
 import { writePages } from "./running/pages.ts";
 import { doPart } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
+import { render } from "./running/render.ts";
 
 interface SweepArguments {
   readonly variant?: string;
@@ -213,10 +213,8 @@ async function printed(outcome: SweepOutcome, isJson: boolean): Promise<string> 
     return jsonText(sweepJson(outcome));
   }
   const { sweep, options, replaced } = outcome;
-  const style = appearanceOf(process.stdout);
-  if (!isAnySimulated(outcome)) return nothingFinished(sweep.scenario.title, options.folder, style);
-  const { renderTerminal } = await import("../report/document/terminal.ts");
+  if (!isAnySimulated(outcome)) return render(nothingFinished(sweep.scenario.title, options.folder));
   const { sweepDataOf } = await import("../report/read/sweep.ts");
   const { sweepSummary } = await import("../report/views/sweep/sweep.ts");
-  return renderTerminal(sweepSummary(sweepDataOf(outcome), options.folder, replaced), style);
+  return render(sweepSummary(sweepDataOf(outcome), options.folder, replaced));
 }

@@ -13,6 +13,8 @@ export const TIME: Scale = (seconds) => {
 
 export const PLAIN: Scale = (value) => [value, ""];
 
+export const PERCENT: Scale = (share) => [100 * share, " %"];
+
 export function money(currency: string): Scale {
   return (amount) => {
     if (amount < 999.5) return [amount, ` ${currency}`];
@@ -31,34 +33,52 @@ export function rough(value: number, scale: Scale, digits = 2): string {
 }
 
 /**
- * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds carry units only if these differ
- * from the estimate's. The interval is empty unless both bounds exist. `plus` precedes positive values.
+ * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds carry units only if the
+ * estimate's does not suit them. The interval is empty unless both bounds exist. `plus` precedes positive values.
  */
 export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus = ""): Formatted {
   const halfWidth = (upper - lower) / 2;
   const sign = (value: number): string => (value > 0 ? plus : "");
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
     return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
-  const [middle, low, high] = [estimate, lower, upper].map(
-    (value) => sign(value) + supported(value, halfWidth, scale),
-  );
-  const [, unit] = scale(Math.abs(estimate));
-  const hasOneUnit = [lower, upper].every((end) => end === 0 || scale(Math.abs(end))[1] === unit);
-  const ends = hasOneUnit ? [low, high].map((end) => end.split(" ")[0]) : [low, high];
-  return { estimate: middle, interval: low === high ? "" : ends.join(" … ") };
+  const common = commonScale({ estimate, lower, upper }, scale);
+  const text = (value: number, most: number): string =>
+    sign(value) + supported(value, halfWidth, common ?? scale, most);
+  const most = text(lower, 2) === text(upper, 2) ? 3 : 2;
+  const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, most));
+  const bounds = common ? [low, high].map((bound) => bound.split(" ")[0]) : [low, high];
+  return { estimate: middle, interval: low === high ? "" : bounds.join(" … ") };
+}
+
+/** Returns a scale with the unit of the estimate, unless a bound would be very small or large in that unit. */
+function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale | undefined {
+  const [number, unit] = scale(Math.abs(estimate));
+  const size = number === 0 ? 1 : Math.abs(estimate) / number;
+  const fits = (bound: number): boolean =>
+    bound === 0 || scale(bound)[1] === unit || (bound >= 0.1 * size && bound < 1000 * size);
+  return fits(Math.abs(lower)) && fits(Math.abs(upper)) ? (value) => [value / size, unit] : undefined;
+}
+
+/** Formats an estimate without its interval: with two digits, or one if the interval supports no more. */
+export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale): string {
+  const halfWidth = (upper - lower) / 2;
+  return halfWidth > 0 ? supported(estimate, halfWidth, scale, 2) : rough(estimate, scale);
 }
 
 /**
- * Rounds a value to the leading digit of the interval's half-width, to at most three significant digits. If
- * that leaves a single digit, a second one is kept while the half-width is less than 3 units of the first.
+ * Rounds a value to the leading digit of the interval's half-width. If that leaves a single digit, a second one
+ * is kept while the half-width is less than 3 units of the first. Decimals beyond `most` digits are dropped.
  */
-function supported(value: number, halfWidth: number, scale: Scale): string {
+function supported(value: number, halfWidth: number, scale: Scale, most: number): string {
   const [number, unit] = scale(Math.abs(value));
   if (number === 0) return `0${unit}`;
   const error = (halfWidth * number) / Math.abs(value);
   const first = Math.floor(Math.log10(number));
   const least = error < 3 * 10 ** first ? 2 : 1;
-  const digits = Math.min(3, Math.max(least, first - Math.floor(Math.log10(error)) + 1));
+  const digits = Math.min(
+    Math.max(most, first + 1),
+    Math.max(least, first - Math.floor(Math.log10(error)) + 1),
+  );
   const text = number.toLocaleString("en-US", {
     minimumSignificantDigits: digits,
     maximumSignificantDigits: digits,

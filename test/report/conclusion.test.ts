@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Difference } from "../../src/experiment/compare/comparison.ts";
 import type { ServiceResult } from "../../src/experiment/result/result.ts";
-import { conclusionsOf, neverDown } from "../../src/report/conclusion.ts";
+import { conclusionsOf, neverDown } from "../../src/report/views/compare/conclusion.ts";
 
 const MINUTE = 60;
 /** No service was never down. */

@@ -2,7 +2,7 @@
 import type { RunScenario } from "../../experiment/run/scenario.ts";
 import type { Model } from "../../model/model.ts";
 import { fileName } from "../../results/file-name.ts";
-import type { Problem, Resolved, UnsaidRate } from "../../scenario/index.ts";
+import type { Resolved } from "../../scenario/index.ts";
 import { UsageError } from "../../usage-error.ts";
 import { nameInRun } from "./run-copy.ts";
 
@@ -14,9 +14,6 @@ export interface ReadScenario {
   readonly scenario: RunScenario;
   /** Names of the variants in its file. */
   readonly variants: readonly string[];
-  /** These two repeat fields of `scenario` in the form that running/answer.ts reads. */
-  readonly unsaid: readonly UnsaidRate[];
-  readonly warnings: readonly Problem[];
 }
 
 /** What of a file is read: it as written and all its variants, or it alone, or one variant of it. */
@@ -62,10 +59,7 @@ export async function compiled(
   const model = compile(resolved);
   const label = resolved.variant === undefined ? file : `${file} (${resolved.variant})`;
   const scenario = runScenario(resolved, model, originalFile);
-  const warnings = scenario
-    .warnings()
-    .flatMap(({ location, message }) => (location ? { ...location, message } : []));
-  return { label, model, scenario, variants: resolved.variants, unsaid: scenario.defaultRates, warnings };
+  return { label, model, scenario, variants: resolved.variants };
 }
 
 /** Scenarios beside each other go by their names, on screen and as folders; a UsageError names two that cannot. */

@@ -1,16 +1,14 @@
-/** The pages that go with results. */
+/** Writes the HTML reports of finished results. */
+import { quiet, text } from "../../report/document/document.ts";
+import { renderBlocks } from "../../report/document/terminal.ts";
+import { appearanceOf } from "../../report/terminal/appearance.ts";
 
-import { colorsOf, widthOf } from "../../report/terminal/appearance.ts";
-import { wrap } from "../../report/terminal/wrap.ts";
-
-/** Writes the page of each folder, and says to a person where it is. Rejects as `writeReport` does. */
+/** Writes the report of each folder and, unless `isQuiet`, prints its path. Rejects as `writeReport` does. */
 export async function writePages(folders: readonly string[], isQuiet: boolean): Promise<void> {
-  const { writeReport } = await import("../../report/page/write.ts");
-  const colors = colorsOf(process.stdout);
+  const { writeReport } = await import("../../report/write.ts");
   for (const folder of folders) {
     const { file } = await writeReport(folder);
-    if (isQuiet) continue;
-    const lines = wrap(`Page to look at, and to send: ${file}`, widthOf(process.stdout));
-    process.stdout.write(`${lines.map(colors.dim).join("\n")}\n`);
+    if (!isQuiet)
+      process.stdout.write(renderBlocks(text(quiet(`HTML report: ${file}`)), appearanceOf(process.stdout)));
   }
 }

@@ -97,6 +97,8 @@ export const RUN = z.object({
       /** Share of the years that are to keep to these; without it the availability is that of the long run. */
       years: z.number().optional(),
       verdict: z.enum(["met", "missed", "undecided"]),
+      /** Why the SLO got this verdict, in a sentence. Releases before 0.3.0 did not store it. */
+      reason: z.string().optional(),
     }),
   ),
   cost: COST.optional(),

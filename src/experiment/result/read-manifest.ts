@@ -51,7 +51,7 @@ export function readManifest(folder: string): Manifest {
       return { kind: "comparison", comparison: readJson(file, COMPARISON) };
     default:
       throw new ResultsError(
-        `${folder} holds the results of quorate ${command}; specify the folder of a run or a comparison`,
+        `${folder} holds the results of quorate ${command}; specify the folder of a run or comparison`,
       );
   }
 }

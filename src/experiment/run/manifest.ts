@@ -1,4 +1,5 @@
 /** run.json of a run that is over. */
+
 import type { Cost } from "../../model/cost.ts";
 import type { Model } from "../../model/model.ts";
 import { isScriptAlone } from "../../model/without-random-faults.ts";
@@ -8,7 +9,8 @@ import type { Warning } from "../../warnings/warning.ts";
 import { costTotals } from "../metrics/cost.ts";
 import type { ExperimentRecord } from "../record/record.ts";
 import { manifestHead, type RunManifest } from "../result/manifest.ts";
-import type { Estimates } from "../result/result.ts";
+import type { Estimates, ServiceResult } from "../result/result.ts";
+import { verdictReason } from "../result/verdict-reason.ts";
 import { defaultWarnings } from "../result/warnings.ts";
 import type { RunOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
@@ -49,15 +51,7 @@ export function runManifest(
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
     interrupted,
-    objectives: services.flatMap(({ name: service, thresholds }) =>
-      thresholds.map(({ availability, longest, years, verdict }) => ({
-        service,
-        ...(availability !== undefined && { availability: plain(availability) }),
-        ...(longest !== undefined && { longest_s: longest }),
-        ...(years !== undefined && { years: plain(years) }),
-        verdict,
-      })),
-    ),
+    objectives: services.flatMap(objectivesOf),
     ...(cost !== undefined && { cost: costOf(cost) }),
     ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),
     shared_fates: singlePoints.map(({ message }) => message),
@@ -134,4 +128,19 @@ function costOf(cost: Cost): RunManifest["cost"] {
 /** A share as it was written, without the rounding in its last digits. */
 export function plain(share: number): number {
   return Number(share.toPrecision(12));
+}
+
+function objectivesOf(service: ServiceResult): RunManifest["objectives"] {
+  return service.thresholds.map((threshold) => {
+    const { availability, longest, years, verdict } = threshold;
+    const { clause } = verdictReason(service, threshold);
+    return {
+      service: service.name,
+      ...(availability !== undefined && { availability: plain(availability) }),
+      ...(longest !== undefined && { longest_s: longest }),
+      ...(years !== undefined && { years: plain(years) }),
+      verdict,
+      reason: `${clause[0].toUpperCase()}${clause.slice(1)}.`,
+    };
+  });
 }

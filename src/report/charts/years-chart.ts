@@ -32,7 +32,7 @@ export function drawYears(chart: YearsChart): string | undefined {
       .map((variant) => curveOf(variant, chart.budget)),
     axis: "downtime in a year",
     shares: "share of years with more downtime",
-    mark: budget > 0 ? { at: budget, label: `the objective allows ${formatDuration(budget)}` } : undefined,
+    mark: budget > 0 ? { at: budget, label: `error budget: ${formatDuration(budget)}` } : undefined,
   });
 }
 
@@ -44,7 +44,7 @@ function curveOf({ label, downtimes }: YearsOfVariant, budget: number | undefine
     none === 0 ? `downtime in ${formatYears(years, years)}` : `no downtime in ${formatYears(none, years)}`,
   ];
   if (budget !== undefined) {
-    words.push(`beyond the objective in ${formatYears(years - countUpTo(sorted, budget), years)}`);
+    words.push(`SLO breached in ${formatYears(years - countUpTo(sorted, budget), years)}`);
   }
   return { label, detail: words.join(", "), points: exceedance(sorted) };
 }

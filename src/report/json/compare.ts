@@ -4,7 +4,7 @@ import type { CompareOutcome } from "../../experiment/compare/compare.ts";
 import { manifestHead } from "../../experiment/result/manifest.ts";
 import { variantFolder } from "../../results/folder/variant-folder.ts";
 import { version } from "../../version.ts";
-import { conclusionsOfRuns } from "../conclusion.ts";
+import { conclusionsOfRuns } from "../views/compare/conclusion.ts";
 import { runJson } from "./run.ts";
 
 export function compareJson(outcome: CompareOutcome, folder: string): Record<string, unknown> {

@@ -10,8 +10,8 @@ import { doubtOf } from "../../model/unknowns.ts";
 import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
-import { servicesToTell } from "../brief/services.ts";
 import type { StepPoint } from "../charts/index.ts";
+import { leadingServices } from "../views/services.ts";
 import type { RunData, ShownService } from "./run-data.ts";
 import { thinned } from "./thin.ts";
 
@@ -26,7 +26,7 @@ export async function readRun(folder: string, run: RunManifest): Promise<RunData
 
 /** Their outages and years, from the tables. */
 async function readShown({ folder, inputs, result }: StoredResult): Promise<ShownService[]> {
-  const services = servicesToTell(result, SHOWN_MAX);
+  const services = leadingServices(result, SHOWN_MAX);
   if (services.length === 0) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
   const { horizon_s: horizon, warm_up_s: warmUp, seed, unknowns = [] } = result.run;

@@ -1,12 +1,13 @@
 /** What is to be expected in the long run, with its interval; what is broken by hand is no part of it. */
-import { objectiveOf, REPLICATIONS_TO_DECIDE_MIN } from "../../../experiment/metrics/service/objective.ts";
+import { objectiveOf } from "../../../experiment/metrics/service/objective.ts";
+import { undecidedLabel } from "../../../experiment/result/verdict-reason.ts";
 import {
   formatAvailability,
   formatCount,
   formatDurationInterval,
   formatExactPercent,
 } from "../../../format/format.ts";
-import { VERDICTS } from "../../../report/brief/brief.ts";
+import { VERDICTS } from "../../../report/views/verdict.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { YEAR } from "../../../text/units.ts";
@@ -96,8 +97,7 @@ interface DowntimeProps {
 function Downtime({ name, share, most, objective }: DowntimeProps) {
   const { estimate, interval } = formatDurationInterval(scaleInterval(share, YEAR));
   const verdict = objectiveOf(objective, complementInterval(share))?.verdict;
-  const reason =
-    share.observations < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "the CI includes the target";
+  const reason = undecidedLabel(share.observations);
   return (
     <p class="downtime">
       <span>{name}</span>

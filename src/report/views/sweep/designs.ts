@@ -1,5 +1,5 @@
 /** Tables and charts of the designs of a sweep. */
-import { REPLICATIONS_TO_DECIDE_MIN } from "../../../experiment/metrics/service/objective.ts";
+import { undecidedLabel } from "../../../experiment/result/verdict-reason.ts";
 import type { Standing } from "../../../experiment/sweep/selector.ts";
 import {
   formatAvailability,
@@ -13,7 +13,6 @@ import { joined } from "../../../format/joined.ts";
 import { inBrackets } from "../../../format/rough.ts";
 import { SWEEP_FILE } from "../../../results/run-folder.ts";
 import { YEAR } from "../../../text/units.ts";
-import { VERDICTS } from "../../brief/brief.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import {
   type Blocks,
@@ -30,6 +29,8 @@ import {
   text,
 } from "../../document/document.ts";
 import type { DesignResult, ServiceResult, SweepData } from "../../read/sweep.ts";
+import { withCi } from "../services.ts";
+import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
 import { type Answer, costsDiffer, ranked } from "./answer.ts";
 import { counted, parameterNames } from "./names.ts";
 
@@ -53,8 +54,6 @@ const STANDINGS: Readonly<Record<Standing, Cell | string>> = {
   eliminated: "eliminated",
   alike: "identical to another",
 };
-
-const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
 /** One section per service. Beyond the limit, the best, the worst and the design of the answer remain. */
 export function designSections(data: SweepData, answer: Answer, limits: Limits): Blocks {
@@ -106,8 +105,8 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
       ["Service", ({ name }) => name],
       [numeric("SLO"), ({ slo }) => slo && formatExactPercent(slo.availability)],
       ["SLO verdict", (service) => verdictCell(data, design, service)],
-      [numeric(withCi("Availability", data)), ({ availability }) => formatAvailability(availability)],
-      [numeric(withCi("Downtime per year", data)), ({ downtime }) => formatDurationInterval(downtime)],
+      [numeric(withCi("Availability", data.run)), ({ availability }) => formatAvailability(availability)],
+      [numeric(withCi("Downtime per year", data.run)), ({ downtime }) => formatDurationInterval(downtime)],
       [numeric("Error budget per year"), ({ slo }) => slo && formatDuration(budgetOf(slo.availability))],
     ],
     { isStacked: true, hasTitle: true },
@@ -123,17 +122,12 @@ export function downtimeFigure(data: SweepData, answer: Answer, service: number)
   const shown = all.slice(first, first + CHART_ROWS_MAX);
   const order = `${isByCost ? "cheapest" : "lowest"} first`;
   const range = `ranks ${first + 1} to ${first + shown.length} of ${formatCount(all.length)}`;
-  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data)} by design, ${order}${shown.length < all.length ? `: ${range}` : ""}`;
+  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data.run)} by design, ${order}${shown.length < all.length ? `: ${range}` : ""}`;
   return figure(
     title,
     () => drawDesigns(data, shown, answer.design, service, title),
     designTable(data, shown, service),
   );
-}
-
-/** The no-break space keeps the confidence level on one line when the heading wraps. */
-export function withCi(heading: string, { run }: SweepData): string {
-  return `${heading} (${formatExactPercent(run.confidence)}\u00a0CI)`;
 }
 
 function designTable(data: SweepData, designs: readonly DesignResult[], service: number): Table | undefined {
@@ -154,7 +148,7 @@ function designTable(data: SweepData, designs: readonly DesignResult[], service:
     [numeric("SLO"), (design) => !hasOneSlo && sloOf(design)],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
     [
-      numeric(withCi("Downtime per year", data)),
+      numeric(withCi("Downtime per year", data.run)),
       ({ services }) => formatDurationInterval(services[service].downtime),
     ],
     [
@@ -173,8 +167,7 @@ function designTable(data: SweepData, designs: readonly DesignResult[], service:
 function verdictCell({ run }: SweepData, design: DesignResult, { slo }: ServiceResult): Cell | undefined {
   if (slo === undefined || run.selection?.goal === "cheapest") return undefined;
   if (slo.verdict !== "undecided") return VERDICTS[slo.verdict];
-  const hasTooFew = design.replications < REPLICATIONS_TO_DECIDE_MIN;
-  return { ...VERDICTS.undecided, interval: hasTooFew ? "too few replications" : "CI includes the SLO" };
+  return { ...VERDICTS.undecided, interval: undecidedLabel(design.replications) };
 }
 
 function selectionCell(

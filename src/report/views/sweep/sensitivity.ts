@@ -17,7 +17,8 @@ import {
   text,
 } from "../../document/document.ts";
 import type { SweepData } from "../../read/sweep.ts";
-import { type Limits, moreServices, withCi } from "./designs.ts";
+import { withCi } from "../services.ts";
+import { type Limits, moreServices } from "./designs.ts";
 import { counted, parameterNames } from "./names.ts";
 
 /** How the parameters are ranked for one kind of sweep. */
@@ -129,7 +130,7 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
   const { service, heading, term, measure, effects } = ranking;
   const shown = effects.slice(0, CHART_ROWS_MAX);
   const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
-  const title = `Sensitivity of ${service}: ${withCi(term, data)}${part}`;
+  const title = `Sensitivity of ${service}: ${withCi(term, data.run)}${part}`;
   const isShare = SHARES.includes(measure);
   const chart = {
     id: `sensitivity-${data.run.services.indexOf(service)}`,
@@ -162,8 +163,8 @@ function effectTable(data: SweepData, ranking: Ranking, limit: number): Table | 
   };
   return table(`Sensitivity of ${service} by parameter`, effects.slice(0, limit), [
     ["Parameter", ({ label }) => label],
-    [numeric(withCi(heading, data)), withBar],
-    [numeric(withCi(second?.heading ?? "", data)), (effect) => effect.second && formatted(effect.second)],
+    [numeric(withCi(heading, data.run)), withBar],
+    [numeric(withCi(second?.heading ?? "", data.run)), (effect) => effect.second && formatted(effect.second)],
   ]);
 }
 

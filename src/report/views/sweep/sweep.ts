@@ -1,11 +1,11 @@
 /** The result of a sweep as a document: a summary for the terminal, and the HTML report. */
 import { formatCount, formatDuration, formatExpected } from "../../../format/format.ts";
 import { formatSpan } from "../../../format/span.ts";
-import { engineNotice } from "../../../results/provenance.ts";
 import { SWEEP_FILE } from "../../../results/run-folder.ts";
 import { warningLine } from "../../../warnings/warning.ts";
 import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
 import type { StoredSweep, SweepData } from "../../read/sweep.ts";
+import { engineBanner } from "../warnings.ts";
 import { type Answer, answerOf, rankedService } from "./answer.ts";
 import { designSections, downtimeFigure, type Limits, moreServices, serviceTable } from "./designs.ts";
 import { counted } from "./names.ts";
@@ -52,7 +52,6 @@ export function sweepReport(data: StoredSweep): Document {
   const { run, designs } = data;
   const answer = answerOf(data);
   const ranking = leadingRanking(data);
-  const notice = engineNotice(run);
   const first = rankedService(data);
   const charted = [...new Set([first, ...run.services.keys()])].slice(0, CHARTS_MAX);
   const chartOf = (service: number): Blocks => {
@@ -61,8 +60,7 @@ export function sweepReport(data: StoredSweep): Document {
   };
   const title = run.selection === undefined ? "Best design" : "Ranking and selection";
   const blocks = [
-    notice !== undefined &&
-      text(warn(`${notice} This report shows the stored figures; running the sweep again may give others.`)),
+    engineBanner([run]),
     section(
       { id: "answer", title: ranking ? "Largest effect and best design" : title, label: "Result" },
       conclusion(answer, ranking),

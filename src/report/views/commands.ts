@@ -1,0 +1,72 @@
+/** The commands that reproduce a report. They run in the folder of the report. */
+import { join, relative } from "node:path";
+import { SCENARIO_FILE } from "../../results/run-folder.ts";
+import type { RunData, ShellCommand } from "../read/run-data.ts";
+import { shellWord } from "../shell-word.ts";
+
+const OUT = "--out ../again";
+
+export function commandsForRun(run: RunData): ShellCommand[] {
+  return [
+    ...again("Repeat the run", `quorate run ${SCENARIO_FILE}${variantOption(run)}`, [run]),
+    ...commandsForVariant(run, run.folder),
+    { purpose: "Export the tables as CSV", command: "quorate export . --format csv" },
+  ];
+}
+
+/** The commands for a run whose folder is `folder` or lies below it. */
+export function commandsForVariant(run: RunData, folder: string): ShellCommand[] {
+  const path = relative(folder, run.folder);
+  const [service] = run.inputs.services;
+  const replay = service && {
+    purpose: "Print the timeline of the worst outage",
+    command: `quorate replay ${shellWord(path === "" ? "." : path)} --worst ${shellWord(service.name)}`,
+  };
+  const explain = {
+    purpose: "Print every value of the scenario with its source",
+    command: `quorate explain ${shellWord(join(path, SCENARIO_FILE))}${variantOption(run)}`,
+  };
+  return [...(replay === undefined ? [] : [replay]), ...(isUnchanged(run) ? [explain] : [])];
+}
+
+/** The command that repeats all of the runs. */
+export function commandsForSeveral(
+  runs: readonly RunData[],
+  folder: string,
+  isComparison: boolean,
+): ShellCommand[] {
+  const holdsVariants = runs.some(({ result }) => result.run.scenario.variant !== undefined);
+  const files = runs.map((run) => shellWord(join(relative(folder, run.folder), SCENARIO_FILE)));
+  const named = holdsVariants ? files.slice(0, 1) : files;
+  return again(
+    isComparison ? "Repeat the comparison" : "Repeat the runs",
+    `quorate ${isComparison ? "compare" : "run"} ${named.join(" ")}`,
+    runs,
+  );
+}
+
+/** Returns no command if a program changed the scenario in a way that no option can. */
+function again(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
+  const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;
+  const { horizon, ...others } = scenario.changes ?? {};
+  if (Object.keys(others).length > 0) return [];
+  const options = [
+    `--replications ${replications.finished}`,
+    `--seed ${shellWord(seed)}`,
+    ...(failures === undefined && plain_because === undefined ? ["--method plain"] : []),
+    ...(horizon === undefined ? [] : [`--horizon ${shellWord(String(horizon))}`]),
+    `--confidence ${Number((100 * confidence).toPrecision(12))}%`,
+    OUT,
+  ];
+  return [{ purpose, command: [command, ...options].join(" ") }];
+}
+
+/** Returns whether the stored file alone defines the scenario. */
+function isUnchanged({ result }: RunData): boolean {
+  return result.run.scenario.changes === undefined;
+}
+
+function variantOption({ result }: RunData): string {
+  const { variant } = result.run.scenario;
+  return variant === undefined ? "" : ` --variant ${shellWord(variant)}`;
+}

@@ -1,0 +1,62 @@
+/** The change of a variant against the baseline. */
+import type { Difference } from "../../../experiment/compare/comparison.ts";
+import type { Estimate } from "../../../format/format.ts";
+import { roughChance, roughly, type Scale } from "../../../format/rough.ts";
+import type { Cell } from "../../document/document.ts";
+
+/** The wording of the verdict on a difference, for every output. */
+export const DIFFERENCE_VERDICTS = {
+  better: { estimate: "better", interval: "", tone: "good" },
+  worse: { estimate: "worse", interval: "", tone: "bad" },
+  undecided: { estimate: "no significant difference", interval: "", tone: undefined },
+  alike: { estimate: "identical", interval: "", tone: undefined },
+} as const satisfies Record<Difference["verdict"], Cell>;
+
+/** `pairs` are the differences of one service and metric. Their baseline is the first variant that has the service. */
+export function againstBaseline(pairs: readonly Difference[], name: string): Difference | undefined {
+  return pairs.find(({ variant, than }) => variant === name && than === pairs[0].than);
+}
+
+/** Applies a monotonic function to an estimate and its bounds. */
+export function mapped({ estimate, lower, upper }: Estimate, map: (value: number) => number): Estimate {
+  return {
+    estimate: map(estimate),
+    lower: Math.min(map(lower), map(upper)),
+    upper: Math.max(map(lower), map(upper)),
+  };
+}
+
+/** The signed change, multiplied by `factor`. */
+export function changeCell(
+  pairs: readonly Difference[],
+  name: string,
+  scale: Scale,
+  factor = 1,
+): Cell | undefined {
+  if (pairs[0]?.than === name) return { estimate: "baseline", interval: "", tone: "quiet" };
+  const change = againstBaseline(pairs, name);
+  if (change === undefined) return undefined;
+  const verdict = DIFFERENCE_VERDICTS[change.verdict];
+  if (change.verdict === "alike") return verdict;
+  return {
+    ...verdict,
+    ...roughly(
+      mapped(change, (value) => value * factor),
+      scale,
+      "+",
+    ),
+  };
+}
+
+/** The share of parameter samples in which the variant is better. Undefined if no parameter is uncertain. */
+export function chanceOfBetter(pairs: readonly Difference[], name: string): string | undefined {
+  const change = againstBaseline(pairs, name);
+  if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
+    return undefined;
+  return chanceText(change.chance_better);
+}
+
+/** A share of parameter samples resolves no probability below 1 %. */
+export function chanceText(chance: number): string {
+  return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
+}

@@ -1,0 +1,102 @@
+/** The total cost of each variant, and the break-even price of the more expensive ones. */
+import type { Difference } from "../../../experiment/compare/comparison.ts";
+import type { Result } from "../../../experiment/result/result.ts";
+import type { Estimate } from "../../../format/format.ts";
+import { inBrackets, money, rough, roughly, type Scale } from "../../../format/rough.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { HOUR, YEAR } from "../../../text/units.ts";
+import { numeric, type Table, table } from "../../document/document.ts";
+import { withCi } from "../services.ts";
+import { chanceText, changeCell, mapped } from "./change.ts";
+
+export function costTable(runs: readonly Result[], differences: readonly Difference[]): Table | undefined {
+  const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
+  if (cost === undefined) return undefined;
+  const scale = money(cost.currency);
+  const pairs = differences.filter(({ metric }) => metric === "cost_in_all");
+  return table(
+    "The cost of each variant",
+    runs,
+    [
+      [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
+      [numeric(`cost over ${formatSpan(cost.period_s)}`), (result) => rough(priceOf(result), scale, 3)],
+      [
+        numeric(withCi("cost including downtime", runs[0].run)),
+        (result) => {
+          const downtime = result.cost.cost_downtime_period;
+          return (
+            downtime &&
+            roughly(
+              mapped(downtime, (loss) => priceOf(result) + loss),
+              scale,
+            )
+          );
+        },
+      ],
+      [numeric("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
+    ],
+    { isStacked: true },
+  );
+}
+
+function priceOf({ run }: Result): number {
+  return run.cost?.total ?? 0;
+}
+
+/**
+ * One sentence for each variant whose price differs from the baseline's. If downtime has no price, the sentence
+ * gives the price of an hour of downtime of `service` at which the more expensive of the two breaks even.
+ */
+export function breakEvenLines(
+  runs: readonly Result[],
+  differences: readonly Difference[],
+  service: string,
+): string[] {
+  const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
+  if (cost === undefined) return [];
+  const scale = money(cost.currency);
+  const [baseline, ...others] = runs.map((result) => ({
+    name: result.run.scenario.name,
+    price: priceOf(result),
+  }));
+  return others.flatMap(({ name, price }) => {
+    const pair = differences.filter(({ variant, than }) => variant === name && than === baseline.name);
+    const total = pair.find(({ metric }) => metric === "cost_in_all");
+    const change = total ?? pair.find((row) => row.service === service && row.metric === "downtime_per_year");
+    const sign = Math.sign(price - baseline.price);
+    if (sign === 0 || change === undefined) return [];
+    const extra = Math.abs(price - baseline.price);
+    const more = `${rough(extra, scale, 3)} more`;
+    const subject = sign > 0 ? `${name} costs ${more}` : `${baseline.name} costs ${more} than ${name}`;
+    if (total === undefined) {
+      const hours = mapped(change, (seconds) => (-sign * seconds * cost.period_s) / YEAR / HOUR);
+      return subject + breakEvenRate(extra, hours, service, scale);
+    }
+    const avoided = mapped(total, (amount) => extra - sign * amount);
+    return (
+      subject +
+      breakEvenPrice(extra, avoided, sign > 0 ? total.chance_better : 1 - total.chance_better, scale)
+    );
+  });
+}
+
+/** `avoided` is the cost of the downtime that the `extra` price avoids. `chance` is NaN if no parameter is uncertain. */
+function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
+  if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";
+  const price = ` and avoids ${inBrackets(roughly(avoided, scale))} of downtime cost, which is its break-even price.`;
+  if (avoided.lower > extra) return `${price} It pays off.`;
+  if (avoided.upper < extra) return `${price} It does not pay off.`;
+  return Number.isNaN(chance)
+    ? `${price} More replications are needed to say whether it pays off.`
+    : `${price} The chance that it pays off is ${chanceText(chance)}.`;
+}
+
+/** `hours` is the downtime that the `extra` price avoids. */
+function breakEvenRate(extra: number, hours: Estimate, service: string, scale: Scale): string {
+  if (!(hours.lower > 0)) return ` and does not significantly reduce the downtime of ${service}.`;
+  const rate = roughly(
+    mapped(hours, (avoided) => extra / avoided),
+    scale,
+  );
+  return ` and breaks even if an hour of ${service} downtime costs ${inBrackets(rate)}.`;
+}

@@ -1,0 +1,117 @@
+/** The paired differences between variants: the chart against the baseline, and the table of all pairs. */
+import { type Difference, ofServices } from "../../../experiment/compare/comparison.ts";
+import { AVAILABILITY } from "../../../experiment/metrics/service/availability.ts";
+import {
+  formatCount,
+  formatDurationChange,
+  formatExactPercent,
+  formatNumberChange,
+  formatWholePercent,
+} from "../../../format/format.ts";
+import { grouped } from "../../../format/grouped.ts";
+import { inBrackets } from "../../../format/rough.ts";
+import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
+import {
+  type Figure,
+  figure,
+  groupedTable,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  text,
+} from "../../document/document.ts";
+import { withCi } from "../services.ts";
+import { DIFFERENCE_VERDICTS } from "./change.ts";
+import { conclusionsOfRuns } from "./conclusion.ts";
+import type { Compared } from "./summary.ts";
+
+const CHART_VERDICTS = { better: "good", worse: "bad", undecided: "undecided", alike: undefined } as const;
+
+/** The change in downtime of each variant against the baseline, for the named services. */
+export function differencesFigure(
+  differences: readonly Difference[],
+  services: readonly string[],
+): Figure | false {
+  const changes = services.flatMap((name) => {
+    const pairs = differences.filter(
+      ({ service, metric }) => service === name && metric === "downtime_per_year",
+    );
+    return pairs.filter(({ than }) => than === pairs[0].than);
+  });
+  if (changes.length === 0) return false;
+  const baselines = [...new Set(changes.map(({ than }) => than))];
+  const title = `Change in downtime per year against the baseline${baselines.length === 1 ? `, ${baselines[0]}` : ""}`;
+  const rows = changes.map((change): IntervalRow => {
+    const { estimate: value, interval: detail } = changeText(change);
+    const label = baselines.length === 1 ? change.variant : pairName(change);
+    const marks = change.verdict === "alike" ? { estimate: 0, lower: 0, upper: 0 } : change;
+    return {
+      ...marks,
+      label,
+      group: change.service,
+      value,
+      detail,
+      reference: 0,
+      verdict: CHART_VERDICTS[change.verdict],
+    };
+  });
+  const description = changes
+    .map((change) => `${change.service}, ${pairName(change)}: ${inBrackets(changeText(change))}.`)
+    .join(" ");
+  const axis = `${withCi("change", changes[0])}; left is better`;
+  const chart = { id: "differences-chart", title, description, rows, axis, reference: "no change" };
+  return figure(title, () => drawIntervals({ ...chart, scale: "duration" }));
+}
+
+function changeText(change: Difference): { readonly estimate: string; readonly interval: string } {
+  if (change.verdict === "alike") return DIFFERENCE_VERDICTS.alike;
+  return change.metric === "downtime_per_year" ? formatDurationChange(change) : formatNumberChange(change);
+}
+
+function pairName({ variant, than }: Difference): string {
+  return `${variant} vs ${than}`;
+}
+
+/** With more variants than this, the table compares each only with the baseline. */
+const ALL_PAIRS_MAX = 5;
+
+export function differencesSection({ runs, differences }: Compared): Section | undefined {
+  if (differences.length === 0) return undefined;
+  const [{ than: baseline, confidence }] = differences;
+  const hasAllPairs = runs.length <= ALL_PAIRS_MAX;
+  const rows = ofServices(differences).filter(({ than }) => hasAllPairs || than === baseline);
+  const groups = grouped(rows, ({ service, metric }) => `${service}: ${AVAILABILITY[metric].label}`);
+  return section(
+    { id: "differences", title: "Differences", summary: "Each pair of variants", fold: "screen" },
+    text(
+      ...conclusionsOfRuns(runs, differences).map(
+        ({ service, sentences }) => `${service}: ${sentences.join(" ")}`,
+      ),
+    ),
+    groupedTable(
+      "Differences between variants",
+      groups.map(([title, pairs]) => ({ title, rows: pairs })),
+      [
+        ["pair", pairName],
+        [numeric(withCi("difference", { confidence })), changeText],
+        ["verdict", ({ verdict }) => DIFFERENCE_VERDICTS[verdict]],
+        [
+          numeric("variance reduction"),
+          ({ variance_saved: share }) => !Number.isNaN(share) && formatWholePercent(share),
+        ],
+        [
+          numeric("replications needed"),
+          ({ replications_needed: count }) =>
+            Number.isFinite(count) && formatCount(Number(count.toPrecision(2))),
+        ],
+      ],
+    ),
+    text(
+      quiet(
+        `All variants use common random numbers, so a component with the same name fails at the same times in each. That reduces the variance of a difference. The intervals of one service and metric hold jointly with ${formatExactPercent(confidence)} confidence.`,
+      ),
+      !hasAllPairs && quiet(`Each variant is compared with ${baseline}. differences.arrow has all pairs.`),
+    ),
+  );
+}

@@ -1,0 +1,87 @@
+/** The HTML report of several runs: what differs first, then each run in a folded section. */
+import type { Difference } from "../../../experiment/compare/comparison.ts";
+import { joined } from "../../../format/joined.ts";
+import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
+import type { RunData, ShellCommand, ToldRun } from "../../read/run-data.ts";
+import { runSections } from "../run/page.ts";
+import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
+import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
+import { sloHeadline } from "../verdict.ts";
+import { engineBanner, warningsSection } from "../warnings.ts";
+import { differencesFigure, differencesSection } from "./differences.ts";
+import { sideBySideSection } from "./side-by-side.ts";
+import { areScripts, comparisonSummary, fittingServices, headline, serviceNames } from "./summary.ts";
+
+/** The most names in the title, rows in the first chart and table, and services with a chart of their years. */
+const NAMES_MAX = 3;
+const ROWS_MAX = 24;
+const YEAR_CHARTS_MAX = 3;
+
+/** `differences` is undefined if the runs were not compared. `commands` repeat all of the runs. */
+export function comparisonDocument(
+  variants: readonly ToldRun[],
+  differences: readonly Difference[] | undefined,
+  commands: readonly ShellCommand[],
+): Document {
+  const data = variants.map(({ run }) => run);
+  const runs = data.map(({ result }) => result);
+  const names = runs.map(({ run }) => run.scenario.name);
+  const compared = { runs, differences: differences ?? [] };
+  const hasRates = !areScripts(runs);
+  const blocks = [
+    engineBanner(runs.map(({ run }) => run)),
+    section(
+      {
+        id: "answer",
+        label: "Overview",
+        title: differences ? headline(compared) : "Downtime of each scenario",
+      },
+      hasRates && differencesFigure(compared.differences, fittingServices(runs, ROWS_MAX)),
+      comparisonSummary(compared, { rows: ROWS_MAX, elsewhere: "listed under Side by side" }),
+    ),
+    warningsSection(runs),
+    hasRates && [differencesSection(compared), sideBySideSection(runs), yearsSection(data)],
+    commands.length > 0 &&
+      section({ id: "again", ...REPRODUCE_HEADING, summary: undefined }, commandBlocks(commands, data)),
+    variants.map((variant, i) => variantSection(variant, `v${i + 1}-`, i === 0 ? undefined : data[0])),
+  ];
+  return {
+    title: `Comparison of ${names.length > NAMES_MAX ? `${names.length} designs` : joined(names)}`,
+    blocks,
+  };
+}
+
+function yearsSection(data: readonly RunData[]): Section | undefined {
+  const figures = serviceNames(data.map(({ result }) => result))
+    .map((name) =>
+      data.flatMap(({ result, shown }) =>
+        shown
+          .filter((service) => service.name === name && service.years.length > 0)
+          .map((service) => ({ label: result.run.scenario.name, service })),
+      ),
+    )
+    .filter((curves) => curves.length > 0)
+    .slice(0, YEAR_CHARTS_MAX)
+    .map((curves, i) => yearsFigure(`years-compared-${i}`, curves));
+  return section({ id: "years", ...YEARS_HEADING }, figures);
+}
+
+/** On paper, the baseline is printed in full, and another variant only if it was opened. */
+function variantSection(variant: ToldRun, prefix: string, baseline: RunData | undefined): Blocks {
+  const { run, services } = variant.run.result;
+  const { name, title } = run.scenario;
+  const facts = [
+    ...(title === name || title === baseline?.result.run.scenario.title ? [] : [title]),
+    ...(services.some(({ thresholds }) => thresholds.length > 0) ? [sloHeadline(services)] : []),
+  ];
+  return section(
+    {
+      id: `${prefix}title`,
+      title: `Full report: ${name}`,
+      label: name,
+      summary: facts.join(" · ") || undefined,
+      fold: baseline === undefined ? "screen" : "always",
+    },
+    runSections(variant, prefix, baseline),
+  );
+}

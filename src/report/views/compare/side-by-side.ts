@@ -1,0 +1,144 @@
+/** The metrics of several runs in tables with one column for each run. */
+import { type CostPerNine, costsPerNine } from "../../../experiment/compare/cost-per-nine.ts";
+import { DOWNTIME_COST, PAID } from "../../../experiment/metrics/cost.ts";
+import { toldMetrics, type ValueFor } from "../../../experiment/metrics/metric.ts";
+import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
+import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
+import { formatMoney, formatMoneyInterval, formatPart } from "../../../format/format.ts";
+import { grouped } from "../../../format/grouped.ts";
+import { formatSpan } from "../../../format/span.ts";
+import {
+  type Cell,
+  type ColumnOf,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import { serviceMetrics } from "../metrics.ts";
+import { totalCell } from "../run/all-metrics.ts";
+import { availabilityFigure, withCi } from "../services.ts";
+import { verdictCell } from "../verdict.ts";
+import { serviceNames } from "./summary.ts";
+
+interface Row {
+  readonly label: string;
+  readonly cell: Cell | string | false | undefined;
+}
+
+export function sideBySideSection(runs: readonly Result[]): Section | undefined {
+  const names = serviceNames(runs);
+  const serviceIn = ({ services }: Result, name: string): ServiceResult | undefined =>
+    services.find((service) => service.name === name);
+  const chartRows = names.flatMap((group) =>
+    runs.flatMap((result) => {
+      const { objective, metrics } = serviceIn(result, group) ?? {};
+      return metrics
+        ? { label: result.run.scenario.name, group, availability: metrics.availability, objective }
+        : [];
+    }),
+  );
+  const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
+  const perNine = costsPerNine(runs);
+  return section(
+    {
+      id: "side-by-side",
+      title: "Side by side",
+      summary: withCi("All metrics", runs[0].run),
+      fold: "screen",
+    },
+    availabilityFigure("side-by-side-chart", chartRows),
+    names.map((name) => byRun(name, runs, (result) => serviceRows(serviceIn(result, name)))),
+    byRun("platform activity", runs, (result) => activityRows(result, runs)),
+    cost && [
+      byRun(`cost over ${formatSpan(cost.period_s)}`, runs, costRows),
+      byRun("cost per nine gained", runs, (_, i) =>
+        perNine.map(({ service, results }) => ({
+          label: service,
+          cell: perNineCell(results[i], cost.currency),
+        })),
+      ),
+      text(
+        perNine.length > 0 &&
+          quiet("Nines gained are relative to the cheapest design, without optional items."),
+      ),
+    ],
+  );
+}
+
+/** Joins the rows of all runs by their labels. */
+function byRun(
+  title: string,
+  runs: readonly Result[],
+  rowsOf: (result: Result, index: number) => readonly Row[],
+): Table | undefined {
+  const filled = runs.flatMap((result, run) =>
+    rowsOf(result, run).flatMap((row) => (row.cell ? { ...row, run } : [])),
+  );
+  type Joined = [label: string, cells: typeof filled];
+  return table<Joined>(
+    `${title}, side by side`,
+    grouped(filled, ({ label }) => label),
+    [
+      [title, ([label]) => label],
+      ...runs.map(
+        ({ run: { scenario } }, i): ColumnOf<Joined> => [
+          numeric(scenario.name),
+          ([, cells]) => cells.find(({ run }) => run === i)?.cell,
+        ],
+      ),
+    ],
+  );
+}
+
+function serviceRows(service: ServiceResult | undefined): Row[] {
+  if (service === undefined) return [];
+  return [
+    { label: "SLO", cell: verdictCell(service) },
+    ...serviceMetrics(service),
+    { label: "main root cause", cell: largestShare(service.shares.downtime_share) },
+    { label: "longest recovery phase", cell: largestShare(service.shares.downtime_share_phase) },
+  ];
+}
+
+/** An interval of a share that is wider than this carries no information. */
+const SHARE_WIDTH_MAX = 0.9;
+
+function largestShare([largest]: readonly ValueFor[]): Cell | undefined {
+  if (largest === undefined) return undefined;
+  const { of, value } = largest;
+  const isVague = value.upper - value.lower > SHARE_WIDTH_MAX;
+  return { estimate: of, interval: isVague ? "insufficient data" : formatPart(value).estimate };
+}
+
+/** Events that happened in none of the `runs` are omitted. */
+function activityRows({ platform }: Result, runs: readonly Result[]): Row[] {
+  return toldMetrics(PLATFORM_METRICS, "beside")
+    .filter(({ name }) => runs.some((run) => (run.platform[name]?.estimate ?? 0) > 0))
+    .map(({ name, label, tell, unit }) => {
+      const value = platform[name];
+      return { label, cell: value?.estimate === 0 ? "none seen" : value && tell(value, unit) };
+    });
+}
+
+function costRows({ run: { cost }, cost: { cost_downtime_period: downtime } }: Result): Row[] {
+  const { label, tell } = DOWNTIME_COST.cost_downtime_period;
+  return [
+    { label: PAID.cost_period.label, cell: cost && cost.items.length > 0 && totalCell(cost) },
+    { label, cell: cost && downtime && tell(downtime, cost.currency) },
+  ];
+}
+
+const PER_NINE = { cheapest: "cheapest", "no difference": "no significant difference", fewer: "fewer nines" };
+
+function perNineCell(result: CostPerNine | undefined, currency: string): Row["cell"] {
+  if (result?.kind !== "more") return result && PER_NINE[result.kind];
+  const { value } = result;
+  if (value.upper === 0) return { estimate: "more nines", interval: "at the same cost" };
+  return Number.isNaN(value.estimate)
+    ? `below ${formatMoney(value.upper, currency)}`
+    : formatMoneyInterval(value, currency);
+}

@@ -1,0 +1,160 @@
+/** The first screen for several runs: each service in each variant, the changes against the baseline, and costs. */
+import type { Difference } from "../../../experiment/compare/comparison.ts";
+import type { Result } from "../../../experiment/result/result.ts";
+import { joined } from "../../../format/joined.ts";
+import { TIME } from "../../../format/rough.ts";
+import { YEAR } from "../../../text/units.ts";
+import { type Blocks, groupedTable, type Line, numeric, quiet, text } from "../../document/document.ts";
+import {
+  downtimeCell,
+  intervalNote,
+  leadingServices,
+  omittedServices,
+  SCRIPT_NOTE,
+  scriptDowntimeCell,
+  withCi,
+} from "../services.ts";
+import { openSloLines, verdictCell } from "../verdict.ts";
+import { chanceOfBetter, changeCell } from "./change.ts";
+import { conclusionsOfRuns } from "./conclusion.ts";
+import { breakEvenLines, costTable } from "./costs.ts";
+
+/** Several runs, of which the first is the baseline. `differences` is empty unless they were compared. */
+export interface Compared {
+  readonly runs: readonly Result[];
+  readonly differences: readonly Difference[];
+}
+
+interface SummaryOptions {
+  /** The rows that the services may take. The first service is always shown. */
+  readonly rows: number;
+  /** Where the services that do not fit are listed. */
+  readonly elsewhere: string;
+  readonly warnings?: readonly Line[];
+  readonly closing?: readonly Line[];
+}
+
+export function comparisonSummary(compared: Compared, options: SummaryOptions): Blocks {
+  const { runs, differences } = compared;
+  const { rows, elsewhere, warnings = [], closing = [] } = options;
+  const names = fittingServices(runs, rows);
+  const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
+  return [
+    variantsTable(compared, names),
+    costTable(runs, differences),
+    text(
+      ...breakEvenLines(runs, differences, names[0]),
+      ...missedYearlySlos(runs, names),
+      ...warnings,
+      omittedServices(serviceNames(runs).length - names.length, elsewhere),
+      areScripts(runs) ? SCRIPT_NOTE : intervalNote(runs, shown),
+      differences.length > 0 && quiet("A change is statistically significant if its CI does not include 0."),
+      ...closing,
+    ),
+  ];
+}
+
+/** The table shows no target for an SLO on single years, so a sentence says which one a variant misses. */
+function missedYearlySlos(runs: readonly Result[], names: readonly string[]): Line[] {
+  return runs.flatMap(({ run, services }) => {
+    const missed = services
+      .filter(({ name }) => names.includes(name))
+      .map((service) => ({
+        ...service,
+        thresholds: service.thresholds.filter(
+          ({ years, verdict }) => years !== undefined && verdict === "missed",
+        ),
+      }));
+    return openSloLines(missed).map((line) => ({ ...line, text: `In ${run.scenario.name}: ${line.text}` }));
+  });
+}
+
+export function areScripts(runs: readonly Result[]): boolean {
+  return runs.every(({ run }) => run.happened !== undefined);
+}
+
+/** The services of all runs, those with an SLO first. */
+export function serviceNames(runs: readonly Result[]): string[] {
+  const services = runs.flatMap((result) => leadingServices(result));
+  const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
+  return [...new Set([...withSlo, ...services].map(({ name }) => name))];
+}
+
+/** The first services whose variants fit into `rows` rows, and at least one. */
+export function fittingServices(runs: readonly Result[], rows: number): string[] {
+  return serviceNames(runs).slice(0, Math.max(1, Math.floor(rows / (runs.length + 1))));
+}
+
+function variantsTable({ runs, differences }: Compared, names: readonly string[]): Blocks {
+  const isScript = areScripts(runs);
+  const groups = names.map((title) => {
+    const pairs = differences.filter(
+      ({ service, metric }) => service === title && metric === "downtime_per_year",
+    );
+    const rows = runs.flatMap(({ run: { scenario }, services }) => {
+      const service = services.find(({ name }) => name === title);
+      return service === undefined ? [] : { variant: scenario.name, service, pairs };
+    });
+    return { title, rows };
+  });
+  return groupedTable(
+    "Each service in each variant",
+    groups,
+    [
+      [`service and ${differences.length > 0 ? "variant" : "scenario"}`, ({ variant }) => variant],
+      [
+        numeric(isScript ? "downtime" : withCi("downtime per year", runs[0].run)),
+        ({ service }) =>
+          isScript ? scriptDowntimeCell(service) : downtimeCell(service.metrics.downtime_per_year),
+      ],
+      [
+        numeric("change vs\u00a0baseline"),
+        ({ variant, service, pairs }) =>
+          changeCell(pairs, variant, TIME, isScript ? service.observed / YEAR : 1),
+      ],
+      [numeric("chance of being\u00a0better"), ({ variant, pairs }) => chanceOfBetter(pairs, variant)],
+      ["SLO", ({ service }) => verdictCell(service)],
+    ],
+    { isStacked: true },
+  );
+}
+
+/** More names than this are counted instead of listed. */
+const NAMES_MAX = 3;
+
+/** Which variant has the lowest downtime, in a few words. */
+export function headline({ runs, differences }: Compared): string {
+  const conclusions = conclusionsOfRuns(runs, differences);
+  if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";
+  const names = runs.map(({ run }) => run.scenario.name);
+  const decided = conclusions.filter(({ best }) => best !== undefined);
+  if (new Set(decided.map(({ best }) => best)).size > 1) return "The best variant depends on the service";
+  if (decided.length > 0) {
+    const winner = decided[0].best === names[0] ? `The baseline, ${names[0]},` : decided[0].best;
+    const scope =
+      decided.length === conclusions.length
+        ? ""
+        : ` for ${listed(
+            decided.map(({ service }) => service),
+            "services",
+          )}`;
+    return `${winner} has the ${runs.length > 2 ? "lowest" : "lower"} downtime${scope}`;
+  }
+  const { beaten, service } = conclusions.find((conclusion) => conclusion.beaten !== undefined) ?? {};
+  if (beaten === undefined) return `No significant difference between ${listed(names, "variants")}`;
+  const others = runs
+    .filter(
+      ({ run, services }) =>
+        !beaten.includes(run.scenario.name) && services.some(({ name }) => name === service),
+    )
+    .map(({ run }) => run.scenario.name);
+  const rest =
+    others.length > 1
+      ? `no significant difference between ${listed(others, "others")}`
+      : "no variant beats all others";
+  return `${listed(beaten, "variants")} ${beaten.length === 1 ? "is" : "are"} worse${conclusions.length > 1 ? ` for ${service}` : ""}; ${rest}`;
+}
+
+function listed(names: readonly string[], plural: string): string {
+  return names.length > NAMES_MAX ? `${names.length} ${plural}` : joined(names);
+}

@@ -1,0 +1,139 @@
+/** Every metric of every service of a run, and what the platform, the placement rules and the costs come to. */
+import { DOWNTIME_COST, PAID } from "../../../experiment/metrics/cost.ts";
+import { toldMetrics } from "../../../experiment/metrics/metric.ts";
+import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
+import { RULE_METRICS } from "../../../experiment/metrics/rule.ts";
+import { AVAILABILITY } from "../../../experiment/metrics/service/availability.ts";
+import { SET_METRICS } from "../../../experiment/metrics/service-set.ts";
+import type { RunManifest } from "../../../experiment/result/manifest.ts";
+import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
+import { formatMoney, formatShare } from "../../../format/format.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
+import { type LabeledCell, labeledColumns, metricColumns, serviceMetrics } from "../metrics.ts";
+import { availabilityFigure, withCi } from "../services.ts";
+import { VERDICTS, verdictCell } from "../verdict.ts";
+
+export function servicesSection({ services, sets, run }: Result, prefix = ""): Section | undefined {
+  const single = services.filter((service) => !sets.some((set) => set.services.includes(service)));
+  const chartRows = [
+    ...single.map(({ name, objective, metrics }) => ({
+      label: name,
+      availability: metrics.availability,
+      objective,
+    })),
+    ...sets.map(({ name, services: members, metrics }) => ({
+      label: `${name} (mean of ${members.length})`,
+      availability: metrics.mean_availability,
+      objective: undefined,
+    })),
+  ];
+  const groups = single.map((service) => ({
+    title: service.name,
+    rows: [...serviceMetrics(service), ...yearlySloRows(service)],
+  }));
+  return section(
+    {
+      id: `${prefix}services`,
+      title: "All metrics",
+      summary: "Every estimate for every service",
+      fold: "screen",
+    },
+    chartRows.length > 0 && availabilityFigure(`${prefix}services-chart`, chartRows),
+    groupedTable("All metrics of each service", groups, labeledColumns("metric", withCi("estimate", run))),
+    table("Means over identical services", sets, [
+      ["identical services", ({ name, services: members }) => `${name} (${members.length})`],
+      ...metricColumns(SET_METRICS),
+    ]),
+    sets.map(({ name, services: members }) =>
+      section(
+        { title: `All ${members.length} ${name} services`, fold: "always" },
+        table(`The ${name} services`, members, [
+          ["service", (member) => member.name],
+          ["SLO", verdictCell],
+          ...metricColumns(AVAILABILITY),
+        ]),
+      ),
+    ),
+  );
+}
+
+function yearlySloRows({ thresholds }: ServiceResult): LabeledCell[] {
+  return thresholds.flatMap(({ years, words, reached, verdict }) =>
+    years === undefined || reached === undefined
+      ? []
+      : {
+          label: `years that comply with "${words}" (${VERDICTS[verdict].estimate})`,
+          cell: formatShare(reached),
+        },
+  );
+}
+
+/**
+ * A hard rule is listed only if a restart has violated it. `isHard` says which rules are hard, and is
+ * undefined for a rule whose strength the run did not store.
+ */
+export function rulesSection(
+  { rules }: Result,
+  isHard: readonly (boolean | undefined)[],
+  prefix = "",
+): Section | undefined {
+  const rows = rules
+    .map((rule, i) => ({ ...rule, must: isHard[i] }))
+    .filter(({ must, metrics }) => !must || metrics.rule_violation_mean !== undefined);
+  return section(
+    { id: `${prefix}rules`, title: "Placement rule violations", label: "Placement rules", fold: "screen" },
+    table("Violations of each placement rule", rows, [
+      ["rule", ({ name }) => name],
+      ["strength", ({ must }) => (must === undefined ? "not stored" : must ? "hard" : "soft")],
+      ...metricColumns(RULE_METRICS),
+    ]),
+  );
+}
+
+/** Events that never happened are omitted. */
+export function activitySection({ platform, run }: Result, prefix = ""): Section | undefined {
+  const rows = toldMetrics(PLATFORM_METRICS, "page").flatMap(({ name, label, tell, unit }) => {
+    const value = platform[name];
+    return value !== undefined && value.estimate > 0 ? { label, cell: tell(value, unit) } : [];
+  });
+  return section(
+    {
+      id: `${prefix}activity`,
+      title: "Platform activity",
+      summary: "Failures, restarts and migrations",
+      fold: "screen",
+    },
+    table("Platform activity", rows, labeledColumns("activity", withCi("estimate", run))),
+  );
+}
+
+export function costSection({ run: { cost }, cost: estimates }: Result, prefix = ""): Section | undefined {
+  if (cost === undefined) return undefined;
+  const { currency, items, period_s } = cost;
+  const rows: LabeledCell[] = items.map(({ name, total, optional }) => ({
+    label: name,
+    cell: { estimate: formatMoney(total, currency), interval: optional ? "optional" : "" },
+  }));
+  if (items.length > 0) rows.push({ label: PAID.cost_period.label, cell: totalCell(cost) });
+  const { label, tell } = DOWNTIME_COST.cost_downtime_period;
+  const downtime = estimates.cost_downtime_period;
+  if (downtime !== undefined) rows.push({ label, cell: tell(downtime, currency) });
+  const title = `Cost over ${formatSpan(period_s)}`;
+  return section(
+    { id: `${prefix}cost`, title, label: "Cost", fold: "screen" },
+    table(title, rows, labeledColumns("item", "amount")),
+  );
+}
+
+/** The total without optional items, and the total with them if that differs. */
+export function totalCell({
+  total,
+  total_with_optional: most,
+  currency,
+}: NonNullable<RunManifest["cost"]>): Cell {
+  return {
+    estimate: formatMoney(total, currency),
+    interval: most > total ? `${formatMoney(most, currency)} with optional items` : "",
+  };
+}

@@ -1,0 +1,69 @@
+/** Every input of the scenario with its source: assumptions first, then defaults, then what the user set. */
+import { grouped } from "../../../format/grouped.ts";
+import { ORIGINAL_REPORT_FILE } from "../../../results/run-folder.ts";
+import type { ExplainedValue } from "../../../scenario/index.ts";
+import { groupedTable, type Section, section, text } from "../../document/document.ts";
+import type { RunData } from "../../read/run-data.ts";
+
+const ORIGINS: readonly (readonly [origin: ExplainedValue["origin"], title: string])[] = [
+  ["assumption", "Assumptions without a measured source"],
+  ["platform default", "Platform defaults"],
+  ["field data", "Published failure data"],
+  ["set by you", "Set in the scenario"],
+  ["default", "Other defaults"],
+];
+
+/** With a `baseline`, lists only the values that differ from it. */
+export function assumptionsSection(run: RunData, prefix: string, baseline?: RunData): Section | undefined {
+  const summary = "Every input and its source";
+  const heading = {
+    id: `${prefix}assumptions`,
+    title: "Inputs and assumptions",
+    summary,
+    fold: "screen",
+  } as const;
+  const all = run.inputs.values;
+  if (all === undefined) return section(heading, text(notStored(run.result.run.quorate)));
+  const shared = new Set(baseline?.inputs.values?.map(keyOf));
+  const listed = all.filter((value) => !shared.has(keyOf(value)));
+  return section(
+    heading,
+    text(
+      baseline === undefined
+        ? "The results are only as accurate as these inputs. Measure the ones that are uncertain and cause much downtime."
+        : sharedWith(baseline, all, listed.length),
+    ),
+    ORIGINS.map(([origin, title]) => {
+      const values = listed.filter((value) => value.origin === origin);
+      const groups = grouped(values, (value) => value.section).map(([name, rows]) => ({
+        title: name || "scenario",
+        rows,
+      }));
+      return section(
+        { title: `${title} (${values.length})`, fold: "screen" },
+        groupedTable(title, groups, [
+          ["key", ({ section: parent, path }) => (parent === "" ? path : path.slice(parent.length + 1))],
+          ["value", ({ value }) => value],
+          ["source or meaning", ({ source, meaning }) => source ?? meaning],
+        ]),
+      );
+    }),
+  );
+}
+
+function keyOf({ path, value, origin, source }: ExplainedValue): string {
+  return JSON.stringify([path, value, origin, source]);
+}
+
+/** Today's defaults are not listed in their place, because they may differ from those of the run. */
+function notStored(quorate: string): string {
+  return `quorate ${quorate} did not store the defaults that were in force. They are listed in the report that it wrote, which is kept as ${ORIGINAL_REPORT_FILE} when a newer version replaces it. The scenario itself is shown below, and quorate explain lists today's defaults for it.`;
+}
+
+function sharedWith(baseline: RunData, all: readonly ExplainedValue[], listed: number): string {
+  const { name } = baseline.result.run.scenario;
+  const paths = new Set(all.map(({ path }) => path));
+  const absent = (baseline.inputs.values ?? []).filter(({ path }) => !paths.has(path)).length;
+  const shared = `${listed === 0 ? "All" : "The other"} ${all.length - listed} inputs are the same as in ${name}, and are listed there.`;
+  return absent === 0 ? shared : `${shared} This variant lacks ${absent} of the inputs of ${name}.`;
+}

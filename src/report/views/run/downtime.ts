@@ -1,0 +1,138 @@
+/** Where the downtime of a run comes from: its root causes and its recovery phases. */
+import type { ValueFor } from "../../../experiment/metrics/metric.ts";
+import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
+import type { Risk } from "../../../experiment/result/risks.ts";
+import { formatPart } from "../../../format/format.ts";
+import { nameList } from "../../../format/name-list.ts";
+import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../format/rough.ts";
+import { scaleInterval } from "../../../statistics/interval.ts";
+import { YEAR } from "../../../text/units.ts";
+import { drawShares } from "../../charts/index.ts";
+import {
+  type Figure,
+  figure,
+  groupedTable,
+  numeric,
+  type Section,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import { leadingServices, withCi } from "../services.ts";
+
+/** The chart has bars for this many services, and for the largest shares of each. The table has all. */
+const CHART = { services: 3, bars: 4, leastShare: 0.005 };
+const RISKS_IN_REPORT = 20;
+
+export function downtimeSection(result: Result, most: number, prefix = ""): Section | undefined {
+  const services = leadingServices(result, most).filter(({ shares }) => shares.downtime_share.length > 0);
+  if (services.length === 0) return undefined;
+  const byCause = { id: `${prefix}by-cause-chart`, by: "root cause", metric: "downtime_share" } as const;
+  const byPhase = {
+    id: `${prefix}by-wait-chart`,
+    by: "recovery phase",
+    metric: "downtime_share_phase",
+  } as const;
+  return section(
+    { id: `${prefix}downtime`, title: "Downtime by root cause", label: "Root causes" },
+    sharesFigure(result, services, byCause),
+    section(
+      { title: "Frequency and duration of each root cause", fold: "screen" },
+      most < Infinity && risksTable(result, RISKS_IN_REPORT),
+    ),
+    section(
+      { title: "Downtime by recovery phase", fold: "screen" },
+      text("The phase is what a service was waiting for while it was down, such as detection or repair."),
+      sharesFigure(result, services, byPhase),
+    ),
+  );
+}
+
+interface Breakdown {
+  readonly id: string;
+  readonly by: string;
+  readonly metric: keyof ServiceResult["shares"];
+}
+
+function sharesFigure({ run }: Result, services: readonly ServiceResult[], breakdown: Breakdown): Figure {
+  const { id, by, metric } = breakdown;
+  const groups = services.map(({ name, shares, metrics }) => ({
+    title: name,
+    rows: shares[metric].map(({ of, value }: ValueFor) => ({
+      label: of,
+      share: value,
+      downtime: roughEstimate(scaleInterval(value, metrics.downtime_per_year.estimate), TIME),
+    })),
+  }));
+  const bars = groups.slice(0, CHART.services).flatMap(({ title: group, rows }) =>
+    rows
+      .filter(({ share }) => share.estimate >= CHART.leastShare)
+      .slice(0, CHART.bars)
+      .map(({ label, share, downtime }) => ({
+        ...share,
+        label,
+        group,
+        value: share.estimate > 0.99 ? formatPart(share).estimate : roughEstimate(share, PERCENT),
+        detail: `${downtime} per year`,
+      })),
+  );
+  const title = `Largest shares of each service's downtime, by ${by}`;
+  const description = bars.map(({ group, label, value }) => `${group}, ${label}: ${value}.`).join(" ");
+  return figure(
+    title,
+    () => drawShares({ id, title, description, rows: bars, axis: withCi("share of downtime", run) }),
+    groupedTable(`Downtime by ${by}`, groups, [
+      [by, ({ label }) => label],
+      [
+        numeric(withCi("share of downtime", run)),
+        ({ share }) => ({ ...formatPart(share), bar: share.estimate }),
+      ],
+      [numeric("downtime per year"), ({ downtime }) => downtime],
+    ]),
+  );
+}
+
+/** Root causes in the order of their cost, or of their downtime if downtime has no price. */
+export function risksTable({ risks, run }: Result, most: number): Table | undefined {
+  const shown = risks.slice(0, most);
+  const isPriced = shown.every(({ cost_per_year: cost }) => cost > 0);
+  return table("Root causes, the most costly first", shown, [
+    [shown.length < risks.length ? "top root causes" : "root cause", ({ cause }) => cause],
+    ["takes down", ({ services }) => affected(services.split("|"))],
+    [numeric("once every"), recurrence],
+    [numeric("mean duration"), ({ duration_s }) => rough(duration_s, TIME)],
+    [
+      { ...numeric("downtime/year"), isOptional: isPriced },
+      ({ downtime_s_per_year: estimate, downtime_lower: lower, downtime_upper: upper }) =>
+        roughEstimate({ estimate, lower, upper }, TIME),
+    ],
+    [
+      numeric("cost/year"),
+      ({ cost_per_year: estimate, cost_lower: lower, cost_upper: upper }) =>
+        estimate > 0 && roughEstimate({ estimate, lower, upper }, money(run.cost?.currency ?? "")),
+    ],
+  ]);
+}
+
+const IN_YEARS: Scale = (seconds) => [seconds / YEAR, " y"];
+
+/** The mean time between outages. */
+function recurrence({ per_year: rate, per_year_lower: lower, per_year_upper: upper }: Risk): string {
+  if (rate < 1e-6) return "> 1,000,000 y";
+  const mean = YEAR / rate;
+  const halfWidth = mean * Math.max(0.1, (upper - lower) / 2 / rate);
+  return roughEstimate(
+    { estimate: mean, lower: mean - halfWidth, upper: mean + halfWidth },
+    rate > 1.05 ? TIME : IN_YEARS,
+  );
+}
+
+/** A longer list of services is cut to its first name, in characters. */
+const NAMES_LENGTH_MAX = 32;
+
+function affected(services: readonly string[]): string {
+  const all = nameList(services, Infinity);
+  const isShort = all.length <= NAMES_LENGTH_MAX || services.length === 1;
+  return isShort ? all : `${services[0]} + ${services.length - 1} more`;
+}

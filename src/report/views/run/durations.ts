@@ -1,0 +1,84 @@
+/** The distribution of outage durations. */
+import { DAY_AND_NIGHT } from "../../../experiment/metrics/service/day-and-night.ts";
+import { DURATIONS } from "../../../experiment/metrics/service/durations.ts";
+import type { ServiceMetrics } from "../../../experiment/metrics/service/source.ts";
+import { formatCount, formatDuration, formatExactPercent } from "../../../format/format.ts";
+import { PERCENT, rough } from "../../../format/rough.ts";
+import { drawSurvival, type StepPoint } from "../../charts/index.ts";
+import {
+  type ColumnOf,
+  figure,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { RunData } from "../../read/run-data.ts";
+import { metricColumns } from "../metrics.ts";
+
+/** More curves than this cannot be told apart. */
+const CURVES_MAX = 6;
+/** The durations at which the table reads off the curves, in seconds. */
+const LANDMARKS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];
+
+export function durationsSection({ shown, result }: RunData, prefix: string): Section | undefined {
+  const services = shown.filter(({ metrics }) => metrics.outage_duration_median !== undefined);
+  if (services.length === 0) return undefined;
+  const curves = services
+    .filter(({ survival }) => survival.length > 0)
+    .slice(0, CURVES_MAX)
+    .map(({ name, survival }) => ({ label: name, points: survival }));
+  const title = "Share of outages that last longer than a given duration";
+  const description = `One survival curve per service, shaded with its ${formatExactPercent(result.run.confidence)} confidence band. The table below has the figures.`;
+  const chart = {
+    id: `${prefix}durations-chart`,
+    title,
+    description,
+    curves,
+    axis: "share of outages that last longer",
+  };
+  const metricsTable = (caption: string, catalogue: ServiceMetrics): Table | undefined =>
+    table(caption, services, [["service", ({ name }) => name], ...metricColumns(catalogue)], {
+      hasTitle: true,
+    });
+  const censored = services
+    .filter((service) => service.censored > 0)
+    .map(({ name, censored, outages }) => `${formatCount(censored)} of ${formatCount(outages)} for ${name}`);
+  return section(
+    {
+      id: `${prefix}durations`,
+      title: "Outage durations",
+      summary: "Median, p95 and the whole distribution",
+      fold: "screen",
+    },
+    figure(
+      title,
+      () => drawSurvival(chart),
+      table(title, LANDMARKS, [
+        ["longer than", formatDuration],
+        ...curves.map(
+          ({ label, points }): ColumnOf<number> => [
+            numeric(label),
+            (x) => rough(shareBeyond(points, x), PERCENT),
+          ],
+        ),
+      ]),
+    ),
+    metricsTable("Duration of an outage", DURATIONS),
+    metricsTable("Business hours and out of hours", DAY_AND_NIGHT),
+    text(
+      censored.length > 0 &&
+        quiet(
+          `Some outages were censored by the end of a replication (${censored.join(", ")}). The Kaplan-Meier estimator accounts for them.`,
+        ),
+    ),
+  );
+}
+
+/** Returns the share of outages that last longer than `x` seconds. */
+export function shareBeyond(points: readonly StepPoint[], x: number): number {
+  return points.findLast((point) => point.x <= x)?.share ?? 1;
+}

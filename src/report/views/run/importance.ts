@@ -1,0 +1,74 @@
+/** The importance of components, and the minimal cut sets that took services down. */
+import { type Importance, measureOf, savedBy } from "../../../experiment/result/importance.ts";
+import type { Result } from "../../../experiment/result/result.ts";
+import {
+  type Estimate,
+  formatDurationInterval,
+  formatExpected,
+  formatPart,
+  formatShare,
+} from "../../../format/format.ts";
+import {
+  type Cell,
+  groupedTable,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  text,
+} from "../../document/document.ts";
+import { leadingServices } from "../services.ts";
+
+/** The rows of each service in each table. */
+const ROWS_MAX = 8;
+
+export function importanceSection(result: Result, most: number, prefix = ""): Section | undefined {
+  const services = leadingServices(result, most).filter(({ importance }) => importance.length > 0);
+  if (services.length === 0) return undefined;
+  const components = services.map(({ name, importance }) => ({
+    title: name,
+    rows: importance.slice(0, ROWS_MAX),
+  }));
+  const sets = services.map(({ name, cutSets }) => ({ title: name, rows: cutSets.slice(0, ROWS_MAX) }));
+  return section(
+    {
+      id: `${prefix}parts`,
+      title: "Component importance",
+      summary: "Which components to improve, and minimal cut sets",
+      fold: "screen",
+    },
+    text(
+      "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down.",
+    ),
+    groupedTable<Importance>("Importance of components", components, [
+      ["component", ({ part }) => part ?? "unknown"],
+      [numeric("downtime saved per year if it never failed"), (row) => formatDurationInterval(savedBy(row))],
+      [numeric("Fussell-Vesely"), (row) => formatPart(measureOf(row, "fussell_vesely"))],
+      [numeric("Birnbaum"), (row) => birnbaumCell(measureOf(row, "birnbaum"))],
+    ]),
+    groupedTable(
+      "Minimal cut sets: failures that together took a service down",
+      sets,
+      [
+        ["failures", ({ failures }) => failures],
+        [numeric("share of downtime"), ({ downtime_share: share }) => percent(share)],
+        [numeric("outages in the run"), ({ outages }) => formatExpected(outages)],
+      ],
+      { hasTitle: true },
+    ),
+    text(quiet("importance.arrow and cut_sets.arrow have all rows.")),
+  );
+}
+
+/** Maintenance on a component can take a service down although the component never failed. */
+function birnbaumCell(share: Estimate): Cell | string {
+  if (Number.isNaN(share.estimate)) return "never failed";
+  const cell = formatShare(share);
+  return share.estimate >= 1 ? { ...cell, estimate: "always" } : cell;
+}
+
+/** Formats a counted share. A share just below 1 does not read as 100 %. */
+function percent(share: number): string {
+  if (share < 1 && share >= 0.995) return "above 99 %";
+  return share >= 0.0995 ? `${(100 * share).toFixed(0)} %` : `${Number((100 * share).toPrecision(1))} %`;
+}

@@ -1,0 +1,78 @@
+/** What `quorate run` prints for one scenario. */
+import type { Result } from "../../../experiment/result/result.ts";
+import type { RunOutcome } from "../../../experiment/run/run.ts";
+import { formatCount, formatDuration } from "../../../format/format.ts";
+import { type Document, type Line, quiet, section, text } from "../../document/document.ts";
+import { shellWord } from "../../shell-word.ts";
+import { nothingFinished } from "../nothing-finished.ts";
+import { leadingServices } from "../services.ts";
+import { firstWarnings, warningLines } from "../warnings.ts";
+import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
+import { downtimeSection } from "./downtime.ts";
+import { importanceSection } from "./importance.ts";
+import { methodBlocks } from "./reproduce.ts";
+import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
+import { uncertaintySection } from "./uncertainty.ts";
+
+/** A run and its folder, as the user named it. */
+export interface FinishedRun extends RunOutcome {
+  readonly folder: string;
+}
+
+export interface OutputOptions {
+  /** Prints everything instead of one screen. */
+  readonly full?: boolean;
+  /** Markdown lists all warnings, and omits the hints that only help at a terminal. */
+  readonly markdown?: boolean;
+}
+
+/** `hints` end the output in a terminal. */
+export function runOutput(run: FinishedRun, hints: readonly string[], options: OutputOptions): Document {
+  const { result, folder } = run;
+  const { scenario, replications, happened } = result.run;
+  if (replications.finished === 0) return nothingFinished(scenario.title, folder);
+  const warnings = shownWarnings([result], options);
+  const closing = options.markdown ? [] : hints.map(quiet);
+  if (!options.full)
+    return { title: scenario.title, blocks: runSummary(result, ONE_SCREEN, warnings, closing) };
+  const isHard = result.rules.map(({ must }) => must);
+  return {
+    title: scenario.title,
+    blocks: [
+      runSummary(result, NO_LIMITS, warnings),
+      happened === undefined && [
+        servicesSection(result),
+        downtimeSection(result, Infinity),
+        importanceSection(result, Infinity),
+        uncertaintySection(result, Infinity),
+        rulesSection(result, isHard),
+        activitySection(result),
+        costSection(result),
+      ],
+      section({ title: "Run" }, methodBlocks(result.run), text(...performance(run))),
+      text(...closing),
+    ],
+  };
+}
+
+export function shownWarnings(runs: readonly Result[], { full, markdown }: OutputOptions): readonly Line[] {
+  const lines = warningLines(runs);
+  return full || markdown ? lines : firstWarnings(lines, "--full lists all of them");
+}
+
+/** Suggests replaying the worst outage of the most important service that went down. */
+export function replayHint({ result, folder }: FinishedRun): string[] {
+  const service = leadingServices(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
+  return service ? [`Next: quorate replay ${shellWord(folder)} --worst ${shellWord(service.name)}`] : [];
+}
+
+function performance({ result: { run }, folder, replaced }: FinishedRun): string[] {
+  const { workers, wall_s, events_per_s, simulated_years: years } = run.timing;
+  const rows = Object.entries(run.tables).map(
+    ([file, count]) => `${file.replace(/\.arrow$/, "")} ${formatCount(count)}`,
+  );
+  return [
+    `Simulated ${years < 10 ? years.toPrecision(2) : formatCount(years)} years in ${formatDuration(wall_s)} on ${workers} thread${workers === 1 ? "" : "s"}, at ${formatCount(events_per_s)} events per second.`,
+    `The tables in ${folder}${replaced ? " replace an earlier run and" : ""} have these numbers of rows: ${rows.join(", ")}.`,
+  ];
+}

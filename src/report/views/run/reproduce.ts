@@ -1,0 +1,133 @@
+/** How a run was made, how to repeat it, and how to open its tables. */
+import type { RunManifest } from "../../../experiment/result/manifest.ts";
+import { formatPrecision, KNOWN_WELL } from "../../../experiment/run/precision.ts";
+import { formatCount, formatExactPercent } from "../../../format/format.ts";
+import { joined } from "../../../format/joined.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { FILES_FILE } from "../../../results/run-folder.ts";
+import { TABLES } from "../../../results/tables.ts";
+import { YEAR } from "../../../text/units.ts";
+import {
+  type Blocks,
+  code,
+  list,
+  numeric,
+  type Section,
+  section,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { RunData, ShellCommand } from "../../read/run-data.ts";
+import { replicationsText } from "./words.ts";
+
+export const REPRODUCE_HEADING = {
+  title: "Reproduce",
+  summary: "Commands, scenario and tables",
+  fold: "screen",
+} as const;
+
+/** With a `baseline`, omits what the baseline's section already shows. */
+export function reproduceSection(
+  run: RunData,
+  commands: readonly ShellCommand[],
+  prefix: string,
+  baseline?: RunData,
+): Section | undefined {
+  const { scenario, result } = run;
+  const files = Object.entries(scenario.files).filter(
+    ([name, content]) => content !== baseline?.scenario.files[name],
+  );
+  return section(
+    { id: `${prefix}reproduce`, ...REPRODUCE_HEADING },
+    commandBlocks(commands, baseline === undefined ? [run] : []),
+    methodBlocks(result.run),
+    scenario.text === baseline?.scenario.text
+      ? text(`The scenario file is the same as that of ${baseline.result.run.scenario.name}.`)
+      : section({ title: "Scenario file", fold: "screen" }, code(scenario.text)),
+    files.map(([name, content]) => section({ title: `Input file ${name}`, fold: "always" }, code(content))),
+    baseline === undefined && tablesSection(result.run),
+  );
+}
+
+/** The commands, and a note on the input files that the `runs` need. */
+export function commandBlocks(commands: readonly ShellCommand[], runs: readonly RunData[]): Blocks {
+  const names = [...new Set(runs.flatMap(({ scenario }) => Object.keys(scenario.files)))];
+  return [
+    text(
+      "The same scenario, seed and version of quorate give the same tables, byte for byte. Run these commands in the folder of this report.",
+      names.length > 0 &&
+        `The scenario reads ${joined(names)}, relative to its own folder. Copies are in this report and in ${FILES_FILE}.`,
+    ),
+    commands.map(({ purpose, command }) => [text(`${purpose}:`), code(command)]),
+  ];
+}
+
+/** The version, the sampling method and the precision of a run. */
+export function methodBlocks(run: RunManifest): Blocks {
+  const { scenario, seed, quorate, engine, confidence, warm_up_s: warmUp, method, failures } = run;
+  const sampling = failures === "forced" ? "importance sampling" : "plain Monte Carlo";
+  const precisions = method.kind === "precision" ? method.services : [];
+  return [
+    list([
+      `quorate ${quorate}, engine version ${engine}, seed ${seed}`,
+      `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatSpan(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
+      `Method: ${sampling}, ${formatExactPercent(confidence)} confidence intervals`,
+      ...(run.plain_because === undefined ? [] : [`Importance sampling was not used: ${run.plain_because}`]),
+      ...stoppingRule(run),
+      `SHA-256 of the scenario: ${scenario.sha256}`,
+    ]),
+    table("Sampling error of each service's downtime", precisions, [
+      ["service", ({ service }) => service],
+      [
+        numeric("reached", "sampling error"),
+        ({ reached }) => (reached === null ? "no outage seen" : formatPrecision(reached)),
+      ],
+      [numeric("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
+      [
+        numeric("replications needed"),
+        ({ replications }) => (replications === null ? "out of reach" : formatCount(replications)),
+      ],
+    ]),
+  ];
+}
+
+function stoppingRule({ method }: RunManifest): string[] {
+  if (method.kind === "fixed") return [];
+  const { precision, pilot_replications: pilot, events, maximum, services } = method;
+  const target = `Target: a sampling error of ${formatPrecision(precision)} of each service's downtime`;
+  if (events === undefined)
+    return [pilot > 0 ? `${target}, planned from a pilot of ${formatCount(pilot)} replications` : target];
+  if (services.every(({ reached }) => reached !== null && reached <= precision)) return [target];
+  const limit =
+    maximum < KNOWN_WELL.maximum
+      ? `${formatCount(events / 1e6)} million events`
+      : `${formatCount(maximum)} replications`;
+  return [`${target}. The run stopped at the default limit of ${limit}; --precision 5% lifts it.`];
+}
+
+function tablesSection(run: RunManifest): Section | undefined {
+  const tables = TABLES.filter(({ file }) => Object.hasOwn(run.tables, file));
+  return section(
+    { title: "Tables", fold: "screen" },
+    text(
+      "polars, pyarrow, DuckDB, R and Julia open the Arrow files. This query gives the downtime by root cause:",
+    ),
+    code(downtimeQuery(run)),
+    table("Tables of the run", tables, [
+      ["file", ({ file }) => file],
+      [numeric("rows"), ({ file }) => formatCount(run.tables[file])],
+      ["content", ({ description }) => description],
+    ]),
+  );
+}
+
+/** A query for the downtime per year by service and cause. Older formats lack the column `downtime_per_year_s`. */
+function downtimeQuery({ format, replications, horizon_s, warm_up_s }: RunManifest): string {
+  const years = (replications.finished * (horizon_s - warm_up_s)) / YEAR;
+  const weighted = format === 1 ? 'pl.col("duration_s")' : '(pl.col("weight") * pl.col("duration_s"))';
+  const sum =
+    format >= 3 ? 'pl.col("downtime_per_year_s").sum()' : `downtime_per_year_s=${weighted}.sum() / ${years}`;
+  return `import polars as pl
+outages = pl.read_ipc("outages.arrow")
+outages.group_by("service", "cause").agg(${sum})`;
+}

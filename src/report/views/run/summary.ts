@@ -1,0 +1,190 @@
+/** The first screen of a run: in the terminal and in Markdown, and at the top of the HTML report. */
+import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
+import { formatDayMinute } from "../../../format/day-time.ts";
+import { type Estimate, formatAvailability, formatDuration } from "../../../format/format.ts";
+import { PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../format/rough.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
+import { complementInterval } from "../../../statistics/nines.ts";
+import { YEAR } from "../../../text/units.ts";
+import {
+  type Blocks,
+  type Line,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  type Table,
+  table,
+  text,
+} from "../../document/document.ts";
+import {
+  availabilityCell,
+  downtimeCell,
+  intervalNote,
+  leadingServices,
+  omittedServices,
+  SCRIPT_NOTE,
+  scriptDowntimeCell,
+  withCi,
+} from "../services.ts";
+import { budgetCell, metSloLine, openSloLines, sloHeadline, verdictCell } from "../verdict.ts";
+import { risksTable } from "./downtime.ts";
+import { measureFirstLines } from "./uncertainty.ts";
+
+/** The most rows of each kind that a summary shows. */
+export interface Limits {
+  readonly services: number;
+  readonly risks: number;
+  readonly outages: number;
+}
+
+export const ONE_SCREEN: Limits = { services: 4, risks: 3, outages: 10 };
+export const NO_LIMITS: Limits = { services: Infinity, risks: Infinity, outages: Infinity };
+const IN_REPORT: Limits = { ...NO_LIMITS, services: 10, outages: 30 };
+
+/** `warnings` come after the tables, and `closing` lines end the summary. */
+export function runSummary(
+  result: Result,
+  limits: Limits,
+  warnings: readonly Line[],
+  closing: readonly Line[] = [],
+): Blocks {
+  const services = leadingServices(result, limits.services);
+  const omitted = omittedServices(result.services.length - services.length, "listed by --full");
+  const notes = [...warnings, limits.services < Infinity && omitted];
+  if (result.run.happened !== undefined) {
+    const verdicts = openSloLines(services);
+    return [scriptTables(result, services, limits), text(...verdicts, ...notes, SCRIPT_NOTE, ...closing)];
+  }
+  const uncertainty = services.length === 0 ? [] : [intervalNote([result], services)];
+  return [
+    availabilityTable(result, services),
+    yearTable(result, services),
+    risksTable(result, limits.risks),
+    text(
+      metSloLine(services),
+      ...openSloLines(services),
+      ...notes,
+      ...uncertainty,
+      ...measureFirstLines(result, services),
+      ...closing,
+    ),
+  ];
+}
+
+export function answerSection(result: Result, prefix: string): Section | undefined {
+  const { run } = result;
+  const services = leadingServices(result, IN_REPORT.services);
+  const omitted = omittedServices(result.services.length - services.length, "listed under All metrics");
+  const heading = { id: `${prefix}answer`, label: "Overview" };
+  if (run.happened !== undefined) {
+    const notes = text(...openSloLines(services), quiet(SCRIPT_NOTE));
+    const title = "Impact of the scripted faults";
+    return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
+  }
+  return section(
+    { ...heading, title: sloHeadline(result.services) },
+    table(
+      "SLO verdict, availability and error budget of each service",
+      services,
+      [
+        ["service", ({ name }) => name],
+        ["SLO", verdictCell],
+        [numeric(withCi("availability", run)), availabilityCell],
+        [numeric("downtime per year"), ({ metrics }) => downtimeCell(metrics.downtime_per_year)],
+        [numeric("error budget used"), budgetCell],
+      ],
+      { isStacked: true },
+    ),
+    text(
+      ...openSloLines(services),
+      ...measureFirstLines(result, services),
+      omitted,
+      intervalNote([result], services),
+    ),
+  );
+}
+
+function availabilityTable({ run }: Result, services: readonly ServiceResult[]): Table | undefined {
+  return table("Availability of each service", services, [
+    ["service", ({ name }) => name],
+    [numeric(withCi("availability", run)), availabilityCell],
+    [
+      numeric("infrastructure only"),
+      ({ metrics: { availability_infrastructure: share } }) => share && infrastructureText(share),
+    ],
+    ["SLO", verdictCell],
+  ]);
+}
+
+/** Without its interval, an availability keeps at most two digits of the unavailability. */
+function infrastructureText(availability: Estimate): string {
+  const margin = (1 - availability.estimate) / 10;
+  const upper = Math.max(availability.upper, availability.lower + 2 * margin);
+  return formatAvailability({ ...availability, upper }).estimate;
+}
+
+function yearTable({ run }: Result, services: readonly ServiceResult[]): Table | undefined {
+  const [downtime, chance] = ["downtime per year", "chance in a given year"];
+  return table("Downtime per year: mean, p90, p99, and the chance of a bad year", services, [
+    ["service", ({ name }) => name],
+    [numeric(withCi("mean", run), downtime), ({ metrics }) => downtimeCell(metrics.downtime_per_year)],
+    [numeric("p90", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_10)],
+    [numeric("p99", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_100)],
+    [
+      numeric("outage >\u00a01 h", chance),
+      ({ metrics: { chance_of_outage_over_an_hour: long } }) => long && chanceText(long),
+    ],
+    [
+      numeric("SLO breach", chance),
+      ({ observed, metrics: { chance_of_meeting_objective: met } }) =>
+        observed >= YEAR && met && chanceText(complementInterval(met)),
+    ],
+  ]);
+}
+
+/** Converts a quantile of the yearly availability to downtime. */
+function quantileText(availability: Interval | undefined): string | undefined {
+  if (availability === undefined) return undefined;
+  if (availability.estimate === 1) return "none";
+  return roughEstimate(scaleInterval(complementInterval(availability), YEAR), TIME);
+}
+
+/** An event that was never observed gets an upper bound. */
+function chanceText({ estimate, lower, upper }: Estimate): string {
+  if (estimate > 0) return roughChance(estimate, upper - lower);
+  return upper > 0.99 ? "none seen" : `< ${roughChance(upper).replace("< ", "")}`;
+}
+
+function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: Limits): Blocks {
+  const { happened = [] } = run;
+  return [
+    table("Impact of the scripted faults on each service", services, [
+      ["service", ({ name }) => name],
+      [numeric(`downtime in ${formatSpan(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
+      [
+        numeric("outages"),
+        ({ metrics, observed }) => rough((metrics.outages_per_year.estimate * observed) / YEAR, PLAIN),
+      ],
+      ["SLO", verdictCell],
+    ]),
+    table(
+      "Outages in the first replication",
+      happened.slice(0, limits.outages),
+      [
+        ["start", ({ start_s }) => formatDayMinute(start_s)],
+        ["service", ({ service }) => service],
+        [
+          numeric("duration"),
+          ({ duration_s, censored }) => ({
+            estimate: formatDuration(duration_s),
+            interval: censored ? "until the end of the run" : "",
+          }),
+        ],
+      ],
+      { hasTitle: true },
+    ),
+    text(happened.length > limits.outages && quiet("Later outages are in outages.arrow.")),
+  ];
+}

@@ -1,0 +1,43 @@
+/** The picture of the site's topology. */
+import { renderToString } from "preact-render-to-string";
+import { engineNotice } from "../../../results/provenance.ts";
+import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
+import type { RunPage } from "../../read/run-data.ts";
+import { fateSentences } from "../../site/fates.ts";
+import { Picture } from "../../site/picture.tsx";
+import { untriedOf } from "../../site/still.ts";
+
+const REFUSED =
+  "The topology cannot be drawn, because the installed engine refuses a setting of this scenario. Run quorate validate scenario.yaml to see which.";
+
+export function topologySection({ still, result }: RunPage, prefix: string): Section | undefined {
+  const summary = "Failure domains, hosts and instances";
+  const heading = { id: `${prefix}site`, title: "Topology", summary, fold: "screen" } as const;
+  if (still === undefined) return section(heading, text(REFUSED));
+  const { plan, fates } = still;
+  const drawing = (
+    <>
+      <Picture view={still} />
+      <p class="legend">
+        {plan.model.services.map(({ name }, i) => (
+          <span key={name}>
+            <i class="letter">{plan.letters[i]}</i> {name}
+          </span>
+        ))}
+      </p>
+    </>
+  );
+  return section(
+    heading,
+    figure("The site at the start of a replication", () => renderToString(drawing)),
+    text(
+      quiet(`${untriedOf(still)} To watch the site live, run quorate play with the folder of this run.`),
+      engineNotice(result.run) !== undefined &&
+        quiet("This picture comes from the installed engine, not from the one that made the run."),
+    ),
+    section(
+      { title: "Blast radius of each component", fold: "always" },
+      list(fateSentences(plan, fates).map((sentence) => sentence.text)),
+    ),
+  );
+}

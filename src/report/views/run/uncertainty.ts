@@ -1,0 +1,53 @@
+/** What the uncertain parameters of a run contribute, and which of them to measure first. */
+import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
+import { hasParameterUncertainty } from "../../../experiment/result/verdict-reason.ts";
+import { formatDurationInterval, formatWholePercent } from "../../../format/format.ts";
+import { grouped } from "../../../format/grouped.ts";
+import { fromTo, TIME } from "../../../format/rough.ts";
+import { parsePath } from "../../../scenario/paths.ts";
+import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
+import { leadingServices, withCi } from "../services.ts";
+
+/** Names each parameter once, with the first service whose uncertainty it dominates. */
+export function measureFirstLines({ run }: Result, services: readonly ServiceResult[]): string[] {
+  const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
+  return byParameter.map(([path, [{ name, metrics, each }]]) => {
+    const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
+    const [now, then] = [metrics.downtime_per_year, each.downtime_per_year_given[0].value];
+    return `The most useful parameter to measure is "${parameterName(path)}". If it is ${median}, the CI of ${name} narrows from ${fromTo(now, TIME)} of downtime per year to ${fromTo(then, TIME)}.`;
+  });
+}
+
+export function uncertaintySection(result: Result, most: number, prefix = ""): Section | undefined {
+  const groups = leadingServices(result, most).map(({ name, each }) => ({
+    title: name,
+    rows: each.downtime_per_year_given.map((given, i) => ({
+      ...given,
+      share: each.doubt_share[i].value.estimate,
+    })),
+  }));
+  return section(
+    { id: `${prefix}uncertainty`, title: "Parameter uncertainty", fold: "screen" },
+    groupedTable("Contribution of each uncertain parameter", groups, [
+      ["parameter", ({ of }) => parameterName(of)],
+      [
+        numeric("share of the variance"),
+        ({ share }) => ({ estimate: formatWholePercent(share), interval: "", bar: share }),
+      ],
+      [
+        numeric(withCi("downtime per year if it is at its median", result.run)),
+        ({ value }) => formatDurationInterval(value),
+      ],
+    ]),
+  );
+}
+
+/** Keys that only say what kind of item follows. */
+const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "changes", "people", "failures"];
+
+/** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */
+function parameterName(path: string): string {
+  return parsePath(path)
+    .filter((key, i, all) => i % 2 === 1 || i === all.length - 1 || !SECTIONS.includes(key))
+    .join(" ");
+}

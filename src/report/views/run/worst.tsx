@@ -1,0 +1,147 @@
+/** The worst timeline of a run: when services were down, and the events of the longest outage. */
+import type { VNode } from "preact";
+import { renderToString } from "preact-render-to-string";
+import type { ReplayedOutage } from "../../../experiment/replay/replay.ts";
+import { watchedService } from "../../../experiment/replay/worst-history.ts";
+import type { WorstTimeline } from "../../../experiment/replay/worst-timeline.ts";
+import { formatDayMinute } from "../../../format/day-time.ts";
+import { formatCount, formatDuration } from "../../../format/format.ts";
+import { grouped } from "../../../format/grouped.ts";
+import { formatSpan } from "../../../format/span.ts";
+import { engineNotice } from "../../../results/provenance.ts";
+import { type Span, Story } from "../../account/story.ts";
+import {
+  type Blocks,
+  type Figure,
+  figure,
+  numeric,
+  quiet,
+  type Section,
+  section,
+  table,
+  text,
+} from "../../document/document.ts";
+import { howSeldom } from "../../how-seldom.ts";
+import type { RunPage, StoryLine } from "../../read/run-data.ts";
+import { CloseUp, filmOf } from "../../time/close-up.tsx";
+import { Overview } from "../../time/overview.tsx";
+
+const OUTAGES_MAX = 40;
+const EVENTS_MAX = 60;
+/** The most services and failed components that get a lane of their own. */
+const LANES = { outages: 8, faults: 6 };
+
+const NOT_REPRODUCED =
+  "This run did not store its worst timeline, and the installed engine does not reproduce it, because a different engine version made the run. Its outages and their causes are in outages.arrow and chains.arrow.";
+const SIMULATED_AGAIN =
+  "This run did not store its worst timeline. A different engine version simulated it again; it has the stored outage, but other events may differ.";
+
+export function worstSection(run: RunPage, prefix: string): Section | undefined {
+  const { history: timeline, isHistoryStored, story, result } = run;
+  if (watchedService(result) === undefined) return undefined;
+  const heading = { id: `${prefix}history`, title: "Worst case", fold: "screen" } as const;
+  if (timeline === undefined) return section(heading, text(NOT_REPRODUCED));
+  const { longest, apart, service } = timeline;
+  return section(
+    { ...heading, summary: `An outage of ${service} that lasted ${formatDuration(longest.duration)}` },
+    text(
+      `${origin(timeline, result.run.horizon_s - result.run.warm_up_s)} It shows what can happen, not what to expect.`,
+      !isHistoryStored && engineNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
+    ),
+    apart === undefined && overview(timeline),
+    closeUp(timeline),
+    eventTable(story, longest),
+    outageTable(timeline),
+  );
+}
+
+/** `observed` is the length of a replication in seconds. */
+function origin(timeline: WorstTimeline, observed: number): string {
+  const { service, replication, seed, branch, of, downtime, apart, longest } = timeline;
+  const place = `${branch === undefined ? "" : `branch ${branch} of `}replication ${replication}, seed ${seed}`;
+  return apart === undefined
+    ? `Of ${formatCount(of)} replications, ${service} had the most downtime in ${place}: ${formatDuration(downtime)} in ${formatSpan(observed)}.`
+    : `${howSeldom(service, longest.duration, apart)} This one is in ${place}.`;
+}
+
+function spanOf({ service, start, duration }: ReplayedOutage): Span {
+  return { part: service, cause: "", from: start, to: start + duration };
+}
+
+function drawing(title: string, content: VNode): Figure {
+  return figure(title, () => renderToString(content));
+}
+
+function overview({ outages, service, end }: WorstTimeline): Figure {
+  const rows = grouped(outages, (outage) => outage.service)
+    .sort(([a], [b]) => Number(b === service) - Number(a === service))
+    .slice(0, LANES.outages)
+    .map(([name, found]) => ({ name, kind: "down" as const, spans: found.map(spanOf) }));
+  return drawing("All outages of the replication", <Overview rows={rows} horizon={end} until={end} />);
+}
+
+function closeUp({ events, outages: all, longest }: WorstTimeline): Blocks {
+  const { from, to } = spanOf(longest);
+  const outages = all.map(spanOf).filter((span) => span.from <= to && span.to >= from);
+  const courses = [{ events, outages, faults: new Story(events).faults }];
+  const title = `The longest outage: ${formatDuration(longest.duration)}, starting on ${formatDayMinute(from)}`;
+  return [
+    drawing(title, <CloseUp film={filmOf(courses)} courses={courses} lanes={LANES} />),
+    text(
+      quiet(
+        "The time axis is stretched where events are dense. The shaded area counts unavailable instances.",
+      ),
+    ),
+  ];
+}
+
+const TONES = { bad: "bad", warning: "warn", good: "good", plain: undefined } as const;
+
+function eventTable(story: readonly StoryLine[], { start }: ReplayedOutage): Blocks {
+  const rows = story
+    .slice(0, EVENTS_MAX)
+    .map((line, i) => ({ ...line, isNew: line.time !== story[i - 1]?.time }));
+  const offset = (seconds: number): string => (seconds < 0 ? "" : "+") + formatDuration(seconds);
+  const omitted = story.length - rows.length;
+  return [
+    table(
+      "Timeline of events",
+      rows,
+      [
+        ["time", ({ time, isNew }) => isNew && formatDayMinute(time)],
+        [numeric("since the outage began"), ({ time, isNew }) => isNew && offset(time - start)],
+        ["event", (line) => ({ estimate: line.text, interval: "", tone: TONES[line.tone] })],
+      ],
+      { hasTitle: true, isStacked: true },
+    ),
+    text(
+      omitted > 0 && quiet(`${formatCount(omitted)} more events follow. quorate replay prints all of them.`),
+    ),
+  ];
+}
+
+function outageTable({ outages, outageCount, incidents }: WorstTimeline): Section | undefined {
+  const byNumber = new Map(incidents.map((incident) => [incident.incident, incident]));
+  const rows = outages
+    .toSorted((a, b) => b.duration - a.duration)
+    .slice(0, OUTAGES_MAX)
+    .sort((a, b) => a.start - b.start);
+  const title =
+    outageCount > rows.length
+      ? `The ${rows.length} longest of ${formatCount(outageCount)} outages`
+      : `All outages of this timeline (${rows.length})`;
+  return section(
+    { title, fold: "always" },
+    table(title, rows, [
+      ["service", ({ service }) => service],
+      ["start", ({ start }) => formatDayMinute(start)],
+      [numeric("duration"), ({ censored, duration }) => (censored ? "> " : "") + formatDuration(duration)],
+      ["root cause", ({ incident = -1 }) => byNumber.get(incident)?.cause ?? "unknown"],
+      ["causal chain", ({ way }) => way.join(" › ")],
+      [
+        "also failed",
+        ({ contributing }) => contributing.flatMap((number) => byNumber.get(number)?.part ?? []).join(", "),
+      ],
+    ]),
+  );
+}

@@ -1,0 +1,86 @@
+/** The distribution of downtime over single years, against the error budget. */
+import { OBJECTIVE } from "../../../experiment/metrics/service/objective.ts";
+import { YEARS } from "../../../experiment/metrics/service/years.ts";
+import { formatCount, formatDuration } from "../../../format/format.ts";
+import { PERCENT, rough } from "../../../format/rough.ts";
+import { YEAR } from "../../../text/units.ts";
+import { drawYears } from "../../charts/index.ts";
+import {
+  type ColumnOf,
+  type Figure,
+  figure,
+  numeric,
+  type Section,
+  section,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { RunData, ShownService } from "../../read/run-data.ts";
+import { metricColumns } from "../metrics.ts";
+
+/** The yearly downtimes at which the table reads off the curves, in seconds. */
+const LANDMARKS = [0, 60, 600, 3600, 4 * 3600, 12 * 3600, 86_400];
+
+export const YEARS_HEADING = {
+  title: "Good and bad years",
+  summary: "The distribution of downtime per year",
+  fold: "screen",
+} as const;
+
+export function yearsSection({ shown }: RunData, prefix: string): Section | undefined {
+  const services = shown.filter(({ years }) => years.length > 0);
+  if (services.length === 0) return undefined;
+  const [{ hasBranches, years }] = services;
+  const source = hasBranches
+    ? "These years are synthesized from the sampled outages."
+    : `The run simulated ${formatCount(years.length)} years.`;
+  const name: ColumnOf<ShownService> = ["service", (service) => service.name];
+  const withSlo = services.filter(({ objective }) => objective !== undefined);
+  return section(
+    { id: `${prefix}years`, ...YEARS_HEADING },
+    text(`Most years have less downtime than the mean, and a few have far more. ${source}`),
+    table("Downtime in a single year", services, [name, ...metricColumns(YEARS)], { hasTitle: true }),
+    table("Error budget", withSlo, [name, ...metricColumns(OBJECTIVE)], { hasTitle: true }),
+    services.map((service) => yearsFigure(`${prefix}years-${service.index}-chart`, [{ label: "", service }])),
+  );
+}
+
+/** Draws one curve for each variant of a service, and the error budget if all variants have the same. */
+export function yearsFigure(
+  id: string,
+  curves: readonly { readonly label: string; readonly service: ShownService }[],
+): Figure {
+  const title = `${curves[0].service.name}: share of years that exceed a given downtime`;
+  const budgets = new Set(
+    curves.map(({ service: { objective } }) => objective && (1 - objective.availability) * YEAR),
+  );
+  const budget = budgets.size === 1 ? [...budgets][0] : undefined;
+  const variants = curves.map(({ label, service }) => ({ label, downtimes: service.years }));
+  const share = (years: Float64Array, limit: number): string => rough(shareOver(years, limit), PERCENT);
+  const description = variants
+    .map(({ label, downtimes }) => {
+      const breaches =
+        budget === undefined ? "" : `, and ${share(downtimes, budget)} exceed the error budget`;
+      return `${label && `${label}: `}${share(downtimes, 0)} of years have downtime${breaches}.`;
+    })
+    .join(" ");
+  const marks = [...LANDMARKS, ...(budget === undefined ? [] : [budget])].sort((a, b) => a - b);
+  return figure(
+    title,
+    () => drawYears({ id, title, description, variants, budget }),
+    table(title, marks, [
+      ["downtime above", (mark) => formatDuration(mark) + (mark === budget ? " (error budget)" : "")],
+      ...variants.map(
+        ({ label, downtimes }): ColumnOf<number> => [
+          numeric(label || "share of years"),
+          (mark) => share(downtimes, mark),
+        ],
+      ),
+    ]),
+  );
+}
+
+/** Returns the share of the values that are above `limit`. */
+export function shareOver(values: Float64Array, limit: number): number {
+  return values.filter((value) => value > limit).length / values.length;
+}

@@ -1,0 +1,110 @@
+/** Which services a view shows, and the cells and notes that the views of runs and comparisons share. */
+import { verdictOnAll } from "../../experiment/metrics/service/thresholds.ts";
+import type { RunManifest } from "../../experiment/result/manifest.ts";
+import type { Result, ServiceEstimates, ServiceResult } from "../../experiment/result/result.ts";
+import { hasParameterUncertainty } from "../../experiment/result/verdict-reason.ts";
+import { formatPrecision, precisionReached } from "../../experiment/run/precision.ts";
+import {
+  type Estimate,
+  formatAvailability,
+  formatDuration,
+  formatExactPercent,
+} from "../../format/format.ts";
+import { rough, roughly, TIME } from "../../format/rough.ts";
+import { YEAR } from "../../text/units.ts";
+import { drawIntervals } from "../charts/index.ts";
+import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";
+import { CHART_VERDICTS } from "./verdict.ts";
+
+const URGENCY = ["missed", "undecided", "met", undefined];
+
+/**
+ * Returns at most `most` services: those with an SLO first, starting with the ones that miss it. A set of
+ * identical services is represented by its worst member.
+ */
+export function leadingServices({ services, sets }: Result, most = Infinity): ServiceResult[] {
+  const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(verdictOnAll(thresholds));
+  const worstFirst = (a: ServiceResult, b: ServiceResult): number =>
+    urgency(a) - urgency(b) || a.metrics.availability.estimate - b.metrics.availability.estimate;
+  const represented = new Set(sets.flatMap((set) => set.services.toSorted(worstFirst).slice(1)));
+  return services
+    .filter((service) => !represented.has(service))
+    .sort((a, b) => urgency(a) - urgency(b))
+    .slice(0, most);
+}
+
+/** `where` says where the omitted services are. */
+export function omittedServices(count: number, where: string): Line | undefined {
+  return count > 0
+    ? quiet(`${count} more ${count === 1 ? "service is" : "services are"} ${where}.`)
+    : undefined;
+}
+
+/** Appends the confidence level to a column title: `availability (95 % CI)`. */
+export function withCi(title: string, { confidence }: Pick<RunManifest, "confidence">): string {
+  return `${title} (${formatExactPercent(confidence).replace(" ", "\u00a0")}\u00a0CI)`;
+}
+
+export function availabilityCell({ metrics }: ServiceEstimates): Cell {
+  const { estimate, interval } = formatAvailability(metrics.availability);
+  return { estimate, interval: estimate.endsWith("%") ? interval.replace(" %", "") : interval };
+}
+
+/** Downtime in seconds; an upper bound if no outage was observed. */
+export function downtimeCell(downtime: Estimate): Cell {
+  return downtime.estimate === 0
+    ? { estimate: `< ${rough(downtime.upper, TIME)}`, interval: "" }
+    : roughly(downtime, TIME);
+}
+
+export const SCRIPT_NOTE =
+  "Only scripted faults were injected, so this shows their impact, not their frequency.";
+
+/** The mean downtime over the horizon of a scripted run. It has an interval only if parameters are uncertain. */
+export function scriptDowntimeCell(service: ServiceEstimates): Cell {
+  const { estimate, lower, upper } = service.metrics.downtime_per_year;
+  const [mean, ...bounds] = [estimate, lower, upper].map((value) =>
+    formatDuration((value * service.observed) / YEAR),
+  );
+  const interval = hasParameterUncertainty(service) ? bounds.join(" … ") : "";
+  return { estimate: estimate === 0 ? "none" : mean, interval };
+}
+
+/** Says which kinds of uncertainty the confidence intervals of these runs cover. */
+export function intervalNote(runs: readonly Result[], services: readonly ServiceEstimates[]): Line {
+  const { size } = new Set(runs.flatMap(({ run }) => run.unknowns ?? []).map(({ name }) => name));
+  if (size === 0) return quiet("Confidence intervals (CI) cover sampling error, not parameter uncertainty.");
+  const reached = services.flatMap((service) => precisionReached(service) ?? []);
+  const error = reached.length === 0 ? "" : ` (${formatPrecision(Math.max(...reached))})`;
+  const parameters = `${size} uncertain parameter${size === 1 ? "" : "s"}`;
+  return quiet(`Confidence intervals (CI) cover ${parameters} and sampling error${error}.`);
+}
+
+export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {
+  readonly label: string;
+  readonly group?: string;
+  readonly availability: Estimate;
+}
+
+/** With more rows, a table is easier to read than the chart. */
+const CHART_ROWS_MAX = 30;
+
+export function availabilityFigure(id: string, rows: readonly AvailabilityRow[]): Figure | false {
+  const title = "Availability against the SLO (log scale)";
+  const marks = rows.map(({ label, group, availability, objective }) => {
+    const { estimate: value, interval: detail } = formatAvailability(availability);
+    const verdict = objective && CHART_VERDICTS[objective.verdict];
+    return { ...availability, label, group, value, detail, reference: objective?.availability, verdict };
+  });
+  const description = marks
+    .map(({ label, group, value, detail, reference }) => {
+      const slo = reference === undefined ? "" : `, SLO ${formatExactPercent(reference)}`;
+      return `${group === undefined ? "" : `${group}, `}${label}: ${value} (${detail})${slo}.`;
+    })
+    .join(" ");
+  const axes = { scale: "availability", axis: "availability", reference: "SLO" } as const;
+  return (
+    rows.length <= CHART_ROWS_MAX &&
+    figure(title, () => drawIntervals({ id, title, description, rows: marks, ...axes }))
+  );
+}

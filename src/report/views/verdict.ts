@@ -1,0 +1,94 @@
+/** The wording of SLO verdicts, for every output. */
+import type { Verdict } from "../../experiment/metrics/service/objective.ts";
+import { type Threshold, verdictOnAll } from "../../experiment/metrics/service/thresholds.ts";
+import type { ServiceEstimates } from "../../experiment/result/result.ts";
+import { verdictReason } from "../../experiment/result/verdict-reason.ts";
+import { formatShare } from "../../format/format.ts";
+import { joined } from "../../format/joined.ts";
+import { inBrackets, PERCENT, rough, roughly } from "../../format/rough.ts";
+import { scaleInterval } from "../../statistics/interval.ts";
+import type { Cell, Line } from "../document/document.ts";
+
+export const VERDICTS = {
+  met: { estimate: "met", interval: "", tone: "good" },
+  missed: { estimate: "not met", interval: "", tone: "bad" },
+  undecided: { estimate: "undecided", interval: "", tone: "warn" },
+} as const satisfies Record<Verdict, Cell>;
+
+export const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
+
+/** The verdict on all SLOs of a service, with the target if that is one number and the reason if it is undecided. */
+export function verdictCell(service: ServiceEstimates): Cell | undefined {
+  const { thresholds } = service;
+  const decisive = thresholds.find(({ verdict }) => verdict === verdictOnAll(thresholds));
+  if (decisive === undefined) return undefined;
+  const { estimate, tone } = VERDICTS[decisive.verdict];
+  const target = thresholds.every(({ years }) => years === undefined) ? `${decisive.words}: ` : "";
+  return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
+}
+
+/** The expected downtime as a percentage of the error budget. Undefined without an availability SLO below 100 %. */
+export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | undefined {
+  const budget = metrics.error_budget?.estimate;
+  if (objective === undefined || !budget) return undefined;
+  const used = scaleInterval(metrics.downtime_per_year, 1 / budget);
+  const text =
+    used.estimate === 0
+      ? { estimate: `< ${rough(used.upper, PERCENT)}`, interval: "" }
+      : roughly(used, PERCENT);
+  return { ...text, tone: VERDICTS[objective.verdict].tone, bar: used.estimate };
+}
+
+/** One sentence with the reason for each SLO that is not met or undecided. */
+export function openSloLines(services: readonly ServiceEstimates[]): Line[] {
+  return services.flatMap((service) =>
+    service.thresholds.filter(({ verdict }) => verdict !== "met").map((slo) => verdictLine(service, slo)),
+  );
+}
+
+/** One sentence on the SLOs that are met. Of several, it names the service that uses the most error budget. */
+export function metSloLine(services: readonly ServiceEstimates[]): Line | undefined {
+  const met = services.flatMap((service) =>
+    service.thresholds.filter(({ verdict }) => verdict === "met").map((slo) => ({ service, slo })),
+  );
+  if (met.length < 2) return met[0] && verdictLine(met[0].service, met[0].slo);
+  const [closest] = met
+    .flatMap(({ service, slo }) => {
+      const used = slo.years === undefined ? budgetCell(service) : undefined;
+      return used === undefined ? [] : { name: service.name, ...used };
+    })
+    .sort((a, b) => (b.bar ?? 0) - (a.bar ?? 0));
+  const most = closest ? `; ${closest.name} uses the most of its error budget, ${closest.estimate}` : "";
+  return { text: `${met.length} SLOs are met${most}.`, tone: "good" };
+}
+
+function verdictLine(service: ServiceEstimates, slo: Threshold): Line {
+  const { verdict, words, years, reached } = slo;
+  const { tone } = VERDICTS[verdict];
+  const target = years === undefined ? `${words} SLO` : `SLO (${words})`;
+  if (verdict === "undecided") {
+    const { clause } = verdictReason(service, slo);
+    return { text: `The ${target} of ${service.name} is undecided because ${clause}.`, tone };
+  }
+  const claim = `${service.name} ${verdict === "met" ? "meets" : "misses"} its ${target}`;
+  if (years !== undefined && reached !== undefined)
+    return { text: `${claim}. Share of years that comply: ${inBrackets(formatShare(reached))}.`, tone };
+  const used = budgetCell(service);
+  return { text: `${claim}${used ? ` on average, using ${used.estimate} of the error budget` : ""}.`, tone };
+}
+
+/** The verdicts on all SLOs in a few words, for a heading. */
+export function sloHeadline(services: readonly ServiceEstimates[]): string {
+  if (services.length === 0) return "There are no results for any service";
+  const verdicts = services.flatMap(({ thresholds }) => thresholds.map(({ verdict }) => verdict));
+  if (verdicts.length === 0) return "Availability (no SLO is set)";
+  const counts = (["missed", "undecided", "met"] as const)
+    .map((verdict) => ({ ...VERDICTS[verdict], count: verdicts.filter((v) => v === verdict).length }))
+    .filter(({ count }) => count > 0);
+  if (verdicts.length === 1) return `The SLO is ${counts[0].estimate}`;
+  const clauses = counts.map(({ count, estimate }) => `${count} ${count === 1 ? "is" : "are"} ${estimate}`);
+  if (counts.length > 1) return `Of ${verdicts.length} SLOs, ${joined(clauses)}`;
+  const [{ count, estimate, tone }] = counts;
+  if (tone === "bad") return `None of the ${count} SLOs is met`;
+  return `${count === 2 ? "Both" : `All ${count}`} SLOs are ${estimate}`;
+}

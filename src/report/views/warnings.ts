@@ -1,0 +1,46 @@
+/** The warnings of one or several runs, as every output lists them. */
+import type { Result } from "../../experiment/result/result.ts";
+import { grouped } from "../../format/grouped.ts";
+import { nameList } from "../../format/name-list.ts";
+import { engineNotice, type StoredProvenance } from "../../results/provenance.ts";
+import { warningLine } from "../../warnings/warning.ts";
+import { type Line, type Section, section, type Text, text, warn } from "../document/document.ts";
+
+const NAMES_MAX = 3;
+
+/** Lists each warning once. One that applies to only some of the runs starts with their names. */
+export function warningLines(runs: readonly Result[]): Line[] {
+  const all = runs.flatMap(({ run }) =>
+    run.diagnostics.map((warning) => ({ line: warningLine(warning), name: run.scenario.name })),
+  );
+  return grouped(all, ({ line }) => line).map(([line, found]) => {
+    const names = [...new Set(found.map(({ name }) => name))];
+    return warn(names.length === runs.length ? line : `In ${nameList(names, NAMES_MAX)}: ${line}`);
+  });
+}
+
+/** A first screen shows up to `WARNINGS_MAX` warnings, and of more only the first `WARNINGS_KEPT`. */
+const WARNINGS_MAX = 8;
+const WARNINGS_KEPT = 5;
+
+/** Shortens a long list of warnings, and ends it with `where`, which says where the others are. */
+export function firstWarnings(lines: readonly Line[], where: string): readonly Line[] {
+  if (lines.length <= WARNINGS_MAX) return lines;
+  return [
+    ...lines.slice(0, WARNINGS_KEPT),
+    warn(`There are ${lines.length - WARNINGS_KEPT} more warnings; ${where}.`),
+  ];
+}
+
+export function warningsSection(runs: readonly Result[], prefix = ""): Section | undefined {
+  const lines = warningLines(runs);
+  const fold = lines.length > WARNINGS_MAX ? "screen" : undefined;
+  return section({ id: `${prefix}warnings`, title: `Warnings (${lines.length})`, fold }, text(...lines));
+}
+
+/** Returns undefined if the installed engine made all the runs. */
+export function engineBanner(runs: readonly StoredProvenance[]): Text | undefined {
+  const notices = [...new Set(runs.flatMap((run) => engineNotice(run) ?? []))];
+  const stored = "This report shows the stored figures. Running it again may give different ones.";
+  return text(notices.length > 0 && warn(`${notices.join(" ")} ${stored}`));
+}

@@ -1,0 +1,94 @@
+/** Reads a result folder and writes its HTML report. */
+import { join, resolve } from "node:path";
+import { stillTheSame } from "../results/folder/checksums.ts";
+import { isThere, textOfFile } from "../results/folder/entries.ts";
+import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_FILE } from "../results/run-folder.ts";
+import { writeWhole } from "../results/whole-file.ts";
+import type { Document } from "./document/document.ts";
+import { renderHtml } from "./document/html.tsx";
+import { readResults, type SeveralRuns } from "./read/results.ts";
+import { retell } from "./read/retold.ts";
+import type { RunData, ShellCommand, ToldRun } from "./read/run-data.ts";
+import { readSweep } from "./read/sweep.ts";
+import { commandsForRun, commandsForSeveral, commandsForVariant } from "./views/commands.ts";
+import { comparisonDocument } from "./views/compare/page.ts";
+import { runSections } from "./views/run/page.ts";
+import { sweepReport } from "./views/sweep/sweep.ts";
+import { engineBanner } from "./views/warnings.ts";
+
+/**
+ * Writes the report into the folder, or to `file`. Returns its path, its size in bytes and the path of an older
+ * report that was kept. Rejects with a ResultsError if the folder holds no intact results or the file cannot be
+ * written, and with a ScenarioError if the stored scenario is invalid.
+ */
+export async function writeReport(
+  folder: string,
+  file = join(folder, REPORT_FILE),
+): Promise<{ readonly file: string; readonly size: number; readonly original?: string }> {
+  const check = stillTheSame(folder);
+  const { document, manifest } = await reportOf(folder);
+  const text = renderHtml(document, `Availability report, simulated by quorate ${manifest.quorate}`);
+  check();
+  const isInPlace = resolve(file) === resolve(folder, REPORT_FILE);
+  const original = isInPlace ? keepOriginal(folder, manifest) : undefined;
+  writeWhole(file, [text]);
+  return { file, size: Buffer.byteLength(text), original };
+}
+
+/** The release that made the results, and the format in which it stored them. */
+interface Origin {
+  readonly quorate: string;
+  readonly format?: number;
+}
+
+async function reportOf(folder: string): Promise<{ document: Document; manifest: Origin }> {
+  if (isSweepFolder(folder)) {
+    const sweep = await readSweep(folder);
+    return { document: sweepReport(sweep), manifest: sweep.run };
+  }
+  const results = await readResults(folder);
+  return results.kind === "run"
+    ? { document: await runDocument(results.run), manifest: results.run.result.run }
+    : { document: await severalDocument(results, folder), manifest: results.runs[0].result.run };
+}
+
+/** Returns false if run.json is missing or unreadable, so that the reader of runs reports the problem. */
+function isSweepFolder(folder: string): boolean {
+  try {
+    return JSON.parse(textOfFile(join(folder, RUN_FILE))).command === "sweep";
+  } catch {
+    return false;
+  }
+}
+
+async function runDocument(run: RunData): Promise<Document> {
+  const sections = runSections(await withTimeline(run, commandsForRun(run)), "");
+  return { title: run.result.run.scenario.title, blocks: [engineBanner([run.result.run]), sections] };
+}
+
+async function severalDocument({ runs, differences }: SeveralRuns, folder: string): Promise<Document> {
+  const variants: ToldRun[] = [];
+  for (const run of runs) variants.push(await withTimeline(run, commandsForVariant(run, folder)));
+  return comparisonDocument(
+    variants,
+    differences,
+    commandsForSeveral(runs, folder, differences !== undefined),
+  );
+}
+
+async function withTimeline(run: RunData, commands: readonly ShellCommand[]): Promise<ToldRun> {
+  return { run: { ...run, ...(await retell(run)) }, commands };
+}
+
+/**
+ * A release before format 3 stored its resolved inputs and worst timeline only in its report, so that page is kept under
+ * another name before it is replaced. Returns the path of the copy, if it made one.
+ */
+function keepOriginal(folder: string, { quorate, format = 1 }: Origin): string | undefined {
+  const [report, original] = [join(folder, REPORT_FILE), join(folder, ORIGINAL_REPORT_FILE)];
+  if (format >= 3 || !isThere(report) || isThere(original)) return undefined;
+  const text = textOfFile(report);
+  if (!text.includes(`<meta name="generator" content="quorate ${quorate}">`)) return undefined;
+  writeWhole(original, [text]);
+  return original;
+}
