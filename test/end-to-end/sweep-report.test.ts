@@ -50,11 +50,11 @@ function estimateOf(row: Row, column: string): { estimate: number; lower: number
 
 function expectStoredFigures(folder: string): void {
   const expected = rowsIn(inFolder(folder, "sweep.arrow")).map((row) => ({
-    Design: String(row.point),
-    "Downtime per year (95 % CI)": spaced(
+    design: String(row.point),
+    "downtime per year (95 % CI)": spaced(
       Object.values(formatDurationInterval(estimateOf(row, "downtime_per_year_s"))).join(" "),
     ),
-    Availability: formatAvailability(estimateOf(row, "availability")).estimate,
+    availability: formatAvailability(estimateOf(row, "availability")).estimate,
   }));
   expect(expected.length).toBeGreaterThan(1);
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
@@ -62,7 +62,7 @@ function expectStoredFigures(folder: string): void {
 
 test("a grid names the cheapest design first and shows the figures of sweep.arrow", async () => {
   const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
-  expect(stdout).toMatch(/: out\/report\.html\n$/);
+  expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
   const page = pageIn("out");
   expect([...page.querySelectorAll("h2")].map(({ id }) => id)).toEqual([
     "answer",
@@ -76,9 +76,9 @@ test("a grid names the cheapest design first and shows the figures of sweep.arro
   expect(spaced(stdout)).toContain(sentence);
   expectStoredFigures("out");
   expect(tableIn(page, "#designs-content")).toMatchObject([
-    { "host.count": "3", Cost: "15 kEUR", "SLO verdict": "met" },
-    { "host.count": "2", Cost: "10 kEUR", "SLO verdict": "met" },
-    { "host.count": "1", Cost: "5,000 EUR", "SLO verdict": "not met" },
+    { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
+    { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
+    { "host.count": "1", cost: "5,000 EUR", "SLO verdict": "not met" },
   ]);
   const labels = textsOf(page, "#answer ~ figure svg:first-of-type text");
   expect(labels.filter((label) => label.startsWith("Design "))).toEqual([
@@ -118,7 +118,7 @@ test("the command in the report reproduces a selection", async () => {
   await sweep(`--set ${COUNT}=1,2,3 ${options}`, scenario);
   const page = pageIn("out");
   expect(textsOf(page, "#answer ~ p")[0]).toMatch(/^Selected: design 1 \(host\.count=2\), the cheapest/);
-  expect(tableIn(page, "#designs-content").map(({ Selection }) => Selection)).toEqual([
+  expect(tableIn(page, "#designs-content").map(({ selection }) => selection)).toEqual([
     "SLO not met",
     "selected",
   ]);

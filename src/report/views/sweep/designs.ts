@@ -102,12 +102,12 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
     `Design ${design.number}`,
     design.services.slice(0, limit),
     [
-      ["Service", ({ name }) => name],
+      ["service", ({ name }) => name],
       [numeric("SLO"), ({ slo }) => slo && formatExactPercent(slo.availability)],
       ["SLO verdict", (service) => verdictCell(data, design, service)],
-      [numeric(withCi("Availability", data.run)), ({ availability }) => formatAvailability(availability)],
-      [numeric(withCi("Downtime per year", data.run)), ({ downtime }) => formatDurationInterval(downtime)],
-      [numeric("Error budget per year"), ({ slo }) => slo && formatDuration(budgetOf(slo.availability))],
+      [numeric(withCi("availability", data.run)), ({ availability }) => formatAvailability(availability)],
+      [numeric(withCi("downtime per year", data.run)), ({ downtime }) => formatDurationInterval(downtime)],
+      [numeric("error budget per year"), ({ slo }) => slo && formatDuration(budgetOf(slo.availability))],
     ],
     { isStacked: true, hasTitle: true },
   );
@@ -139,24 +139,24 @@ function designTable(data: SweepData, designs: readonly DesignResult[], service:
     },
   }: DesignResult): string | undefined => slo && formatExactPercent(slo.availability);
   return table(`Results of ${data.run.services[service]} by design`, designs, [
-    ["Design", ({ number }) => String(number)],
+    ["design", ({ number }) => String(number)],
     ...parameterNames(data).map(
       (name, i): ColumnOf<DesignResult> => [name, ({ values }) => values[i] ?? "unchanged"],
     ),
-    [numeric("Cost"), (design) => hasCosts && costCell(data, design)],
-    ["Selection", (design) => selectionCell(data, design)],
+    [numeric("cost"), (design) => hasCosts && costCell(data, design)],
+    ["selection", (design) => selectionCell(data, design)],
     [numeric("SLO"), (design) => !hasOneSlo && sloOf(design)],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
     [
-      numeric(withCi("Downtime per year", data.run)),
+      numeric(withCi("downtime per year", data.run)),
       ({ services }) => formatDurationInterval(services[service].downtime),
     ],
     [
-      { ...numeric("Availability"), isOptional: true },
+      { ...numeric("availability"), isOptional: true },
       ({ services }) => formatAvailability(services[service].availability).estimate,
     ],
     [
-      { ...numeric("Replications"), isOptional: true },
+      { ...numeric("replications"), isOptional: true },
       ({ replications }) =>
         (data.run.selection !== undefined || data.run.interrupted) && formatCount(replications),
     ],

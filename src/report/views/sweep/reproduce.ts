@@ -22,8 +22,8 @@ export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks
     files.length > 0 &&
       text(`The scenario reads ${joined(files)}. Restore these files from ${FILES_FILE} before you run it.`),
     table("Swept parameters", run.parameters, [
-      ["Scenario path", ({ paths }) => paths.join(" + ")],
-      ["Values", valuesText],
+      ["scenario path", ({ paths }) => paths.join(" + ")],
+      ["values", valuesText],
     ]),
     list([
       `Version: quorate ${quorate}, engine version ${engine}`,

@@ -25,7 +25,7 @@ import { counted, parameterNames } from "./names.ts";
 interface Analysis {
   readonly measure: Measure;
   readonly heading: string;
-  /** The measure in lower case, for sentences and chart axes. */
+  /** The name of the measure in sentences and chart titles. */
   readonly term: string;
   readonly explanation: string;
   readonly second?: { readonly measure: Measure; readonly heading: string };
@@ -34,30 +34,30 @@ interface Analysis {
 const ANALYSES: readonly Analysis[] = [
   {
     measure: "main_effect",
-    heading: "Main effect",
+    heading: "main effect",
     term: "share of variance",
     explanation:
       "A main effect is the share of the variance in downtime between the designs that one parameter explains alone. Interactions explain the rest.",
   },
   {
     measure: "ST",
-    heading: "Total Sobol index",
+    heading: "total Sobol index",
     term: "total Sobol index",
     explanation:
       "The first-order index is the share of the variance in downtime that a parameter explains alone. The total index includes its interactions.",
-    second: { measure: "S1", heading: "First-order index" },
+    second: { measure: "S1", heading: "first-order index" },
   },
   {
     measure: "mu_star",
-    heading: "Mean absolute effect, mu*",
+    heading: "mean absolute effect, mu*",
     term: "mean absolute elementary effect",
     explanation:
       "An elementary effect is a change in downtime per year, scaled to the whole range of a parameter. A large sigma indicates interactions or nonlinearity.",
-    second: { measure: "sigma", heading: "Standard deviation, sigma" },
+    second: { measure: "sigma", heading: "standard deviation, sigma" },
   },
   {
     measure: "change",
-    heading: "Change in downtime per year",
+    heading: "change in downtime per year",
     term: "change in downtime per year",
     explanation: "Each row is a paired comparison with the baseline (design 0).",
   },
@@ -127,7 +127,7 @@ export function sensitivitySections(data: SweepData, limits: Limits): Blocks {
 }
 
 export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
-  const { service, heading, term, measure, effects } = ranking;
+  const { service, term, measure, effects } = ranking;
   const shown = effects.slice(0, CHART_ROWS_MAX);
   const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
   const title = `Sensitivity of ${service}: ${withCi(term, data.run)}${part}`;
@@ -135,7 +135,7 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
   const chart = {
     id: `sensitivity-${data.run.services.indexOf(service)}`,
     title,
-    description: `${heading}. ${shown.map((effect) => `${effect.label}: ${inBrackets(formatted(effect))}.`).join(" ")}`,
+    description: `The ${term} for each parameter. ${shown.map((effect) => `${effect.label}: ${inBrackets(formatted(effect))}.`).join(" ")}`,
     axis: isShare ? "share of the variance in downtime" : "change in downtime per year",
     rows: shown.map((effect) => ({
       label: effect.label,
@@ -162,7 +162,7 @@ function effectTable(data: SweepData, ranking: Ranking, limit: number): Table | 
     return { ...formatted(effect), bar: hasInterval(effect) && full > 0 ? clamped(size / full) : undefined };
   };
   return table(`Sensitivity of ${service} by parameter`, effects.slice(0, limit), [
-    ["Parameter", ({ label }) => label],
+    ["parameter", ({ label }) => label],
     [numeric(withCi(heading, data.run)), withBar],
     [numeric(withCi(second?.heading ?? "", data.run)), (effect) => effect.second && formatted(effect.second)],
   ]);
