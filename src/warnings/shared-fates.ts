@@ -27,11 +27,6 @@ export function singlePointWarnings(model: Model): Warning[] {
   return [...lossFindings(fates, points), ...arrayFindings(redundant, fates, points, model)].map(toWarning);
 }
 
-/** The messages of `singlePointWarnings`. */
-export function sharedFates(model: Model): string[] {
-  return singlePointWarnings(model).map(({ message }) => message);
-}
-
 /** Merges the groups that lose as much with the same point, and then the points that have the same effect. */
 function lossFindings(fates: readonly Fate[], points: SinglePoints): Finding[] {
   const effects = fates.map((fate) => {

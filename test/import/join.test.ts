@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstScenario } from "../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { sharedFates } from "../../src/warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../src/warnings/shared-fates.ts";
 import { warningsOn } from "../../src/warnings/warnings.ts";
 import { cases } from "../cases.ts";
 import { around, counted, type Files, useImport } from "./imported.ts";
@@ -111,7 +111,7 @@ describe("nodes", () => {
       "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${host % 2}` })),
     });
     expect(counted(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
-    expect(sharedFates(model)[0]).toMatch(
+    expect(singlePointWarnings(model)[0].message).toMatch(
       /^z1 is a single point of failure: it holds 3 of 3 quorum members of etcd/,
     );
     expect(checks).toEqual([expect.stringMatching(/If they are VMs, add the hypervisor's export\.$/)]);
@@ -123,10 +123,16 @@ describe("places", () => {
 
   test("where the voters run today decides what they share", async () => {
     const racks = { "places.csv": csv(sitePlaces().map(([host, , rack]) => [host, rack])) };
-    const fates = async (voters: number[]) =>
-      sharedFates(
-        (await imported({ ...SITE, ...racks, "rv.xlsx": workbook(siteSheets(siteVms(voters))) })).model,
-      ).join(" ");
+    const fates = async (voters: number[]) => {
+      const { model } = await imported({
+        ...SITE,
+        ...racks,
+        "rv.xlsx": workbook(siteSheets(siteVms(voters))),
+      });
+      return singlePointWarnings(model)
+        .map(({ message }) => message)
+        .join(" ");
+    };
     expect(await fates([1, 3, 5])).not.toContain("quorum members");
     expect(await fates([1, 5, 6])).toContain(
       "a03 is a single point of failure: it holds 2 of 3 quorum members of etcd",

@@ -1,7 +1,7 @@
 /** One site that nothing is said of, and what each change of it brings up. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { sharedFates } from "../../src/warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../src/warnings/shared-fates.ts";
 import { warningsOn } from "../../src/warnings/warnings.ts";
 
 const SITE = `domains: {room: 3, rack: {count: 6, in: room}}
@@ -86,5 +86,6 @@ test.each<Case>([
     "room-1 to room-3 are single points of failure: each holds 4 of 12 hosts of most, and 9 must be up.",
   ],
 ])("single points of failure with %j", (changes, ...said) => {
-  expect(sharedFates(compile(parseScenario(SITE, "s.yaml", changes)))).toEqual(said);
+  const warnings = singlePointWarnings(compile(parseScenario(SITE, "s.yaml", changes)));
+  expect(warnings.map(({ message }) => message)).toEqual(said);
 });
