@@ -73,7 +73,7 @@ describe("a file that a scenario names", () => {
       const { code, stderr } = await naming(name, folder);
       expect([code, stderr]).toEqual([
         2,
-        expect.stringMatching(/^site.yaml:10:16 .* outside of the scenario's folder/),
+        expect.stringMatching(/^site.yaml:10:16 .* outside the scenario's folder/),
       ]);
     }
   });
@@ -99,8 +99,8 @@ describe("a file that a scenario names", () => {
     const why = {
       pipe: "a pipe, not a file",
       logs: "a folder, not a file",
-      huge: "at most 100 MB",
-      "a\0b": "one line",
+      huge: "the maximum is 100 MB",
+      "a\0b": "a single line",
     };
     for (const [name, words] of Object.entries(why))
       expect((await naming(name, folder)).stderr).toContain(words);
@@ -152,7 +152,7 @@ describe("a file on the command line", () => {
     const { stdout, stderr } = inShell(`mkfifo pipe; ${lines.join(";")}`, received());
     expect(stdout.match(/^\/dev\/.*valid/gm)).toHaveLength(2);
     expect(stdout).toContain("exit 2");
-    expect(stderr).toMatch(/too large: at most 8 MB\npipe:1:1 the file is empty/);
+    expect(stderr).toMatch(/too large; the maximum is 8 MB\npipe:1:1 the file is empty/);
   });
 });
 
@@ -166,7 +166,7 @@ describe("a file to write", () => {
     symlinkSync("..", join(folder, "results"));
     for (const args of [INIT, ["play", "site.yaml", "-o", "page.html"], ["play", "site.yaml"]]) {
       const { code, stderr } = await quorate(args, folder, { BROWSER: "true" });
-      expect([code, stderr]).toEqual([2, expect.stringContaining("is a link")]);
+      expect([code, stderr]).toEqual([2, expect.stringContaining("is a symbolic link")]);
     }
     linkSync(inFolder("private.csv"), join(folder, "hard.yaml"));
     expect((await quorate([...INIT, "hard.yaml"], folder)).code).toBe(0);

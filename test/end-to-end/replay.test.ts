@@ -304,5 +304,5 @@ test("docs/guides/investigate.md shows what is printed", async () => {
   const { stdout } = await quorate(command.split(" "), REPOSITORY);
   const shown = text.replace(/\n```\n[\s\S]*?```\n/, `\n\`\`\`\n${stdout}\`\`\`\n`);
   if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(path, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 writes it anew").toBe(text);
+  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
 });

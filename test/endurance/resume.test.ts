@@ -1,6 +1,6 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { writeReport } from "../../src/report/page/write.ts";
+import { writeReport } from "../../src/report/write.ts";
 import { completeFolder } from "../../src/results/folder/checksums.ts";
 import { stretchesIn, writePart } from "../../src/results/folder/part-file.ts";
 import { provedTest } from "../cases.ts";
@@ -33,9 +33,8 @@ function flipBit(path: string, place = 0.5): void {
 
 async function expectPartsToBeTheWhole([command, ...options]: string[], method: string): Promise<void> {
   writeScenario(inFolder("site.yaml"), SITE);
-  const withoutPage = command === "sweep" ? [] : ["--no-report"];
   const run = (...more: string[]) =>
-    typed(command, "site.yaml", "--method", method, ...options, ...withoutPage, ...more);
+    typed(command, "site.yaml", "--method", method, ...options, "--no-report", ...more);
   const resume = (...more: string[]) => typed("resume", "joined", "--no-report", ...more);
   await run("-n", "11", "-o", "whole");
   for (const part of ["3/3", "1/3", "1/3"]) {

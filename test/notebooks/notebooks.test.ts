@@ -22,7 +22,7 @@ const IN_PYTHON = "voters-python.ipynb";
 const SERVICE = "three-members";
 /** Cells with a figure. */
 const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
-const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks writes it anew";
+const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks regenerates it";
 
 const hasDeno = hasKernel("deno");
 const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib");

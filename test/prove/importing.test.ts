@@ -62,6 +62,6 @@ test("docs/guides/import.md shows what is printed and written", async () => {
     }
   }
   if (isUpdated) writeFileSync(PAGE, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 writes it anew").toBe(text);
+  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
   expect([codes[0], codes.at(-1)]).toEqual([0, 99]);
 });

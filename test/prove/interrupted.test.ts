@@ -35,7 +35,7 @@ test.each([["run"], ["compare"], ["sweep", "--set", "clusters.prod.hosts.host.co
     child.kill("SIGINT");
     const { code, stdout } = await end;
     expect(code).toBe(130);
-    expect(stdout).toContain("Interrupted before a replication was finished; out is as it was before.");
+    expect(stdout).toContain("Interrupted before any replication finished. out is unchanged.");
     expect(readdirSync(inFolder("out"))).toEqual([]);
   },
 );
@@ -63,9 +63,9 @@ test("of several scenarios what is finished is kept, the rest is named", async (
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);
-  expect(stdout).toMatch(/^two-of-three .*\nquick .*\nslow /m);
-  expect(stdout).toMatch(/! In slow: Interrupted: [\d,]+ of 8,000 replications finished/);
-  expect(stdout).toContain("! never: interrupted before it began");
+  expect(stdout).toMatch(/^two-of-three\n +quick .*\n +slow /m);
+  expect(stdout).toMatch(/! In slow: The run was interrupted after [\d,]+ of 8,000 replications\./);
+  expect(stdout).toContain("! never was interrupted before it started.");
   expect(runFile("cut/quick")).toMatchObject({ interrupted: false });
   expect(runFile("cut/slow")).toMatchObject({ interrupted: true });
   expect(existsSync(inFolder("cut", "never", "run.json"))).toBe(false);
@@ -120,8 +120,9 @@ test("a sweep keeps what is finished", async () => {
   const { code, stdout, stderr } = await end;
   expect(code).toBe(130);
   expect(stderr).toContain("Completed work is kept");
+  expect(stdout).toMatch(/Of \d designs? simulated so far, \d meets? every SLO/);
   expect(stdout).toMatch(
-    /Interrupted: \d of 3 designs are complete, \d in part\.\s+Of the designs simulated so far \d meets? every/,
+    /! The sweep was interrupted with \d of 3 designs complete and \d partly simulated\./,
   );
   expect(runFile("out")).toMatchObject({ interrupted: true, replications: { per_point: 30_000 } });
   const [first] = tableFromIPC(readFileSync(inFolder("out", "sweep.arrow"))).toArray();

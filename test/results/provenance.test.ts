@@ -1,5 +1,6 @@
 /** Results of the current format know which engine made them, whatever the package version is. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { runExperiment } from "../../src/experiment/run/run.ts";
 import { runShare } from "../../src/experiment/run/run-job.ts";
@@ -91,15 +92,18 @@ test("another package version with the same engine reuses the parts of an unfini
 
 test("the report shows the stored inputs and timeline after the engine has changed", async () => {
   await runSmall();
-  const sections = () =>
-    ["answer", "history", "assumptions"].map(
-      (id) =>
-        new RegExp(`<section aria-labelledby="${id}"[\\s\\S]*?</section>`).exec(
-          textOf("run/report.html"),
-        )?.[0],
+  const sections = () => {
+    const { document } = parseHTML(textOf("run/report.html"));
+    return ["answer", "history", "assumptions"].map(
+      (id) => document.querySelector(`section[aria-labelledby="${id}"]`)?.outerHTML,
     );
+  };
   const before = sections();
-  expect(before[1]).toContain("Its longest outage");
+  expect(before).toEqual(
+    ["availability", "The longest outage", "Set in the scenario"].map((text) =>
+      expect.stringContaining(text),
+    ),
+  );
   expect(textOf("run/report.html")).not.toContain("different engine version");
   for (const [from, to] of [
     ["mttr: 20h", "mttr: 2h"],
@@ -114,10 +118,14 @@ test("the report shows the stored inputs and timeline after the engine has chang
 
 test("replay notices other outages even if the engine number is the same", async () => {
   await runSmall();
+  const replay = async (): Promise<string> =>
+    (await command("replay run --worst two-of-three -q")).stdout.replaceAll(/\s+/g, " ");
+  const caption = "this one has the most downtime";
+  expect(await replay()).toContain(caption);
   changeScenario("mttr: 20h", "mttr: 2h", ENGINE_VERSION);
-  const { stdout } = await command("replay run --worst two-of-three -q");
-  expect(stdout).toContain("different engine version");
-  expect(stdout).not.toContain("down longest in this one");
+  const changed = await replay();
+  expect(changed).toContain("different engine version");
+  expect(changed).not.toContain(caption);
 });
 
 test("replay does not warn about a run of this engine, in replications or branches", async () => {

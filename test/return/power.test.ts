@@ -1,6 +1,7 @@
 /**
- * Power is away for hours and returns. Who then starts what is off differs by platform (docs/reference/platforms.md, "After a long outage");
- * nobody waits for anything that has been there for long, people included.
+ * Power fails for hours and returns. The platform determines how stopped instances are restarted
+ * (docs/reference/platforms.md, "Power outage"). Delays that elapsed during the outage, including the
+ * response time of operators, are not repeated.
  */
 import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../simulate.ts";

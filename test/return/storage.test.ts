@@ -1,6 +1,7 @@
 /**
- * The array is away and comes back. What a guest bears differs by platform and storage (docs/reference/platforms.md, "Storage is away"); past
- * that it needs a reset, by people unless its platform watches it.
+ * The storage array fails and recovers. The I/O timeout of a guest depends on its platform and storage
+ * (docs/reference/platforms.md, "Storage outage"). After the timeout the guest needs a reset, which is manual
+ * unless the platform monitors the guest.
  */
 import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../simulate.ts";

@@ -82,7 +82,9 @@ test("a wrong file goes to stderr with exit code 2", async () => {
 });
 
 test("explain prints every value, or JSON", async () => {
-  expect((await quorate("explain", REFERENCE)).out).toMatch(/deadAfter +18s +platform default +vSphere HA/);
+  expect((await quorate("explain", REFERENCE)).out).toMatch(
+    /deadAfter +18s +platform default +(\[\d+\])[\s\S]*\n +\1 [^[]*Source:\s+vSphere\s+HA/,
+  );
   const { values } = JSON.parse((await quorate("explain", "--json", REFERENCE)).out);
   expect(values.length).toBeGreaterThan(150);
   await expect(quorate("explain", "no-such-file")).rejects.toThrow("there is no such file");

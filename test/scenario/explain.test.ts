@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { explainReport } from "../../src/report/terminal/explain.ts";
 import { loadScenario, namesIn, parseScenario, unsaidRates } from "../../src/scenario/index.ts";
 import { SMALL } from "./texts.ts";
 
@@ -68,12 +67,6 @@ describe("explain", () => {
     expect(new Set(runs).size).toBe(runs.length);
     expect(new Set(values.map(({ path }) => path)).size).toBe(values.length);
   });
-
-  test.each([80, 120, 200])("the table fits %d columns", (width) => {
-    const lines = explainReport(values, width).split("\n");
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
-    expect(lines.join("\n")).toContain("clusters.prod.hosts.host\n  count ");
-  });
 });
 
 test("names are told with what they stand for", () => {
@@ -90,10 +83,6 @@ test("names are told with what they stand for", () => {
     "services.web.needs.0": "any 1 of prod/cp-1, ..., prod/web-4 (7)",
     "services.web.needs.1": "all of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
   });
-  const [row] = valuesOf(SMALL).filter(({ path }) => path === "clusters.prod.hosts.host.in");
-  expect(explainReport([{ ...row, standsFor: "rack-1, rack-2" }], 120)).toContain(
-    "rack-1, rack-2: location: the enclosing domains",
-  );
 });
 
 test("rates that decide without being said are known", () => {

@@ -206,25 +206,25 @@ describe("what cannot be said of hosts that join later", () => {
 
   it("that there are no others", () => {
     expect(errorOf(vsphere({ hosts: { host: { count: 2, joins: "1d" } } }))).toContain(
-      "all hosts join later; a cluster begins with at least one",
+      "all hosts join later; at least one must be present from the start",
     );
   });
 
   it("that they vote from the beginning", () => {
     expect(errorOf(vsphere({ hosts }), { services: { api: { quorum: { etcd: "prod" } } } })).toContain(
-      "the host prod/b-01 votes in etcd and joins later, but voters must be there from the beginning",
+      "host prod/b-01 joins later, but members of the quorum etcd must be present from the start",
     );
   });
 
   it("that a service needs them before", () => {
     expect(errorOf(vsphere({ hosts }), { services: { api: { needs: "prod" } } })).toContain(
-      "only 2 of these hosts are there at the beginning; need 2 of them, or less",
+      "only 2 of these hosts are present at the start; require at most 2",
     );
   });
 
   it("that their loss is tolerated before", () => {
     expect(errorOf(vsphere({ hosts, spare: 2 }))).toContain(
-      "a cluster that begins with 2 of its hosts cannot tolerate the loss of 2",
+      "the cluster starts with 2 of its hosts, so it cannot tolerate the loss of 2",
     );
   });
 
@@ -232,10 +232,10 @@ describe("what cannot be said of hosts that join later", () => {
     const withStore = (platform: string, storage: Part) =>
       errorOf(vsphere({ platform, hosts, instances: { vm: vms(1) }, storage }));
     expect(withStore("vsphere", { vsan: { copies: 3 } })).toContain(
-      "3 pieces cannot be reachable on the 2 places there are at the beginning",
+      "3 replicas or witnesses must be reachable, but the number of failure domains at the start is only 2",
     );
     expect(withStore("proxmox", { ceph: { copies: 3 } })).toContain(
-      "needs room for its 3 replicas from the beginning, not only 2 places",
+      "needs 3 failure domains for its replicas from the start, but has only 2",
     );
   });
 });

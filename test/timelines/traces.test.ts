@@ -64,7 +64,7 @@ describe("a recorded trace", () => {
       [24, 1],
     ]);
     expect(() => played(csv, { names: { ...names, esx2: "prod/host-02" } })).toThrow(
-      /script\.names\.esx2: nothing in "outages.csv" is called so/,
+      /script\.names\.esx2: this name does not occur in "outages.csv"/,
     );
   });
 
@@ -119,22 +119,22 @@ INC3,03/10/2026 00:00,,host-02
     const log = `${tickets}${strangers.join("\n")}`;
     const message = errorOf(log, period);
     expect(message).toMatch(
-      /3000 names in it are no single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
+      /3000 names in the log do not match a single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
     );
     expect(message.split("\n")).toHaveLength(3);
     expect(played(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
   });
 
   it.each([
-    ["no log", "secret:x:0:0\nsecret,secret,secret\n", /outages.csv:1:1 which column/],
+    ["no log", "secret:x:0:0\nsecret,secret,secret\n", /outages.csv:1:1 no start time column was found/],
     [
       "other columns",
       "secret,token\nsecret,secret\n",
-      /outages.csv:1:1 which column is the start.*start: NAME/,
+      /outages.csv:1:1 no start time column was found.*start: NAME/,
     ],
-    ["no parts", "start,end,secret\n1h,2h,secret\n", /which column says what was down/],
-    ["no time", "host,start,end\nsecret,secret,secret\n", /outages.csv:2:8 this is not a time/],
-    ["no JSON", '{"secret": secret}', /not JSON/],
+    ["no parts", "start,end,secret\n1h,2h,secret\n", /no column has a usual name for the failed component/],
+    ["no time", "host,start,end\nsecret,secret,secret\n", /outages.csv:2:8 this value is not a valid time/],
+    ["no JSON", '{"secret": secret}', /not valid JSON/],
     ["other JSON", '{"secret": "secret"}', /neither a list of incidents/],
   ])("that is wrong is never quoted: %s", (_, text, what) => {
     expect(errorOf(text)).toMatch(what);
@@ -143,7 +143,7 @@ INC3,03/10/2026 00:00,,host-02
 
   it("says at `names` what is wrong with them", () => {
     expect(errorOf(tickets, { ...period, names: { host01: "prod" } })).toMatch(
-      /names.host01: "prod" stands for several/,
+      /names.host01: "prod" refers to several components/,
     );
     expect(errorOf(tickets, { ...period, names: { host01: "rak" } })).toMatch(
       /names.host01: .*did you mean "rack"/,

@@ -131,7 +131,7 @@ test("a record that is played among failures at random", () => {
 test("rows of a record that are skipped are counted", () => {
   const files = { "o.csv": "host,down,up\nn-01,2025-02-01,2025-12-02\n,2025-03-01,2025-03-02\n" };
   const text = `${site("proxmox", "n: {count: 3, SIZE}", 1)}horizon: 30d\nscript: o.csv\nonly: script`;
-  expect(warningsIn(text, files)).toEqual([expect.stringMatching(/script: Skipped: 1 row without a host/)]);
+  expect(warningsIn(text, files)).toEqual([expect.stringMatching(/script: Skipped 1 row with no host/)]);
 });
 
 test("two voters, which are a majority only together", () => {

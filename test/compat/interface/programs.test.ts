@@ -50,6 +50,11 @@ describe("a program of 0.1.0", () => {
     now.runs[0].metrics = then.runs[0].metrics.map(({ subject, metric }) =>
       now.runs[0].metrics.find((row) => row.subject === subject && row.metric === metric),
     );
+    // Warnings may be reworded, but their number and the service that each starts with must stay.
+    for (const [first] of [then.runs, now.runs]) {
+      first.warnings = first.warnings.map((text: string) => /^.*?: /.exec(text)?.[0]);
+      expect(first.warnings).toEqual(["first: ", "second: "]);
+    }
     // One result has been corrected: fewer than 20 replications never decide an objective.
     expect(differences(then, now)).toEqual([
       ".runs.0.services.0.objective.replicationsToDecide: 9, now 20",

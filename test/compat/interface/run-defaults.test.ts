@@ -12,7 +12,7 @@ const inFolder = useFixtures("0.1.0");
 const call = (line: string) => quorate(line.split(" "), inFolder());
 
 async function json(line: string) {
-  const { stdout, stderr } = await call(`${line} -q --json${line.startsWith("sweep") ? "" : " --no-report"}`);
+  const { stdout, stderr } = await call(`${line} -q --json --no-report`);
   expect(stderr.includes("quorate convert")).toBe(!line.startsWith("resume"));
   return JSON.parse(stdout);
 }

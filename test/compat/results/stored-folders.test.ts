@@ -91,7 +91,8 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
     expect(page).toContain(DIFFERENT);
     expect(page).toContain(`simulated by quorate ${release}`);
     expect(page).toContain('id="history"');
-    expect(page).not.toContain("Defaults of the platform");
+    expect(page).toContain("did not store the defaults");
+    expect(page).not.toContain("Platform defaults");
     expect(textOf("run/report-original.html")).toBe(original);
   });
 
@@ -171,8 +172,9 @@ describe("folders of 0.2.0", () => {
 
   test("replay drops the stored caption of a timeline that comes out differently", async () => {
     const { stdout } = await command("replay corrected --worst app -q");
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain("its outages differ from those that the run stored");
-    expect(stdout).not.toContain("down longest in this one");
+    const printed = stdout.replaceAll(/\s+/g, " ");
+    expect(printed).toContain("its outages differ from those that the run stored");
+    expect(printed).not.toContain("this one has the most downtime");
     const json = JSON.parse((await command("replay corrected --worst app --json -q")).stdout);
     expect(json.run.matches_stored_outages).toBe(false);
   });

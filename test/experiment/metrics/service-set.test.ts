@@ -7,7 +7,11 @@ import { estimate } from "../../../src/experiment/result/estimate.ts";
 import type { RunManifest } from "../../../src/experiment/result/manifest.ts";
 import { metricRows } from "../../../src/experiment/result/metric-rows.ts";
 import { warningsOf } from "../../../src/experiment/result/warnings.ts";
-import { runReport } from "../../../src/report/terminal/run/run.ts";
+import type { Blocks } from "../../../src/report/document/document.ts";
+import { renderBlocks } from "../../../src/report/document/terminal.ts";
+import { servicesSection } from "../../../src/report/views/run/all-metrics.ts";
+import { ONE_SCREEN, runSummary } from "../../../src/report/views/run/summary.ts";
+import { setSentences } from "../../../src/report/views/run/words.ts";
 import { REPLICATIONS } from "../../../src/results/tables.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
@@ -46,7 +50,7 @@ services:
 }
 
 describe("three tenants on four hosts", () => {
-  const { batches, record, estimates } = run();
+  const { batches, estimates } = run();
   const [set] = estimates.sets;
   const totals = batches.find(({ table }) => table === REPLICATIONS.name);
   const column = (name: string) =>
@@ -95,36 +99,38 @@ describe("three tenants on four hosts", () => {
     }
   });
 
-  it("have one section of the report, with the best and the worst, and one line for a warning", () => {
-    const run = {
-      scenario: { name: "alike", title: "Alike", sha256: "" },
-      seed: "sets",
+  describe("in the output", () => {
+    const manifest = {
       confidence: 0.95,
       horizon_s: HOURS * 3600,
       warm_up_s: 0,
       replications: { asked: COUNT, finished: COUNT },
       method: { kind: "fixed" },
-      warnings: warningsOf(record).map(({ message }) => message),
-      diagnostics: warningsOf(record),
-      shared_fates: [],
-      tables: {},
-      timing: { workers: 1, wall_s: 1, pilot_s: 0, events: 1, events_per_s: 1, simulated_years: 1 },
     } as unknown as RunManifest;
-    const look = { colors: pc.createColors(false), width: 100 };
-    const lines = runReport({ result: { run, ...estimates }, replaced: false }, "out", look).split("\n");
-    expect(lines.filter((line) => line.startsWith("tenant"))).toEqual([
-      "tenant: 3 alike   objective 90 %: met by 3 of 3",
-      "tenant-all",
-      "tenant-most",
-    ]);
-    const byAvailability = set.services.toSorted(
-      (a, b) => a.metrics.availability.estimate - b.metrics.availability.estimate,
-    );
-    const [worst] = byAvailability;
-    const best = byAvailability[TENANTS - 1];
-    for (const text of [`  best: ${best.name} `, `  worst: ${worst.name} `]) {
-      expect(lines.some((line) => line.startsWith(text))).toBe(true);
-    }
+    const result = { run: manifest, ...estimates };
+    const render = (blocks: Blocks): string =>
+      renderBlocks(blocks, { colors: pc.createColors(false), width: 200 });
+    const namesIn = (text: string): string[] => [...new Set(text.match(/\btenant-\w+/g))];
+
+    it("are represented by the worst one on the first screen", () => {
+      const [worst] = set.services.toSorted(
+        (a, b) => a.metrics.availability.estimate - b.metrics.availability.estimate,
+      );
+      const summary = render(runSummary(result, ONE_SCREEN, []));
+      expect(namesIn(summary)).toEqual([worst.name, "tenant-all", "tenant-most"]);
+      expect(summary).toContain("2 more services are listed by --full.");
+    });
+
+    it("have one row of means, and a table of all members", () => {
+      const [before, members] = render(servicesSection(result)).split("All 3 tenant services");
+      expect(before).toMatch(/^ *tenant \(3\) +\d/m);
+      expect(namesIn(before)).toEqual(["tenant-all", "tenant-most"]);
+      expect(namesIn(members)).toEqual(["tenant-1", "tenant-2", "tenant-3"]);
+    });
+
+    it("have one verdict that counts the members", () => {
+      expect(setSentences(set)).toMatch(/^The 3 identical tenant services .* SLO is met by 3 of them\.$/);
+    });
   });
 });
 

@@ -4,7 +4,7 @@ import { worstHistory } from "../../../src/experiment/replay/worst-history.ts";
 import { worstOutage } from "../../../src/experiment/replay/worst-outage.ts";
 import { readStoredRun } from "../../../src/experiment/run/stored-run.ts";
 import { howSeldom } from "../../../src/report/how-seldom.ts";
-import { writeReport } from "../../../src/report/page/write.ts";
+import { writeReport } from "../../../src/report/write.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { runInto, TWO_OF_THREE } from "../../report/a-run.ts";
 import { useTemporaryFolder } from "../../results/temporary-folder.ts";
@@ -67,7 +67,8 @@ describe("where failures were forced", () => {
     const crashed = history?.events.filter(({ event }) => event === "host lost").map(({ part }) => part);
     expect(crashed?.sort()).toEqual(["site/host-01", "site/host-02"]);
     const { file } = await writeReport(inFolder("run"));
-    expect(readFileSync(file, "utf8")).toContain(howSeldom("pair", worst?.duration ?? 0, worst?.apart ?? 0));
+    const page = readFileSync(file, "utf8").replaceAll("\u00a0", " ");
+    expect(page).toContain(howSeldom("pair", worst?.duration ?? 0, worst?.apart ?? 0));
   });
 });
 

@@ -50,7 +50,7 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     }
     if (UPDATES) copyFileSync(inFolder("site.html"), `${DOCS}/playground.html`);
     const isSame = readFileSync(inFolder("site.html")).equals(readFileSync(`${DOCS}/playground.html`));
-    expect(isSame, "UPDATE_DOCS=1 writes it anew").toBe(true);
+    expect(isSame, "UPDATE_DOCS=1 regenerates it").toBe(true);
   });
 
   test.runIf(UPDATES)("gives the pictures", async () => {

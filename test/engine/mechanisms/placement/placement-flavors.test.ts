@@ -75,11 +75,11 @@ describe("on one host", () => {
   it("none, and the scenario says so, when no node is large enough", () => {
     const alone = (more: Part, flavor: Part) => () =>
       cloud({ host: { ...host, count: 1, ...more } }, { vm: flavor });
-    expect(alone({ cpu: 24 }, LARGE)).toThrow(/no NUMA node has the cores and the memory/);
+    expect(alone({ cpu: 24 }, LARGE)).toThrow(/no NUMA node has enough cores and memory/);
     expect(alone({ hugePages: "60GiB" }, MEMORY)).not.toThrow();
     expect(alone({ hugePages: "50GiB" }, MEMORY)).toThrow(/no NUMA node/);
     expect(alone({ hugePages: "250GiB" }, { cpu: 4, memory: "16GB" })).toThrow(
-      /no host has the ordinary memory/,
+      /no host has enough regular memory/,
     );
   });
 });
