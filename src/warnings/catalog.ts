@@ -197,8 +197,8 @@ const STATISTICS = {
   "few-outages": {
     description: "Fewer than ten replications had outages.",
     message: (services, figures: Sample & { with_outages?: number }) =>
-      `${subject(services, figures)}: Too few replications had an outage for reliable estimates` +
-      `${outOf(figures.with_outages, figures)}. Run more replications.`,
+      `${subject(services, figures)}: Fewer than ten replications had an outage` +
+      `${outOf(figures.with_outages, figures)}, so the estimates are unreliable. Run more replications.`,
   },
   "long-outages-dominate": {
     description: "A few replications hold half the downtime.",

@@ -1,5 +1,6 @@
 /** What `run` and `compare` say unless asked for more, of models with exact answers. */
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/results/read-rows.ts";
 import { INPUTS, OUTAGES } from "../../src/results/tables.ts";
@@ -37,22 +38,54 @@ async function printed(command: string, text: string, ...options: string[]) {
 
 const flowing = (text: string) => text.replace(/\s+/g, " ");
 
-test("run: one screen with the years, the risks by their cost, and what shares its fate; the page begins with the same", async () => {
+test("run prints one screen with the years, the root causes by cost and the single points of failure", async () => {
   const text = await printed("run", SITE, "-n", "20");
-  expect(text.split("\n").length).toBeLessThan(22);
+  expect(text.split("\n").length).toBeLessThan(23);
   expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
-  expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5 h +10 h +18 % +1.[78] %$/m);
-  expect(flowing(text)).toMatch(/room outage 5 y 5 h shop, books 11 kEUR host disk 2 y 8 h books 4 kEUR/);
-  expect(text).toContain("! room-1 holds 2 of 2 hosts for shop.");
-  const [answer] = readFileSync(inFolder("results/s-1/report.html"), "utf8").split("</section>");
-  for (const said of ["shop, books", "11 kEUR", "room-1 holds 2 of 2"]) expect(answer).toContain(said);
+  expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
+  expect(flowing(text)).toMatch(/room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/);
+  // An hour a year is 11.4 % of 8.76 h.
+  expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
+  expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
+  const page = flowing(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
+  for (const fact of ["The SLO is met", "shop, books", "11 kEUR"]) expect(page).toContain(fact);
 });
 
-provedTest("compare: what is saved, and the price up to which a design pays off", async () => {
+test("services with an SLO come first, starting with one that misses it", async () => {
+  const services = "services:\n  free: {needs: db}\n  lax: {needs: db, objective: 90%}\n  strict: {needs: db, objective: 99.99%}\n";
+  const text = await printed("run", SITE.split("services:")[0] + services, "-n", "200", "--method", "plain", "--no-report");
+  expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
+});
+
+test("an SLO that is undecided for lack of replications says so beside the verdict, and in JSON", async () => {
+  const few = ["-n", "10", "--no-report"];
+  const site = SITE.replace("99.9%", "50%");
+  expect(flowing(await printed("run", site, ...few))).toMatch(/50 %: undecided (\(.*?\) )?\(too few replications\)/);
+  expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
+    "The run has too few replications (10; a verdict needs 20).",
+  );
+});
+
+test.each(["run", "compare"])("%s shows the same warnings in the terminal, Markdown, JSON and the report", async (command) => {
+  const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
+  const output = (...options: string[]) => printed(command, site, "-n", "3", "--method", "plain", "-o", "out", ...options);
+  const json = JSON.parse(await output("--json"));
+  const warnings = (json.runs ?? [json]).flatMap(({ diagnostics }) => diagnostics);
+  expect(warnings.map(({ code }) => code)).toEqual(expect.arrayContaining(["unused-domain", "single-point-of-failure"]));
+  const messages = [...new Set(warnings.map(({ message }) => message))];
+  const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
+  const inReport = [...document.querySelectorAll("[aria-labelledby=warnings] p")].map((line) => line.textContent);
+  expect(inReport).toHaveLength(messages.length);
+  const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
+  for (const text of [inReport.join(" "), markdown, await output("--no-report")])
+    for (const message of messages) expect(flowing(text)).toContain(message);
+});
+
+provedTest("compare gives the change in cost, and the break-even price of a design", async () => {
   const text = flowing(await printed("compare", SITE, "-n", "8", "--no-report"));
-  expect(text).toMatch(/apart costs 4 kEUR more and pays off up to (9.9\d?|10) kEUR[^:]*: worth it/);
-  expect(text).toMatch(/golden costs 40 kEUR more [^:]*: not worth it/);
-  expect(text).toMatch(/golden 40 kEUR 45 kEUR[^−]*−30 kEUR/);
+  expect(text).toMatch(/apart costs 4 kEUR more and avoids (9.9\d?|10(.0)?) kEUR [^,]*, which is its break-even price. It pays off/);
+  expect(text).toMatch(/golden costs 40 kEUR more [^,]*, which is its break-even price. It does not pay off/);
+  expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
 });
 
 provedTest(
@@ -69,7 +102,7 @@ provedTest(
         "golden",
       ),
     );
-    expect(text).toMatch(/pays off if an hour without shop costs (39.\d|40(.\d)?) kEUR/);
+    expect(text).toMatch(/breaks even if an hour of shop downtime costs (39.\d|40(.\d)?) kEUR/);
     expect(text).not.toContain("apart");
   },
 );
@@ -79,7 +112,7 @@ test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   async (command, ...options) => {
     const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
     const text = await printed(command, script, "-n", "20", "-o", "out", ...options);
-    expect(text).toMatch(command === "run" ? /day 3 00:00 +shop +10 h/ : /^s +10 h/m);
+    expect(text).toMatch(command === "run" ? /day 3 00:00 +shop +10 h/ : /^ +s +10 h/m);
     expect(text).not.toMatch(/(a|per) year/);
     expect(readFileSync(inFolder("out/report.html"), "utf8")).not.toMatch(/5.d.2.h/);
   },
@@ -91,7 +124,7 @@ provedTest(
     const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
     const options = ["-n", "16", "--no-report", "-o"];
     expect(await printed("run", site, ...options, "one")).toContain(
-      "Measure room outage repair first: shop is down",
+      'The most useful parameter to measure is "room outage repair".',
     );
     await printed("run", site, ...options, "two", "-w", "2");
     expect(
@@ -128,9 +161,9 @@ test("--variant of contingency, replay, sweep and validate", async () => {
       ofShop(await printed(command, site, ...options)),
     );
   }
-  expect((await quorate(["validate", "s.yaml"], inFolder())).stdout).toContain("room-1 holds");
+  expect((await quorate(["validate", "s.yaml"], inFolder())).stdout).toContain("room-1 is a single point");
   expect((await quorate(["validate", "s.yaml", "--variant", "apart"], inFolder())).stdout).not.toContain(
-    "room-1 holds",
+    "room-1 is a single point",
   );
 });
 

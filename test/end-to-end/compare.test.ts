@@ -32,8 +32,9 @@ describe("quorate compare", () => {
     const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/five is the best of 3: it is down .* less a year than small/s);
-    expect(stdout).toContain("No difference is shown between small, five and same");
+    const text = stdout.replace(/\s+/g, " ");
+    expect(text).toMatch(/five is the best of 3: its downtime per year is [^:]* less than small/);
+    expect(text).toContain("no significant difference between small, five and same");
     expect(readdirSync(inFolder("out")).sort()).toEqual(
       ["differences.arrow", "five", "request.json", "run.json", "same", "SHA256SUMS", "small"].sort(),
     );
@@ -116,7 +117,7 @@ describe("quorate compare", () => {
       "--full",
     );
     expect(code).toBe(0);
-    expect(stdout).toContain("in place of an earlier one");
+    expect(stdout).toContain("replacing an earlier result");
     expect(existsSync(inFolder("out", "same"))).toBe(false);
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
@@ -129,7 +130,7 @@ describe("quorate compare", () => {
     writeFileSync(inFolder("mine.txt"), "mine");
     const { code, stderr } = await compare(file(), "--out", ".");
     expect(code).toBe(2);
-    expect(stderr).toContain("holds no earlier run");
+    expect(stderr).toContain("contains no earlier run");
   });
 
   it("refuses a file without variants, and two of one name, before anything runs", async () => {
@@ -167,7 +168,7 @@ describe("quorate compare", () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);
-    expect(stderr).toContain("out is a comparison; name one of its variants: out/small, out/five, out/same");
+    expect(stderr).toContain("out contains a comparison; specify one of its variants: out/small, out/five, out/same");
   });
 
   it("reports what is wrong with a variant where it is written", async () => {

@@ -54,7 +54,7 @@ test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
 test("one that is missed among others fails, and is named", async () => {
   const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
   expect(code).toBe(99);
-  expect(stdout).toContain("s misses its objective, no outage over 1 h in 95 % of years");
+  expect(stdout).toContain("s misses its SLO (no outage over 1 h in 95 % of years)");
 });
 
 test("undecided passes, unless --fail-on says otherwise", async () => {
@@ -65,10 +65,10 @@ test("undecided passes, unless --fail-on says otherwise", async () => {
 
 test.each([
   ["{longest: 1h}", [], "years: 95%"],
-  ["{years: 95%}", [], "say what is promised"],
-  ["[99%, 99.9%]", [], "one availability"],
-  ["{unknown: 99%..99.9%}", [], "chosen, not found out"],
-  ["{longest: 1h, years: 95%}", ["--horizon", "30d"], "a year at least"],
+  ["{years: 95%}", [], "the SLO has no target"],
+  ["[99%, 99.9%]", [], "only one long-run availability SLO"],
+  ["{unknown: 99%..99.9%}", [], "this setting cannot be uncertain"],
+  ["{longest: 1h, years: 95%}", ["--horizon", "30d"], "at least one simulated year"],
 ])("%s %o is refused", async (objective, options, message) => {
   expect(await gate(objective, ...options)).toMatchObject({
     code: 2,
@@ -95,7 +95,7 @@ provedTest(
       job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
     ).toBe(99);
     const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
-    expect(said).toContain("- ⚠️ rack-1 holds 2 of 3 voters of etcd.");
+    expect(said).toContain("- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.");
     for (const line of said)
       expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
   },

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../results/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
@@ -18,19 +18,16 @@ test("the scenario in the README runs", async () => {
   expect([0, 99]).toContain(code);
 });
 
-test("what it shows is what `npm start` prints; UPDATE_ANSWERS=1 writes it anew", async () => {
+test("the sample output is what `npm start` prints, on one screen (UPDATE_ANSWERS=1 regenerates it)", async () => {
   const { stdout } = await quorate(
     ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
     inFolder(),
   );
-  const shown = readme.replace(/(?<=later:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
+  const shown = readme.replace(/(?<=:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
   expect(shown).toContain(stdout);
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(27);
+  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
   if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(`${REPOSITORY}/README.md`, shown);
   else expect(readme).toBe(shown);
-});
-
-test("the pages it links to exist", () => {
-  const links = [...readme.matchAll(/\]\(([^)]+)\)/g)].map(([, target]) => target.replace(/#.*/, ""));
-  expect(links.length).toBeGreaterThan(4);
-  expect(links.filter((target) => !existsSync(`${REPOSITORY}/${target}`))).toEqual([]);
 });

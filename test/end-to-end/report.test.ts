@@ -51,7 +51,7 @@ describe("quorate report", () => {
   test("the command on the page gives the same tables again", async () => {
     const { document } = parseHTML(readFileSync(inFolder("run", "report.html"), "utf8"));
     const command =
-      document.querySelector("#reproduce")?.parentElement?.querySelector("pre")?.textContent ?? "";
+      document.querySelector("#reproduce-content pre")?.textContent ?? "";
     expect(command).toMatch(/^quorate run scenario\.yaml /);
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
     await quorate([...args.slice(1), "-q"], inFolder("run"));
@@ -72,10 +72,10 @@ describe("quorate report", () => {
     expect(stderr).toBe("");
     expect(code).toBe(0);
     const { document } = parseHTML(readFileSync(inFolder("compared", "report.html"), "utf8"));
-    expect(document.querySelector("#answer")?.textContent).toBe("four is down less for two-of-three");
-    expect([...document.querySelectorAll("article h2 .name")].map((name) => name.textContent)).toEqual([
-      "small",
-      "four",
+    expect(document.querySelector("#answer")?.textContent).toBe("four has the lower downtime for two-of-three");
+    expect([...document.querySelectorAll("h2[id$=-title]")].map((name) => name.textContent)).toEqual([
+      "Full report: small",
+      "Full report: four",
     ]);
   });
 
@@ -90,12 +90,12 @@ describe("quorate report", () => {
 
   test.each([
     [["report"], "missing required argument"],
-    [["report", "nowhere"], "nowhere is not a folder; name the folder of a run"],
+    [["report", "nowhere"], "nowhere is not a folder; specify the results folder of a run"],
     [["report", "small.yaml"], "small.yaml is not a folder"],
-    [["report", "empty"], "holds no run"],
+    [["report", "empty"], "contains no run"],
     [["report", "broken"], "outages.arrow is damaged: "],
     [["report", "newer"], "install a newer version"],
-    [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: there is no such folder"],
+    [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: the parent folder does not exist"],
     [["report", "run", "--out", "."], "this is a folder"],
   ])("2 for %j, with one message: %s", async (args, message) => {
     const { code, stdout, stderr } = await quorate(args, folder);

@@ -10,7 +10,8 @@ const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`
 test("--precision is for all services, --max-replications bounds it", async () => {
   const file = writeScenario(inFolder("small.yaml"));
   const common = ["run", file, "--method", "plain", "--no-report", "-q"];
-  await quorate([...common, "-p", "40%", "-o", inFolder("p")], inFolder());
+  const { stdout } = await quorate([...common, "-p", "40%", "--full", "-o", inFolder("p")], inFolder());
+  expect(stdout).toMatch(/reached +target +replications needed\n +two-of-three +±[\d.]+ % +±40 % +\d+\n/);
   expect(runFile(inFolder("p")).method).toMatchObject({
     precision: 0.4,
     services: [
@@ -22,11 +23,11 @@ test("--precision is for all services, --max-replications bounds it", async () =
   expect(runFile(inFolder("m"))).toMatchObject({ replications: { asked: 40 }, method: { maximum: 40 } });
   const both = await quorate([...common, "-n", "5", "--max-replications", "300"], inFolder());
   expect(both.code).toBe(2);
-  expect(both.stderr).toContain("goes with --precision");
+  expect(both.stderr).toContain("requires --precision");
 });
 
 test("where something is broken most of the time histories are plain, and it says so", async () => {
   const file = writeScenario(inFolder("broken.yaml"), twoOfThree().replace("mttr: 20h", "mttr: 1000h"));
   const { stdout } = await quorate(["run", file, "-n", "5", "--full", "--no-report", "-q"], inFolder());
-  expect(stdout).toContain("something is broken most of the time, so nothing was made to fail");
+  expect(stdout.replace(/\s+/g, " ")).toContain("Method: plain Monte Carlo (a failure is in progress most of the time");
 });

@@ -133,8 +133,8 @@ describe("exit codes", () => {
     [["run", "small.yaml", "--confidence", "0.95"], "did you mean 95%"],
     [["run", "small.yaml", "--horizon", "365"], "has no unit"],
     [["run", "small.yaml", "--workers", "two"], "whole number"],
-    [["run", "small.yaml", "-n", "5", "--precision", "5%"], "exclude each other"],
-    [["run", "small.yaml", "--max-replications", "5"], "goes with --precision"],
+    [["run", "small.yaml", "-n", "5", "--precision", "5%"], "are mutually exclusive"],
+    [["run", "small.yaml", "--max-replications", "5"], "requires --precision"],
     [["run", "small.yaml", "--out", "."], "not empty"],
     [["run", "bad.yaml"], "bad.yaml:"],
   ])("2 for %j, with one message: %s", async (args, message) => {
@@ -170,8 +170,8 @@ describe("interrupted", () => {
     child.kill("SIGINT");
     const { code, stdout, stderr } = await end;
     expect(code).toBe(130);
-    expect(stderr).toContain("what is finished is kept");
-    expect(stdout).toContain("Interrupted");
+    expect(stderr).toContain("Completed work is kept");
+    expect(stdout).toMatch(/! The run was interrupted after [\d,]+ of 100,000,000 replications/);
     const { interrupted, replications } = runFile(inFolder("cut"));
     expect(interrupted).toBe(true);
     expect(replications.asked).toBe(100_000_000);
@@ -227,7 +227,7 @@ describe("output", () => {
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(stdout).not.toContain("\u001b");
-    for (const text of ["available", "down a year", "1 in 100", "worst risks", "results/small-1"]) {
+    for (const text of ["availability", "downtime per year", "p99", "root cause", "results/small-1"]) {
       expect(stdout).toContain(text);
     }
   });
@@ -314,25 +314,19 @@ describe("several scenarios", () => {
     expect(stderr).toBe("");
     expect(code).toBe(99);
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    const row = (label: string) => stdout.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
-    expect(stdout).toMatch(/^two-of-three +vsphere +openstack +harvester$/m);
-    expect(stdout).toMatch(/^any +vsphere +openstack +harvester$/m);
-    expect(row("objective")).toMatch(/met +not met +not met/);
+    const [, sideBySide] = stdout.split("\nSide by side\n");
+    const row = (label: string) => sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
+    expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
+    expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
+    expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
     expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
-    for (const label of [
-      "nines",
-      "downtime per year",
-      "outages per year",
-      "outage duration,",
-      "host failures",
-    ]) {
+    for (const label of ["nines of", "expected", "outages per year", "mean outage", "host failures"])
       expect(row(label), label).not.toBe("");
-    }
-    expect(row("to be paid")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
-    expect(stdout).toMatch(/\n {30,}up to 438 kUSD\n/);
-    expect(stdout).toContain("cost over 2 years");
-    // openstack costs more than harvester for the same nines, vsphere has more of them.
-    expect(row("two-of-three")).toMatch(/\d kUSD +no difference +cheapest$/);
+    expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
+    expect(sideBySide).toContain("(438 kUSD with");
+    expect(sideBySide).toContain("cost over 2 years");
+    // openstack costs more than harvester for the same nines, and vsphere has more of them.
+    expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
     for (const name of ["vsphere", "openstack", "harvester"]) {
       expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
       expect(stdout).toContain(`results/${name}-1`);
@@ -364,15 +358,11 @@ describe("several scenarios", () => {
     );
     expect([0, 99]).toContain(code);
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    const [, table] = /\nany\n([\s\S]*?)\n\nall-of-it\n/.exec(stdout) ?? [];
-    expect(table).toMatch(/^ +availability +nines/);
-    // Every scenario in every table of the section but the last, which lacks the service.
-    const tables = table.split("\n\n");
-    expect(tables.length).toBeGreaterThan(1);
-    for (const one of tables) {
-      const names = one.match(/^ {2}same-workload-variant-\d/gm);
-      expect(names).toEqual(Array.from({ length: 8 }, (_, i) => `  same-workload-variant-${i}`));
-    }
+    const headings = stdout.match(/^ {2}any +same-workload.*/gm) ?? [];
+    expect(headings.length).toBeGreaterThan(1);
+    expect(headings.join(" ").match(/same-workload-variant-\d/g)).toEqual(
+      Array.from({ length: 8 }, (_, i) => `same-workload-variant-${i}`),
+    );
   });
 
   test("--json: an array of runs, each with its cost, and the cost per nine", async () => {
@@ -440,8 +430,8 @@ describe("several scenarios", () => {
       ["bad.yaml", "nowhere.yaml"],
       /bad\.yaml:1[\s\S]*nowhere\.yaml:1:1 there is no such file/,
     ],
-    ["two currencies", ["a.yaml", "euro.yaml"], /a\.yaml has costs in USD, euro\.yaml in EUR/],
-    ["two periods", ["a.yaml", "long.yaml"], /over 730 days, long\.yaml over 1825/],
+    ["two currencies", ["a.yaml", "euro.yaml"], /a\.yaml has costs in USD, but euro\.yaml has costs in EUR/],
+    ["two periods", ["a.yaml", "long.yaml"], /of 730 days, but long\.yaml has one of 1825/],
     ["money without currency", ["a.yaml", "money.yaml"], /^money\.yaml:6:\d+ clusters\.site\.cost.*5/],
     ["a folder in use", ["a.yaml", "b.yaml", "--out", "out"], /out\/b is not empty/],
   ])("nothing is run and 2 for %s", async (_, args, message) => {
@@ -472,7 +462,7 @@ test("the report of one scenario has its costs, item by item", async () => {
     inFolder(),
   );
   expect(stdout).toMatch(
-    /\ncost over 2 years\n {2}staff +390 kUSD\n {2}suse-support +48 kUSD +optional\n {2}to be paid +390 kUSD +up to 438 kUSD\n {2}cost of downtime +[\d,]+ kUSD +[\d,]+ … [\d,]+ kUSD\n/,
+    /\nCost over 2 years\n.*\n {2}staff +390 kUSD\n {2}suse-support +48 kUSD \(optional\)\n {2}cost excluding downtime +390 kUSD \(438 kUSD with optional items\)\n {2}expected downtime cost +[\d,]+ kUSD \([\d,]+ … [\d,]+ kUSD\)\n/,
   );
   expect(runFile(inFolder("results", "small-1")).cost.total).toBe(390_000);
 });

@@ -25,7 +25,7 @@ export interface Section {
   readonly id?: string;
   /** A shorter title for the navigation. */
   readonly label?: string;
-  /** One line after the title, which stays visible while the section is folded. */
+  /** One line after the title. That of a folded section stands in for its content, so only HTML shows it. */
   readonly summary?: string;
   /** In HTML, the section opens on demand. With `screen` it is always printed; with `always`, only when open. */
   readonly fold?: "screen" | "always";

@@ -15,7 +15,7 @@ function paragraphs(blocks: Blocks, level: number): string[] {
       case "section":
         return [
           heading(block.title, level),
-          ...(block.summary === undefined ? [] : [escaped(block.summary)]),
+          ...(block.summary === undefined || block.fold ? [] : [escaped(block.summary)]),
           ...paragraphs(block.blocks, level + 1),
         ];
       case "text":

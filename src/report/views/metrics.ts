@@ -22,9 +22,9 @@ export function metricColumns(catalogue: Catalogue<never>): ColumnOf<HasMetrics>
   ]);
 }
 
-/** Every labeled metric that the service has. */
-export function serviceMetrics(service: ServiceEstimates): LabeledCell[] {
-  return toldMetrics(SERVICE_METRICS, "page").flatMap(({ name, label, labelOf, tell, unit }) => {
+/** The labeled metrics that the service has. `where` selects the level of detail. */
+export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
+  return toldMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, tell, unit }) => {
     const value = service.metrics[name];
     const cell = value && tell(value, unit);
     return cell?.estimate ? { label: labelOf?.(service) ?? label, cell } : [];

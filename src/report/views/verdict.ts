@@ -39,10 +39,10 @@ export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | und
   return { ...text, tone: VERDICTS[objective.verdict].tone, bar: used.estimate };
 }
 
-/** One sentence with the reason for each SLO that is not met or undecided. */
-export function openSloLines(services: readonly ServiceEstimates[]): Line[] {
+/** One sentence with the reason for each SLO that is not met or undecided. A scripted run has no rates. */
+export function openSloLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
-    service.thresholds.filter(({ verdict }) => verdict !== "met").map((slo) => verdictLine(service, slo)),
+    service.thresholds.filter(({ verdict }) => verdict !== "met").map((slo) => verdictLine(service, slo, hasRates)),
   );
 }
 
@@ -62,7 +62,7 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
   return { text: `${met.length} SLOs are met${most}.`, tone: "good" };
 }
 
-function verdictLine(service: ServiceEstimates, slo: Threshold): Line {
+function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true): Line {
   const { verdict, words, years, reached } = slo;
   const { tone } = VERDICTS[verdict];
   const target = years === undefined ? `${words} SLO` : `SLO (${words})`;
@@ -73,7 +73,7 @@ function verdictLine(service: ServiceEstimates, slo: Threshold): Line {
   const claim = `${service.name} ${verdict === "met" ? "meets" : "misses"} its ${target}`;
   if (years !== undefined && reached !== undefined)
     return { text: `${claim}. Share of years that comply: ${inBrackets(formatShare(reached))}.`, tone };
-  const used = budgetCell(service);
+  const used = hasRates && budgetCell(service);
   return { text: `${claim}${used ? ` on average, using ${used.estimate} of the error budget` : ""}.`, tone };
 }
 

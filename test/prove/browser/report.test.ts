@@ -27,7 +27,7 @@ import {
 
 const isMissing = browserIsMissing("chromium");
 const folder = mkdtempSync(join(tmpdir(), "quorate-browser-"));
-const PAGES = { run: join(folder, "run", "report.html"), comparison: join(folder, "both", "report.html") };
+const PAGES = { run: join(folder, "run", "report.html"), comparison: join(folder, "both", "report.html"), sweep: join(folder, "sweep", "report.html") };
 const LIGHT: BrowserContextOptions = { colorScheme: "light", viewport: { width: 1280, height: 900 } };
 const DARK: BrowserContextOptions = { ...LIGHT, colorScheme: "dark" };
 const NARROW: BrowserContextOptions = { ...LIGHT, viewport: { width: 360, height: 740 } };
@@ -38,11 +38,12 @@ beforeAll(async () => {
   if (isMissing) return;
   writeFileSync(join(folder, "slow.yaml"), scenario("20h"));
   writeFileSync(join(folder, "fast.yaml"), scenario("10h"));
-  const [run, both] = [
+  const commands = [
     ["run", "slow.yaml", "--out", "run"],
     ["compare", "slow.yaml", "fast.yaml", "--out", "both"],
+    ["sweep", "slow.yaml", "--set", "horizon=1y,2y", "--out", "sweep"],
   ];
-  for (const args of [run, both]) {
+  for (const args of commands) {
     const { code, stderr } = await quorate([...args, "--replications", "60", "--quiet"], folder);
     if (code !== 0 && code !== 99) throw new Error(stderr);
   }
@@ -69,9 +70,9 @@ async function withPage<T>(
 }
 
 /** Folders of results behind a page. */
-const RESULTS = { run: ["run"], comparison: [join("both", "slow"), join("both", "fast")] };
+const RESULTS = { run: ["run"], comparison: [join("both", "slow"), join("both", "fast")], sweep: [] };
 
-describe.skipIf(isMissing).each(["run", "comparison"] as const)("the page of a %s", (kind) => {
+describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the report of a %s", (kind) => {
   const path = PAGES[kind];
 
   test("loads from a file without a network, asks for nothing, and nothing goes wrong", async () => {
@@ -82,11 +83,11 @@ describe.skipIf(isMissing).each(["run", "comparison"] as const)("the page of a %
     expect(complaints).toEqual([]);
   });
 
-  test("shows the numbers of metrics.arrow", async () => {
+  test.skipIf(kind === "sweep")("shows the numbers of metrics.arrow", async () => {
     const text = await withPage(path, LIGHT, ({ page }) => page.evaluate<string>(ALL_TEXT));
     const numbers = RESULTS[kind].flatMap((results) => numbersOf(join(folder, results, "metrics.arrow")));
     expect(numbers.length).toBe(RESULTS[kind].length * 2 * 3 * 2);
-    for (const number of numbers) expect(text).toContain(number);
+    for (const number of numbers) expect(text.replaceAll("\u00a0", " ")).toContain(number);
   });
 
   test("hostile names are text: no other elements, no attributes that run anything", async () => {
@@ -109,7 +110,7 @@ describe.skipIf(isMissing).each(["run", "comparison"] as const)("the page of a %
         await page.evaluate(OPEN_ALL);
         const charts = await page.evaluate<ShownChart[]>(CHARTS);
         // Of each run: by cause, by what was waited for, durations, years; and the differences.
-        expect(charts.length).toBeGreaterThanOrEqual(kind === "run" ? 4 : 9);
+        expect(charts.length).toBeGreaterThanOrEqual({ run: 4, comparison: 9, sweep: 1 }[kind]);
         for (const drawing of [".picture", ".close-up"])
           expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
         for (const { classes, width, height, leastText } of charts) {
@@ -152,6 +153,30 @@ describe.skipIf(isMissing).each(["run", "comparison"] as const)("the page of a %
       expect(stops.filter(({ isOutlined }) => !isOutlined)).toEqual([]);
       const expected = await page.locator("a[href]:visible, summary:visible").count();
       expect(stops.filter(({ element }) => ["a", "summary"].includes(element))).toHaveLength(expected);
+    });
+  });
+
+  test.each([
+    [1280, 800],
+    [390, 844],
+  ])("at %d x %d, the answer and the start of a chart are on the first screen", async (width, height) => {
+    await withPage(path, { viewport: { width, height } }, async ({ page }) => {
+      for (const selector of ["#answer", ".chart"])
+        expect((await page.locator(selector).first().boundingBox())?.y, selector).toBeLessThan(height);
+    });
+  });
+
+  test("the navigation and a link to a section's id both reveal a folded section", async () => {
+    const id = kind === "comparison" ? "again" : "reproduce";
+    await withPage(path, LIGHT, async ({ page }) => {
+      const isShown = () => page.evaluate(`document.querySelector("#${id}-content pre").checkVisibility()`);
+      expect(await isShown()).toBe(false);
+      await page.evaluate(`location.hash = "#${id}"`);
+      expect(await isShown()).toBe(true);
+      await page.evaluate(`location.hash = "#answer"`);
+      expect(await isShown()).toBe(false);
+      await page.locator(`nav a[href="#${id}-content"]`).click();
+      expect(await isShown()).toBe(true);
     });
   });
 

@@ -144,24 +144,24 @@ describe("years", () => {
 
   test("it says the years without downtime and those beyond the objective, whose budget is a line", () => {
     const { wide } = read(drawYears({ ...WORDS, variants: [{ label: "", downtimes }], budget: 3600 }));
-    textAt(wide, "no downtime in 72 % of years, beyond the objective in 8 of 100 years");
+    textAt(wide, "no downtime in 72 % of years, SLO breached in 8 of 100 years");
     const { x } = scales(wide, ["10 min", 600], ["12 h", 43_200], ["30 %", 0.3]);
     const [budget] = find(wide, "line", { stroke: "var(--ink)" });
     expect(Math.abs(numbers(budget, "x1")[0] - x(3600))).toBeLessThan(0.2);
-    expect(Math.abs(textAt(wide, "the objective allows 1 h").x - x(3600))).toBeLessThan(0.2);
+    expect(Math.abs(textAt(wide, "error budget: 1 h").x - x(3600))).toBeLessThan(0.2);
   });
 
   test("a year that uses the whole budget meets the objective", () => {
     const variants = [{ label: "", downtimes: [3600, 3601, 0, 0] }];
     const { wide } = read(drawYears({ ...WORDS, variants, budget: 3600 }));
-    textAt(wide, "no downtime in 2 of 4 years, beyond the objective in 1 of 4 years");
+    textAt(wide, "no downtime in 2 of 4 years, SLO breached in 1 of 4 years");
   });
 
   test("downtime in every year, and never beyond the objective", () => {
     const { wide } = read(
       drawYears({ ...WORDS, variants: [{ label: "", downtimes: [1, 2, 3] }], budget: 3600 }),
     );
-    textAt(wide, "downtime in all 3 years, beyond the objective in none of 3 years");
+    textAt(wide, "downtime in all 3 years, SLO breached in none of 3 years");
     expect(lines(wide)).toHaveLength(1);
     const [budget] = find(wide, "line", { stroke: "var(--ink)" });
     expect(numbers(budget, "x1")[0]).toBeCloseTo(textAt(wide, "1 h").x, 1);

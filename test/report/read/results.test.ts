@@ -91,9 +91,9 @@ describe("what cannot be read is said in one sentence", () => {
     [
       "no such folder",
       (folder) => rmSync(folder, { recursive: true }),
-      /is not a folder; name the folder of a run/,
+      /is not a folder; specify the results folder of a run/,
     ],
-    ["no run in it", (folder) => rmSync(join(folder, "run.json")), /holds no run \(no run.json\)/],
+    ["no run in it", (folder) => rmSync(join(folder, "run.json")), /contains no run \(run.json is missing\)/],
     ["not JSON", (folder) => writeFileSync(join(folder, "run.json"), "{"), /run.json is damaged/],
     [
       "a newer one",
@@ -103,12 +103,12 @@ describe("what cannot be read is said in one sentence", () => {
     [
       "of a contingency",
       (folder) => edit(folder, (run) => Object.assign(run, { command: "contingency" })),
-      /of quorate contingency; a report is made of a run/,
+      /results of quorate contingency; specify the folder of a run/,
     ],
     [
       "without a field",
       (folder) => edit(folder, (run) => delete run.seed),
-      /run.json is damaged: seed is not what quorate writes/,
+      /run.json is damaged: the field seed is invalid/,
     ],
     ["a table gone", (folder) => rmSync(join(folder, "outages.arrow")), /outages.arrow cannot be read/],
     [
@@ -128,7 +128,7 @@ describe("what cannot be read is said in one sentence", () => {
     [
       "another scenario",
       (folder) => writeFileSync(join(folder, "scenario.yaml"), `${TWO_OF_THREE}# changed\n`),
-      /is not the scenario that was run/,
+      /does not match the scenario hash/,
     ],
   ])("%s", async (_, damage, message) => {
     cpSync(sound, inFolder("run"), { recursive: true });

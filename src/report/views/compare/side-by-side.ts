@@ -98,7 +98,7 @@ function serviceRows(service: ServiceResult | undefined): Row[] {
   if (service === undefined) return [];
   return [
     { label: "SLO", cell: verdictCell(service) },
-    ...serviceMetrics(service),
+    ...serviceMetrics(service, "alone"),
     { label: "main root cause", cell: largestShare(service.shares.downtime_share) },
     { label: "longest recovery phase", cell: largestShare(service.shares.downtime_share_phase) },
   ];

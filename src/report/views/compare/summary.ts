@@ -95,13 +95,13 @@ function variantsTable({ runs, differences }: Compared, names: readonly string[]
       const service = services.find(({ name }) => name === title);
       return service === undefined ? [] : { variant: scenario.name, service, pairs };
     });
-    return { title, rows };
+    return { title: `service ${title}`, rows };
   });
   return groupedTable(
     "Each service in each variant",
     groups,
     [
-      [`service and ${differences.length > 0 ? "variant" : "scenario"}`, ({ variant }) => variant],
+      [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
       [
         numeric(isScript ? "downtime" : withCi("downtime per year", runs[0].run)),
         ({ service }) =>

@@ -30,7 +30,7 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
   ];
   const groups = single.map((service) => ({
     title: service.name,
-    rows: [...serviceMetrics(service), ...yearlySloRows(service)],
+    rows: [...serviceMetrics(service, "page"), ...yearlySloRows(service)],
   }));
   return section(
     {

@@ -52,7 +52,7 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
       [
         ["failures", ({ failures }) => failures],
         [numeric("share of downtime"), ({ downtime_share: share }) => percent(share)],
-        [numeric("outages in the run"), ({ outages }) => formatExpected(outages)],
+        [numeric("expected outages in the run"), ({ outages }) => formatExpected(outages)],
       ],
       { hasTitle: true },
     ),

@@ -71,8 +71,8 @@ export function methodBlocks(run: RunManifest): Blocks {
     list([
       `quorate ${quorate}, engine version ${engine}, seed ${seed}`,
       `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatSpan(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
-      `Method: ${sampling}, ${formatExactPercent(confidence)} confidence intervals`,
-      ...(run.plain_because === undefined ? [] : [`Importance sampling was not used: ${run.plain_because}`]),
+      `Method: ${sampling}${run.plain_because === undefined ? "" : ` (${run.plain_because})`}`,
+      `Confidence level: ${formatExactPercent(confidence)}`,
       ...stoppingRule(run),
       `SHA-256 of the scenario: ${scenario.sha256}`,
     ]),

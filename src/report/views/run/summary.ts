@@ -54,7 +54,7 @@ export function runSummary(
   const omitted = omittedServices(result.services.length - services.length, "listed by --full");
   const notes = [...warnings, limits.services < Infinity && omitted];
   if (result.run.happened !== undefined) {
-    const verdicts = openSloLines(services);
+    const verdicts = openSloLines(services, false);
     return [scriptTables(result, services, limits), text(...verdicts, ...notes, SCRIPT_NOTE, ...closing)];
   }
   const uncertainty = services.length === 0 ? [] : [intervalNote([result], services)];
@@ -79,7 +79,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
   const omitted = omittedServices(result.services.length - services.length, "listed under All metrics");
   const heading = { id: `${prefix}answer`, label: "Overview" };
   if (run.happened !== undefined) {
-    const notes = text(...openSloLines(services), quiet(SCRIPT_NOTE));
+    const notes = text(...openSloLines(services, false), quiet(SCRIPT_NOTE));
     const title = "Impact of the scripted faults";
     return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
   }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import type { Difference } from "../../src/experiment/compare/comparison.ts";
-import type { ServiceResult } from "../../src/experiment/result/result.ts";
-import { conclusionsOf, neverDown } from "../../src/report/views/compare/conclusion.ts";
+import type { Difference } from "../../../src/experiment/compare/comparison.ts";
+import type { ServiceResult } from "../../../src/experiment/result/result.ts";
+import { conclusionsOf, neverDown } from "../../../src/report/views/compare/conclusion.ts";
 
 const MINUTE = 60;
 /** No service was never down. */
@@ -43,19 +43,19 @@ const sentences = (...differences: Difference[]) => conclusionsOf(differences, N
 it("names the better of two, whichever it is, with the interval in its favour", () => {
   const minutes = [-70, -41, -12] as const;
   expect(sentences(difference("three", "two", "better", { minutes }))).toEqual([
-    "three is better: it is down 41 min less a year than two (12 min … 1 h 10 min, 95 % confidence).",
+    "three is better: its downtime per year is 41 min (12 … 70) less than two, with 95 % confidence.",
   ]);
   const other = [12, 41, 70] as const;
   expect(sentences(difference("three", "two", "worse", { minutes: other }))).toEqual([
-    "two is better: it is down 41 min less a year than three (12 min … 1 h 10 min, 95 % confidence).",
+    "two is better: its downtime per year is 41 min (12 … 70) less than three, with 95 % confidence.",
   ]);
 });
 
 it("says how many replications it would probably take when nothing is shown", () => {
   const given = { minutes: [-12, -4, 3], replications_needed: 4321 } as const;
   expect(sentences(difference("three", "two", "undecided", given))).toEqual([
-    "No difference is shown between two and three: three is down between 12 min less and 3 min more a year than two (95 % confidence).",
-    "About 4,300 replications would probably show one, if it is as large as it seems.",
+    "There is no significant difference between two and three: three changes the downtime per year of two by −4 min (−12 … +3), with 95 % confidence.",
+    "About 4,300 replications should detect a difference of the observed size.",
   ]);
 });
 
@@ -66,14 +66,14 @@ it("does not foretell what cannot be foretold", () => {
 
 it("says so when two came out alike", () => {
   expect(sentences(difference("three", "two", "alike"))).toEqual([
-    "two and three came out alike in every one of 400 replications.",
+    "two and three were identical in all 400 replications.",
   ]);
 });
 
 it("says of a service that was never down that it was not, and asks for no more replications", () => {
   const pairs = [difference("b", "a", "alike"), difference("c", "a", "alike"), difference("c", "b", "alike")];
   expect(conclusionsOf(pairs, new Set(["api"]))).toEqual([
-    { service: "api", kind: "none", sentences: ["It was not down in any of 400 replications of a, b or c."] },
+    { service: "api", kind: "none", sentences: ["The service had no outage in 400 replications of a, b or c."] },
   ]);
 });
 
@@ -96,7 +96,7 @@ it("names the best of several only when it beats every other", () => {
   ];
   expect(conclusionsOf(pairs, NONE)[0]).toMatchObject({ kind: "best", best: "b" });
   expect(sentences(...pairs)[0]).toBe(
-    "b is the best of 3: it is down 41 min less a year than a (12 min … 1 h 10 min, 95 % confidence); 42 min less a year than c (12 min … 1 h 11 min, 95 % confidence).",
+    "b is the best of 3: its downtime per year is 41 min (12 … 70) less than a and 42 min (12 … 71) less than c, with 95 % confidence.",
   );
 });
 
@@ -110,9 +110,9 @@ it("tells which are beaten and which are not told apart when there is no best", 
   expect(conclusion.kind).toBe("some");
   expect(conclusion.best).toBeUndefined();
   expect(conclusion.sentences).toEqual([
-    "b and c are better than a: they are down 41 min (12 min … 1 h 10 min) and 45 min (14 min … 1 h 20 min) less a year (95 % confidence).",
-    "No difference is shown between b and c: c is down between 9 min less and 2 min more a year than b (95 % confidence).",
-    "About 900 replications would probably show one, if it is as large as it seems.",
+    "a is worse: its downtime per year is 41 min (12 … 70) more than b and 50 min (10 … 80) more than c, with 95 % confidence.",
+    "There is no significant difference between b and c: c changes the downtime per year of b by −4 min (−9 … +2), with 95 % confidence.",
+    "About 900 replications should detect a difference of the observed size.",
   ]);
 });
 
@@ -123,8 +123,8 @@ it("says how large the differences between several can still be, and how few rep
     difference("c", "b", "undecided", { minutes: [-3, 1, 4] }),
   ];
   expect(sentences(...pairs)).toEqual([
-    "No difference is shown between a, b and c; it is below 12 min a year between any two of them (95 % confidence).",
-    "About 900 replications would probably show one, if it is as large as it seems.",
+    "There is no significant difference between a, b and c: any two of them differ by less than 12 min per year, with 95 % confidence.",
+    "About 900 replications should detect a difference of the observed size.",
   ]);
 });
 

@@ -3,16 +3,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Difference } from "../../../src/experiment/compare/comparison.ts";
-import { formatAvailability, formatDurationInterval } from "../../../src/format/format.ts";
-import { differencesSection } from "../../../src/report/page/differences.ts";
-import { unbroken } from "../../../src/report/page/pieces.ts";
-import { commandsSection, reproduceSection } from "../../../src/report/page/reproduce.ts";
-import { servicesSection } from "../../../src/report/page/services.ts";
-import { writeReport } from "../../../src/report/page/write.ts";
-import { readResults } from "../../../src/report/read/results.ts";
-import { compareInto } from "../a-comparison.ts";
-import { runInto, TWO_OF_THREE } from "../a-run.ts";
+import type { Difference } from "../../src/experiment/compare/comparison.ts";
+import { formatAvailability, formatDurationInterval } from "../../src/format/format.ts";
+import { type Blocks, unbroken } from "../../src/report/document/document.ts";
+import { renderHtml } from "../../src/report/document/html.tsx";
+import { differencesSection } from "../../src/report/views/compare/differences.ts";
+import { commandBlocks, reproduceSection } from "../../src/report/views/run/reproduce.ts";
+import { writeReport } from "../../src/report/write.ts";
+import { readResults } from "../../src/report/read/results.ts";
+import { compareInto } from "./a-comparison.ts";
+import { runInto, TWO_OF_THREE } from "./a-run.ts";
 
 /** In any text, and what of it a name may hold. */
 const NASTY_TITLE = `</title></style></script><script>alert(1)</script>`;
@@ -54,6 +54,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const rendered = (blocks: Blocks) => parseHTML(renderHtml({ title: "", blocks }, "")).document;
+const spaced = (text?: string | null) => text?.replaceAll("\u00a0", " ") ?? "";
 const documentOf = (kind: keyof typeof pages) => parseHTML(pages[kind]).document;
 
 describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
@@ -81,7 +83,7 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     const document = documentOf(kind);
     expect(document.querySelector("h1")?.textContent).toContain(NASTY);
     expect(document.querySelector("pre code")?.textContent).toBeTruthy();
-    expect(document.querySelector(".answer b")?.textContent).toContain(`api${NASTY}`);
+    expect(document.querySelector("[aria-labelledby=answer] tbody th")?.textContent).toContain(`api${NASTY}`);
     expect([...document.querySelectorAll("pre")].map((pre) => pre.textContent)).toContain(
       nastyScenario(NASTY),
     );
@@ -101,16 +103,21 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     for (const table of document.querySelectorAll("table")) {
       expect(table.querySelector("caption")?.textContent).toBeTruthy();
       for (const head of table.querySelectorAll("th")) expect(head.getAttribute("scope")).toBeTruthy();
-      const widths = [...table.querySelectorAll("tr:not(.group)")].map(({ children }) => children.length);
+      const widths = [...table.querySelectorAll("tr")].map(({ children }) =>
+        [...children].reduce((sum, cell) => sum + Number(cell.getAttribute("colspan") ?? 1), 0),
+      );
       expect(new Set(widths).size).toBe(1);
     }
     for (const figure of document.querySelectorAll("figure:has(.chart)")) {
       expect(figure.querySelectorAll("svg[role=img]").length).toBeGreaterThan(0);
-      expect(figure.querySelectorAll("table")).toHaveLength(1);
+      expect(figure.closest("section")?.querySelectorAll("table").length).toBeGreaterThan(0);
     }
     for (const details of document.querySelectorAll("details")) {
       expect(details.querySelector("summary")?.textContent).toBeTruthy();
     }
+    const links = [...document.querySelectorAll("nav a")].map((link) => link.getAttribute("href")?.slice(1));
+    expect(links).toHaveLength(document.querySelectorAll("main h2").length);
+    for (const target of links) expect(ids).toContain(target);
     expect(document.querySelector("html")?.getAttribute("lang")).toBe("en");
     expect(document.querySelector(".skip")?.getAttribute("href")).toBe("#main");
   });
@@ -135,18 +142,18 @@ describe("the numbers of the page", () => {
     const results = await readResults(run);
     if (results.kind !== "run") throw new Error("several");
     const rows = [
-      ...documentOf("run").querySelectorAll("[aria-labelledby=services] table"),
+      ...documentOf("run").querySelectorAll("[aria-labelledby=answer] table"),
     ][0].querySelectorAll("tbody tr");
     const { services } = results.run.result;
     expect(rows).toHaveLength(services.length);
     services.forEach(({ metrics }, i) => {
-      const text = rows[i].textContent ?? "";
+      const text = spaced(rows[i].textContent);
       for (const { estimate, interval } of [
         formatAvailability(metrics.availability),
         formatDurationInterval(metrics.downtime_per_year),
       ]) {
         expect(text).toContain(estimate);
-        expect(text).toContain(interval);
+        expect(text).toContain(interval.replace(" %", ""));
       }
     });
   });
@@ -154,71 +161,57 @@ describe("the numbers of the page", () => {
   test("every metric that has a name for people is there, service by service", () => {
     const all = documentOf("run").querySelector("[aria-label='All metrics of each service']");
     const labels = [...(all?.querySelectorAll("th[scope=row]") ?? [])].map((head) => head.textContent);
-    for (const label of ["nines", "outage duration, mean", "longest outage seen", "down, median year"]) {
+    for (const label of ["nines of availability", "mean outage duration", "median downtime per year"]) {
       expect(labels.filter((one) => one === label)).toHaveLength(2);
     }
   });
 
-  test("sections come in the order in which they are read", () => {
-    const titles = [...documentOf("run").querySelectorAll("main h2")].map(({ id }) => id);
-    expect(titles).toEqual([
-      "answer",
-      "words",
-      "services",
-      "downtime",
-      "durations",
-      "years",
-      "parts",
-      "history",
-      "site",
-      ...titles.filter((id) => id === "warnings"),
-      "assumptions",
-      "activity",
-      "reproduce",
-    ]);
+  test("the answer and its chart come first, and the detail is folded under the ids of earlier releases", () => {
+    const headings = [...documentOf("run").querySelectorAll("main h2")].filter(({ id }) => id !== "warnings");
+    const idsOf = (isFolded: boolean) =>
+      headings.filter((heading) => Boolean(heading.closest("details:not([open])")) === isFolded).map(({ id }) => id);
+    expect(idsOf(false)).toEqual(["answer", "downtime"]);
+    expect(idsOf(true).sort()).toEqual(
+      "activity assumptions durations history parts reproduce services site words years".split(" "),
+    );
+    expect(documentOf("run").querySelector("svg title")?.id).toBe("by-cause-chart-wide-title");
   });
 
-  test("a comparison begins with what differs, and has a part for every variant", () => {
+  test("the error budget used is the downtime over the budget", async () => {
+    const results = await readResults(run);
+    if (results.kind !== "run") throw new Error("several");
+    const { estimate, lower, upper } = results.run.result.services[0].metrics.downtime_per_year;
+    const cell = documentOf("run").querySelector("[aria-labelledby=answer] td:has(.meter) .bad");
+    const hours = (Number(cell?.textContent?.replace(/\D/g, "")) / 100) * 8.76;
+    expect(Math.abs(hours * 3600 - estimate)).toBeLessThan((upper - lower) / 4);
+  });
+
+  test("a comparison begins with the chart of the differences, and has a section for every variant", () => {
     const document = documentOf("comparison");
-    const titles = [...document.querySelectorAll("main h2")].map(({ id }) => id);
-    expect(titles).toEqual([
-      "answer",
-      "differences",
-      "side-by-side",
-      "years",
-      "again",
-      "v1-title",
-      "v2-title",
-    ]);
-    expect(document.querySelector("#differences")?.parentElement?.textContent).toContain("four vs");
+    const ids = [...document.querySelectorAll("main h2")].map(({ id }) => id).filter((id) => id !== "warnings");
+    expect(ids).toEqual(["answer", "differences", "side-by-side", "years", "again", "v1-title", "v2-title"]);
+    expect(document.querySelector("#answer + figure svg title")?.id).toBe("differences-chart-wide-title");
+    expect(document.querySelector("#differences-content")?.textContent).toContain("four vs");
     expect(document.querySelector("pre code")?.textContent).toBe(
       "quorate compare v0/scenario.yaml v1/scenario.yaml --replications 20 --seed 1 --method plain --confidence 95% --out ../again",
     );
   });
 
-  test("every variant of a comparison is to be opened, with its answer on a line", () => {
-    const document = documentOf("comparison");
-    const variants = [...document.querySelectorAll("article > details")];
-    expect(variants.map((details) => details.hasAttribute("open"))).toEqual([false, false]);
-    expect(variants.map((details) => details.className)).toEqual(["printed", ""]);
-    for (const details of variants) {
-      const [heading, gist] = details.querySelector("summary")?.children ?? [];
-      expect(heading.tagName).toBe("H2");
-      expect(gist.textContent).toMatch(/objective.*\. Down in a year: api.*, any /);
-    }
+  test("every variant of a comparison is folded below its verdict, and only the baseline is printed", () => {
+    const variants = ["v1", "v2"].map((id) => documentOf("comparison").querySelector(`#${id}-title`)?.closest("details"));
+    expect(variants.map((details) => details?.hasAttribute("open"))).toEqual([false, false]);
+    expect(variants.map((details) => details?.className)).toEqual(["printed", ""]);
+    for (const details of variants) expect(details?.querySelector(".gist")?.textContent).toMatch(/The SLO is \w+/);
   });
 
   test("what is assumed in all variants stands in the first one alone", () => {
-    const [first, second] = [...documentOf("comparison").querySelectorAll("article")].map((article) => {
-      const sections = [...article.querySelectorAll("section")];
-      return sections.find((one) => one.querySelector("h3")?.id.endsWith("assumptions"));
-    });
+    const [first, second] = ["v1", "v2"].map((id) => documentOf("comparison").querySelector(`#${id}-assumptions-content`));
     const keys = (section: typeof first) =>
-      [...(section?.querySelectorAll("tbody tr:not(.group) code") ?? [])].map((code) => code.textContent);
+      [...(section?.querySelectorAll("tbody tr:not(.group) th") ?? [])].map((code) => code.textContent);
     expect(keys(first).length).toBeGreaterThan(10);
     expect(keys(second).length).toBeLessThan(keys(first).length / 2);
     expect(keys(second)).toContain("count");
-    expect(second?.textContent).toMatch(/The other \d+ values are those of .* and stand there\./);
+    expect(second?.textContent).toMatch(/The other \d+ inputs are the same as in .*, and are listed there\./);
   });
 
   test("variants of one file have its text once, and each says whose it is", async () => {
@@ -230,18 +223,17 @@ describe("the numbers of the page", () => {
     const { document } = parseHTML(readFileSync(join(both, "report.html"), "utf8"));
     const texts = [...document.querySelectorAll("pre")].filter((pre) => pre.textContent === text);
     expect(texts).toHaveLength(1);
-    const [, second] = document.querySelectorAll("article");
-    expect(second.textContent).toContain(
-      "The text of the scenario is that of small, of which this is a variant.",
+    expect(document.querySelector("#v2-reproduce-content")?.textContent).toContain(
+      "The scenario file is the same as that of small.",
     );
   });
 
   test("availability is drawn beside its objective, where the objective says", () => {
-    const chart = documentOf("run").querySelector("#services + figure svg.wide");
-    expect(chart?.querySelector("desc")?.textContent).toMatch(/^api.*objective 99\.9 %\. any: /);
-    expect([...(chart?.querySelectorAll("text") ?? [])].map((one) => one.textContent)).toContain("objective");
-    const compared = documentOf("comparison").querySelector("#side-by-side + figure svg.wide desc");
-    expect(compared?.textContent?.match(/objective 99\.9 %/g)).toHaveLength(2);
+    const chart = documentOf("run").querySelector("#services-content figure svg.wide");
+    expect(chart?.querySelector("desc")?.textContent).toMatch(/^api.*SLO 99\.9 %\. any: /);
+    expect([...(chart?.querySelectorAll("text") ?? [])].map((one) => one.textContent)).toContain("SLO");
+    const compared = documentOf("comparison").querySelector("#side-by-side-content figure svg.wide desc");
+    expect(compared?.textContent?.match(/SLO 99\.9 %/g)).toHaveLength(2);
   });
 
   test("of many variants each is shown against the first", async () => {
@@ -251,8 +243,8 @@ describe("the numbers of the page", () => {
         .slice(0, count)
         .flatMap((variant, i) => names.slice(0, i).map((than) => difference(variant, than)));
     const shown = (count: number) => {
-      const section = differencesSection(pairs(count), { level: 2, prefix: "" });
-      const { document } = parseHTML(`<body>${section?.text}</body>`);
+      const runs = names.slice(0, count).map(() => ({ services: [] }));
+      const document = rendered(differencesSection({ runs, differences: pairs(count) }));
       return [...document.querySelectorAll("tbody th[scope=row]")].map((head) => head.textContent);
     };
     expect(shown(5)).toHaveLength(10);
@@ -260,13 +252,9 @@ describe("the numbers of the page", () => {
   });
 });
 
-test("each availability is compared with its own objective, and coloured by the verdict", async () => {
-  const results = await readResults(run);
-  if (results.kind !== "run") throw new Error("several");
-  const section = servicesSection(results.run.result, { level: 2, prefix: "" });
-  const { document } = parseHTML(`<body>${section?.text}</body>`);
-  const dots = [...document.querySelectorAll("svg.wide circle")].map((dot) => dot.getAttribute("fill"));
-  expect(dots).toEqual(["var(--bad)", "var(--accent)"]);
+test("each availability is compared with its own SLO, and colored by the verdict", () => {
+  const dots = [...documentOf("run").querySelectorAll("#services-content svg.wide circle")];
+  expect(dots.map((dot) => dot.getAttribute("fill"))).toEqual(["var(--bad)", "var(--accent)"]);
 });
 
 test("files that a scenario reads are named where it is run again", async () => {
@@ -274,20 +262,16 @@ test("files that a scenario reads are named where it is run again", async () => 
   if (results.kind !== "run") throw new Error("several");
   const files = { "fans.csv": "1", "data/psus.csv": "2" };
   const reading = { ...results.run, scenario: { ...results.run.scenario, files } };
-  const place = { level: 2, prefix: "" } as const;
-  const command = { purpose: "Run it again", command: "quorate run scenario.yaml" };
-  for (const section of [
-    reproduceSection(reading, [command], place),
-    commandsSection([reading, results.run], [command], place),
-  ]) {
-    expect(section?.text).toMatch(/needs them where it names them.*: fans\.csv and data\/psus\.csv\./);
-  }
-  expect(commandsSection([results.run], [command], place)?.text).not.toContain("reads files");
+  const commands = [{ purpose: "Repeat the run", command: "quorate run scenario.yaml" }];
+  const textOf = (blocks: Blocks) => rendered(blocks).querySelector("main")?.textContent;
+  for (const blocks of [reproduceSection(reading, commands, ""), commandBlocks(commands, [reading, results.run])])
+    expect(textOf(blocks)).toContain("The scenario reads fans.csv and data/psus.csv");
+  expect(textOf(commandBlocks(commands, [results.run]))).not.toContain("The scenario reads");
 });
 
-test("numbers stay with their units on a line, and words do not", () => {
-  expect(unbroken("down 1 h 10 min less (9 min 59 s … 2 d 5 h, 95 % confidence) a year than 3 hosts")).toBe(
-    "down 1\u00a0h\u00a010\u00a0min less (9\u00a0min\u00a059\u00a0s … 2\u00a0d\u00a05\u00a0h, 95\u00a0% confidence) a year than 3 hosts",
+test("numbers stay on a line with their units and intervals, and words do not", () => {
+  expect(unbroken("41 min (12 … 70) less, with 95 % confidence, than 3 hosts")).toBe(
+    "41\u00a0min (12\u00a0…\u00a070) less, with 95\u00a0% confidence, than 3 hosts",
   );
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { shareBeyond } from "../../src/report/page/durations.ts";
-import { shareOver } from "../../src/report/page/years.ts";
+import { shareBeyond } from "../../../src/report/views/run/durations.ts";
+import { shareOver } from "../../../src/report/views/run/years.ts";
 
 describe("what tables read off", () => {
   test("years with more downtime than a limit; those at it are not among them", () => {
