@@ -117,7 +117,7 @@ describe("quorate compare", () => {
       "--full",
     );
     expect(code).toBe(0);
-    expect(stdout).toContain("replacing an earlier result");
+    expect(stdout).toMatch(/replacing\s+an\s+earlier\s+result/);
     expect(existsSync(inFolder("out", "same"))).toBe(false);
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
@@ -161,7 +161,7 @@ describe("quorate compare", () => {
     expect(metrics("five").equals(metrics("out/five"))).toBe(true);
     const wrong = await run(path, "--variant", "six");
     expect(wrong.code).toBe(2);
-    expect(wrong.stderr).toContain('no variant "six"; it has five, same');
+    expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
   });
 
   it("says of a comparison that is to be replayed which runs are in it", async () => {

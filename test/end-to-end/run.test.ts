@@ -320,7 +320,7 @@ describe("several scenarios", () => {
     expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
     expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
     expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
-    for (const label of ["nines of", "expected", "outages per year", "mean outage", "host failures"])
+    for (const label of ["nines of", "expected", "outages per year", "median outage", "host failures"])
       expect(row(label), label).not.toBe("");
     expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
     expect(sideBySide).toContain("(438 kUSD with");

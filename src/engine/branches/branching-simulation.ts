@@ -1,6 +1,6 @@
 /**
  * Simulates histories off which branches leave: copies of the state as it is, in which something is made to fail, followed
- * until all is well again. So what is rare is seen often, and counts as seldom as it comes. See docs/methods/model.md, "Rare failures".
+ * until all is well again. So what is rare is seen often, and counts as seldom as it comes. See docs/methods/rare-events.md.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";

@@ -19,8 +19,7 @@ interface Measured extends Column {
   readonly widths: Readonly<Record<Stage, number>>;
 }
 
-const STAGES = ["natural", "wrappedHeadings", "wrappedCells", "brokenWords"] as const;
-type Stage = (typeof STAGES)[number];
+type Stage = "natural" | "wrappedHeadings" | "wrappedCells";
 
 export function painter(tone: Tone | undefined, colors: Colors): (text: string) => string {
   const byTone = { good: colors.green, bad: colors.red, warn: colors.yellow, quiet: colors.dim };
@@ -66,7 +65,6 @@ function measured(column: Column, cells: readonly Cell[], indent: number, span =
     natural: Math.max(column.title.length, heading, indent + whole),
     wrappedHeadings: Math.max(heading, indent + whole),
     wrappedCells: Math.max(heading, indent + pieces, indent + Math.min(values, PROSE_WIDTH_MIN)),
-    brokenWords: indent + 1,
   };
   return { ...column, cells, widths };
 }
@@ -94,19 +92,27 @@ function split([first, ...others]: readonly Measured[], width: number): Measured
   return parts;
 }
 
-/** At each stage, the column with the most to spare gives up one character at a time. */
+/**
+ * Starts from the narrowest layout. Spare room goes first to whole cells, then to whole headings, each time to
+ * the columns that lack least, and the rest is shared among the columns that still wrap.
+ */
 function fittedWidths(columns: readonly Measured[], width: number): number[] {
-  const widths = columns.map((column) => Math.min(column.widths.natural, width));
+  const widths = columns.map((column) => column.widths.wrappedCells);
+  const spare = (): number => width - widthOfAll(widths);
+  while (spare() < 0 && Math.max(...widths) > GAP + 1) widths[widths.indexOf(Math.max(...widths))]--;
+  for (const stage of ["wrappedHeadings", "natural"] as const) {
+    const missing = (i: number): number => columns[i].widths[stage] - widths[i];
+    for (const i of [...widths.keys()].sort((a, b) => missing(a) - missing(b)))
+      if (missing(i) <= spare()) widths[i] += Math.max(0, missing(i));
+  }
   for (const span of spansOf(columns)) {
     const missing = (columns[span[0]].span?.length ?? 0) - widthOfAll(span.map((i) => widths[i]));
-    widths[span[span.length - 1]] += Math.max(0, missing);
+    widths[span[span.length - 1]] += Math.max(0, Math.min(missing, spare()));
   }
-  for (const stage of STAGES) {
-    while (widthOfAll(widths) > width) {
-      const spare = widths.map((current, i) => current - columns[i].widths[stage]);
-      if (Math.max(...spare) <= 0) break;
-      widths[spare.indexOf(Math.max(...spare))]--;
-    }
+  while (spare() > 0) {
+    const missing = columns.map((column, i) => column.widths.natural - widths[i]);
+    if (Math.max(...missing) <= 0) break;
+    widths[missing.indexOf(Math.max(...missing))]++;
   }
   return widths;
 }
