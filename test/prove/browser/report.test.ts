@@ -40,11 +40,11 @@ beforeAll(async () => {
   writeFileSync(join(folder, "fast.yaml"), scenario("10h"));
   const commands = [
     ["run", "slow.yaml", "--out", "run"],
-    ["compare", "slow.yaml", "fast.yaml", "--out", "both"],
-    ["sweep", "slow.yaml", "--set", "horizon=1y,2y", "--out", "sweep"],
+    ["compare", "slow.yaml", "fast.yaml", "--method", "plain", "--out", "both"],
+    ["sweep", "slow.yaml", "--set", "domains.rack.count=2,3", "--out", "sweep"],
   ];
   for (const args of commands) {
-    const { code, stderr } = await quorate([...args, "--replications", "60", "--quiet"], folder);
+    const { code, stderr } = await quorate([...args, "--replications", "20", "--quiet"], folder);
     if (code !== 0 && code !== 99) throw new Error(stderr);
   }
   browser = await startBrowser("chromium");

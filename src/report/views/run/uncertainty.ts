@@ -3,7 +3,7 @@ import type { Result, ServiceResult } from "../../../experiment/result/result.ts
 import { hasParameterUncertainty } from "../../../experiment/result/verdict-reason.ts";
 import { formatDurationInterval, formatWholePercent } from "../../../format/format.ts";
 import { grouped } from "../../../format/grouped.ts";
-import { fromTo, TIME } from "../../../format/rough.ts";
+import { inBrackets } from "../../../format/rough.ts";
 import { parsePath } from "../../../scenario/paths.ts";
 import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
@@ -11,10 +11,10 @@ import { leadingServices, withCi } from "../services.ts";
 /** Names each parameter once, with the first service whose uncertainty it dominates. */
 export function measureFirstLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
-  return byParameter.map(([path, [{ name, metrics, each }]]) => {
+  return byParameter.map(([path, [{ name, each }]]) => {
     const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
-    const [now, then] = [metrics.downtime_per_year, each.downtime_per_year_given[0].value];
-    return `The most useful parameter to measure is "${parameterName(path)}". If it is ${median}, the CI of ${name} narrows from ${fromTo(now, TIME)} of downtime per year to ${fromTo(then, TIME)}.`;
+    const downtime = inBrackets(formatDurationInterval(each.downtime_per_year_given[0].value));
+    return `The most useful parameter to measure is "${parameterName(path)}". At its median, ${median}, ${name} would have ${downtime} of downtime per year.`;
   });
 }
 
