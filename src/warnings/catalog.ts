@@ -31,7 +31,7 @@ const SCENARIO = {
   "control-plane-hosts": {
     description: "The control plane takes unspecified hosts.",
     message: (hosts, { platform }: { platform: string }) =>
-      `The ${platform} control plane takes ${names(hosts)}, so no instances run there. ` +
+      `The ${platform} control plane reserves ${names(hosts)} by default, so your instances use the other hosts. ` +
       "To choose its hosts, add a host group named controllers.",
   },
   "unplaced-instances": {

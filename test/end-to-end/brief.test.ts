@@ -43,7 +43,9 @@ test("run prints one screen with the years, the root causes by cost and the sing
   expect(text.split("\n").length).toBeLessThan(23);
   expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
-  expect(flowing(text)).toMatch(/room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/);
+  expect(flowing(text)).toMatch(
+    /room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/,
+  );
   // An hour a year is 11.4 % of 8.76 h.
   expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
   expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
@@ -52,39 +54,60 @@ test("run prints one screen with the years, the root causes by cost and the sing
 });
 
 test("services with an SLO come first, starting with one that misses it", async () => {
-  const services = "services:\n  free: {needs: db}\n  lax: {needs: db, objective: 90%}\n  strict: {needs: db, objective: 99.99%}\n";
-  const text = await printed("run", SITE.split("services:")[0] + services, "-n", "200", "--method", "plain", "--no-report");
+  const services =
+    "services:\n  free: {needs: db}\n  lax: {needs: db, objective: 90%}\n  strict: {needs: db, objective: 99.99%}\n";
+  const text = await printed(
+    "run",
+    SITE.split("services:")[0] + services,
+    "-n",
+    "200",
+    "--method",
+    "plain",
+    "--no-report",
+  );
   expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
 });
 
 test("an SLO that is undecided for lack of replications says so beside the verdict, and in JSON", async () => {
   const few = ["-n", "10", "--no-report"];
   const site = SITE.replace("99.9%", "50%");
-  expect(flowing(await printed("run", site, ...few))).toMatch(/50 %: undecided (\(.*?\) )?\(too few replications\)/);
+  expect(flowing(await printed("run", site, ...few))).toMatch(
+    /50 %: undecided (\(.*?\) )?\(too few replications\)/,
+  );
   expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
-    "The run has too few replications (10; a verdict needs 20).",
+    "The simulation has too few replications (10); use --replications 20 or more.",
   );
 });
 
-test.each(["run", "compare"])("%s shows the same warnings in the terminal, Markdown, JSON and the report", async (command) => {
-  const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
-  const output = (...options: string[]) => printed(command, site, "-n", "3", "--method", "plain", "-o", "out", ...options);
-  const json = JSON.parse(await output("--json"));
-  const warnings = (json.runs ?? [json]).flatMap(({ diagnostics }) => diagnostics);
-  expect(warnings.map(({ code }) => code)).toEqual(expect.arrayContaining(["unused-domain", "single-point-of-failure"]));
-  const messages = [...new Set(warnings.map(({ message }) => message))];
-  const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
-  const inReport = [...document.querySelectorAll("[aria-labelledby=warnings] p")].map((line) => line.textContent);
-  expect(inReport).toHaveLength(messages.length);
-  const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
-  for (const text of [inReport.join(" "), markdown, await output("--no-report")])
-    for (const message of messages) expect(flowing(text)).toContain(message);
-});
+test.each(["run", "compare"])(
+  "%s shows the same warnings in the terminal, Markdown, JSON and the report",
+  async (command) => {
+    const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
+    const output = (...options: string[]) =>
+      printed(command, site, "-n", "3", "--method", "plain", "-o", "out", ...options);
+    const json = JSON.parse(await output("--json"));
+    const warnings = (json.runs ?? [json]).flatMap(({ diagnostics }) => diagnostics);
+    expect(warnings.map(({ code }) => code)).toEqual(
+      expect.arrayContaining(["unused-domain", "single-point-of-failure"]),
+    );
+    const messages = [...new Set(warnings.map(({ message }) => message))];
+    const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
+    const inReport = [...document.querySelectorAll("[aria-labelledby=warnings] p")].map(
+      (line) => line.textContent,
+    );
+    expect(inReport).toHaveLength(messages.length);
+    const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
+    for (const text of [inReport.join(" "), markdown, await output("--no-report")])
+      for (const message of messages) expect(flowing(text)).toContain(message);
+  },
+);
 
 provedTest("compare gives the change in cost, and the break-even price of a design", async () => {
   const text = flowing(await printed("compare", SITE, "-n", "8", "--no-report"));
-  expect(text).toMatch(/apart costs 4 kEUR more and avoids (9.9\d?|10(.0)?) kEUR [^,]*, which is its break-even price. It pays off/);
-  expect(text).toMatch(/golden costs 40 kEUR more [^,]*, which is its break-even price. It does not pay off/);
+  expect(text).toMatch(
+    /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
+  );
+  expect(text).toMatch(/golden costs 40 kEUR more, and [^,]*\. It does not pay off/);
   expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
 });
 
@@ -124,7 +147,7 @@ provedTest(
     const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
     const options = ["-n", "16", "--no-report", "-o"];
     expect(await printed("run", site, ...options, "one")).toContain(
-      'The most useful parameter to measure is "room outage repair".',
+      'Measuring "room outage repair" would narrow the CI most.',
     );
     await printed("run", site, ...options, "two", "-w", "2");
     expect(

@@ -168,7 +168,9 @@ describe("quorate compare", () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);
-    expect(stderr).toContain("out contains a comparison; specify one of its variants: out/small, out/five, out/same");
+    expect(stderr).toContain(
+      "out contains a comparison; specify one of its variants: out/small, out/five, out/same",
+    );
   });
 
   it("reports what is wrong with a variant where it is written", async () => {

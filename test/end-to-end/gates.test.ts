@@ -54,7 +54,9 @@ test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
 test("one that is missed among others fails, and is named", async () => {
   const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
   expect(code).toBe(99);
-  expect(stdout).toContain("s misses its SLO (no outage over 1 h in 95 % of years)");
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /s misses its yearly SLO: 8\d.* of years have no outage over 1 h, and the target is 95 %/,
+  );
 });
 
 test("undecided passes, unless --fail-on says otherwise", async () => {
@@ -95,7 +97,9 @@ provedTest(
       job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
     ).toBe(99);
     const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
-    expect(said).toContain("- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.");
+    expect(said).toContain(
+      "- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
+    );
     for (const line of said)
       expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
   },

@@ -50,8 +50,7 @@ describe("quorate report", () => {
 
   test("the command on the page gives the same tables again", async () => {
     const { document } = parseHTML(readFileSync(inFolder("run", "report.html"), "utf8"));
-    const command =
-      document.querySelector("#reproduce-content pre")?.textContent ?? "";
+    const command = document.querySelector("#reproduce-content pre")?.textContent ?? "";
     expect(command).toMatch(/^quorate run scenario\.yaml /);
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
     await quorate([...args.slice(1), "-q"], inFolder("run"));
@@ -72,7 +71,9 @@ describe("quorate report", () => {
     expect(stderr).toBe("");
     expect(code).toBe(0);
     const { document } = parseHTML(readFileSync(inFolder("compared", "report.html"), "utf8"));
-    expect(document.querySelector("#answer")?.textContent).toBe("four has the lower downtime for two-of-three");
+    expect(document.querySelector("#answer")?.textContent).toBe(
+      "Variant four has the lower downtime for two-of-three",
+    );
     expect([...document.querySelectorAll("h2[id$=-title]")].map((name) => name.textContent)).toEqual([
       "Full report: small",
       "Full report: four",
@@ -85,6 +86,11 @@ describe("quorate report", () => {
     for (const name of ["broken", "newer"]) rmSync(inFolder(name, "report.html"), { force: true });
     writeFileSync(inFolder("broken", "outages.arrow"), "ARROW1 and nothing else");
     const json = readFileSync(inFolder("run", "run.json"), "utf8");
+    cpSync(inFolder("run"), inFolder("forged"), { recursive: true });
+    const worst = JSON.parse(readFileSync(inFolder("run", "worst.json"), "utf8"));
+    worst.events.push({ time: 1, event: "instance lost", part: "vm-1", detail: "unheard of" });
+    writeFileSync(inFolder("forged", "worst.json"), JSON.stringify(worst));
+    completeFolder(inFolder("forged"), JSON.parse(json));
     completeFolder(inFolder("newer"), { ...JSON.parse(json), version: 3 });
   });
 
@@ -94,6 +100,7 @@ describe("quorate report", () => {
     [["report", "small.yaml"], "small.yaml is not a folder"],
     [["report", "empty"], "contains no run"],
     [["report", "broken"], "outages.arrow is damaged: "],
+    [["report", "forged"], "detail is invalid"],
     [["report", "newer"], "install a newer version"],
     [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: the parent folder does not exist"],
     [["report", "run", "--out", "."], "this is a folder"],

@@ -29,5 +29,7 @@ test("--precision is for all services, --max-replications bounds it", async () =
 test("where something is broken most of the time histories are plain, and it says so", async () => {
   const file = writeScenario(inFolder("broken.yaml"), twoOfThree().replace("mttr: 20h", "mttr: 1000h"));
   const { stdout } = await quorate(["run", file, "-n", "5", "--full", "--no-report", "-q"], inFolder());
-  expect(stdout.replace(/\s+/g, " ")).toContain("Method: plain Monte Carlo (a failure is in progress most of the time");
+  expect(stdout.replace(/\s+/g, " ")).toContain(
+    "Method: plain Monte Carlo (a failure is in progress most of the time",
+  );
 });

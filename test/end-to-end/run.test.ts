@@ -315,7 +315,8 @@ describe("several scenarios", () => {
     expect(code).toBe(99);
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
     const [, sideBySide] = stdout.split("\nSide by side\n");
-    const row = (label: string) => sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
+    const row = (label: string) =>
+      sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
     expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
     expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
     expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);

@@ -7,10 +7,10 @@ import type { Difference } from "../../src/experiment/compare/comparison.ts";
 import { formatAvailability, formatDurationInterval } from "../../src/format/format.ts";
 import { type Blocks, unbroken } from "../../src/report/document/document.ts";
 import { renderHtml } from "../../src/report/document/html.tsx";
+import { readResults } from "../../src/report/read/results.ts";
 import { differencesSection } from "../../src/report/views/compare/differences.ts";
 import { commandBlocks, reproduceSection } from "../../src/report/views/run/reproduce.ts";
 import { writeReport } from "../../src/report/write.ts";
-import { readResults } from "../../src/report/read/results.ts";
 import { compareInto } from "./a-comparison.ts";
 import { runInto, TWO_OF_THREE } from "./a-run.ts";
 
@@ -169,7 +169,9 @@ describe("the numbers of the page", () => {
   test("the answer and its chart come first, and the detail is folded under the ids of earlier releases", () => {
     const headings = [...documentOf("run").querySelectorAll("main h2")].filter(({ id }) => id !== "warnings");
     const idsOf = (isFolded: boolean) =>
-      headings.filter((heading) => Boolean(heading.closest("details:not([open])")) === isFolded).map(({ id }) => id);
+      headings
+        .filter((heading) => Boolean(heading.closest("details:not([open])")) === isFolded)
+        .map(({ id }) => id);
     expect(idsOf(false)).toEqual(["answer", "downtime"]);
     expect(idsOf(true).sort()).toEqual(
       "activity assumptions durations history parts reproduce services site words years".split(" "),
@@ -188,7 +190,9 @@ describe("the numbers of the page", () => {
 
   test("a comparison begins with the chart of the differences, and has a section for every variant", () => {
     const document = documentOf("comparison");
-    const ids = [...document.querySelectorAll("main h2")].map(({ id }) => id).filter((id) => id !== "warnings");
+    const ids = [...document.querySelectorAll("main h2")]
+      .map(({ id }) => id)
+      .filter((id) => id !== "warnings");
     expect(ids).toEqual(["answer", "differences", "side-by-side", "years", "again", "v1-title", "v2-title"]);
     expect(document.querySelector("#answer + figure svg title")?.id).toBe("differences-chart-wide-title");
     expect(document.querySelector("#differences-content")?.textContent).toContain("four vs");
@@ -198,14 +202,19 @@ describe("the numbers of the page", () => {
   });
 
   test("every variant of a comparison is folded below its verdict, and only the baseline is printed", () => {
-    const variants = ["v1", "v2"].map((id) => documentOf("comparison").querySelector(`#${id}-title`)?.closest("details"));
+    const variants = ["v1", "v2"].map((id) =>
+      documentOf("comparison").querySelector(`#${id}-title`)?.closest("details"),
+    );
     expect(variants.map((details) => details?.hasAttribute("open"))).toEqual([false, false]);
     expect(variants.map((details) => details?.className)).toEqual(["printed", ""]);
-    for (const details of variants) expect(details?.querySelector(".gist")?.textContent).toMatch(/The SLO is \w+/);
+    for (const details of variants)
+      expect(details?.querySelector(".gist")?.textContent).toMatch(/The SLO is \w+/);
   });
 
   test("what is assumed in all variants stands in the first one alone", () => {
-    const [first, second] = ["v1", "v2"].map((id) => documentOf("comparison").querySelector(`#${id}-assumptions-content`));
+    const [first, second] = ["v1", "v2"].map((id) =>
+      documentOf("comparison").querySelector(`#${id}-assumptions-content`),
+    );
     const keys = (section: typeof first) =>
       [...(section?.querySelectorAll("tbody tr:not(.group) th") ?? [])].map((code) => code.textContent);
     expect(keys(first).length).toBeGreaterThan(10);
@@ -264,7 +273,10 @@ test("files that a scenario reads are named where it is run again", async () => 
   const reading = { ...results.run, scenario: { ...results.run.scenario, files } };
   const commands = [{ purpose: "Repeat the run", command: "quorate run scenario.yaml" }];
   const textOf = (blocks: Blocks) => rendered(blocks).querySelector("main")?.textContent;
-  for (const blocks of [reproduceSection(reading, commands, ""), commandBlocks(commands, [reading, results.run])])
+  for (const blocks of [
+    reproduceSection(reading, commands, ""),
+    commandBlocks(commands, [reading, results.run]),
+  ])
     expect(textOf(blocks)).toContain("The scenario reads fans.csv and data/psus.csv");
   expect(textOf(commandBlocks(commands, [results.run]))).not.toContain("The scenario reads");
 });

@@ -31,7 +31,9 @@ services: {s: {needs: all of vm}}
 describe("room", () => {
   test("three of six hosts carry KubeVirt's control plane: 30 of 40 VMs fit on the others", () => {
     expect(warningsIn(site("kubevirt", "n: {count: 6, SIZE}", 40))).toEqual([
-      expect.stringMatching(/^6 clusters.c.hosts: The kubevirt control plane takes c\/n-01, n-03 and n-05,/),
+      expect.stringMatching(
+        /^6 clusters.c.hosts: The kubevirt control plane reserves c\/n-01, n-03 and n-05 by default,/,
+      ),
       expect.stringMatching(/^7 clusters.c.instances.vm: No host has capacity for 10 of 40 instances of vm/),
     ]);
   });

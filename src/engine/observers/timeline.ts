@@ -83,14 +83,14 @@ const EVENT = Object.fromEntries(TIMELINE_EVENTS.map((name, index) => [name, ind
 >;
 
 /** Why an instance that runs is not available: out of reach, storage of its host, its volume, its migration, itself. */
-const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
+export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
 export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
 
 /**
  * Why an instance runs no more: it went with its host, or was stopped; its guest hung for too long, crashed, or never came up; or it never
  * ran for want of room.
  */
-const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
+export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
 export type LostBy = (typeof REASONS_LOST)[number];
 
 /** `since` of what has not begun. */

@@ -1,7 +1,13 @@
 /** worst.json: the worst timeline of a run, stored so that its report shows it whichever engine is installed later. */
 import { join } from "node:path";
 import { z } from "zod";
-import { TIMELINE_EVENTS } from "../../engine/observers/timeline.ts";
+import {
+  REASONS_LOST,
+  REASONS_UNAVAILABLE,
+  TIMELINE_EVENTS,
+  type TimelineEvent,
+} from "../../engine/observers/timeline.ts";
+import { EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { checked, checksumsIn, readJson } from "../../results/folder/checksums.ts";
 import { WORST_FILE } from "../../results/run-folder.ts";
@@ -85,6 +91,14 @@ const OUTAGE = z.object({
   way: z.array(z.string()),
 });
 
+/** The events whose wording depends on their `detail`, with its possible values. */
+const DETAILS: Partial<Record<TimelineEvent, readonly (string | undefined)[]>> = {
+  "effect began": EFFECTS,
+  "effect ended": EFFECTS,
+  "instance unavailable": REASONS_UNAVAILABLE,
+  "instance lost": REASONS_LOST,
+};
+
 const STORED = z.object({
   service: z.string(),
   seed: z.string(),
@@ -99,16 +113,18 @@ const STORED = z.object({
   outages: z.array(OUTAGE),
   incidents: z.array(z.object({ incident: COUNT, cause: z.string(), part: z.string(), start: SECONDS })),
   events: z.array(
-    z.object({
-      time: SECONDS,
-      incident: omissible(COUNT),
-      cause: omissible(z.string()),
-      event: z.enum(TIMELINE_EVENTS),
-      part: z.string(),
-      at: omissible(z.string()),
-      target: omissible(z.string()),
-      detail: omissible(z.string()),
-      duration: omissible(SECONDS),
-    }),
+    z
+      .object({
+        time: SECONDS,
+        incident: omissible(COUNT),
+        cause: omissible(z.string()),
+        event: z.enum(TIMELINE_EVENTS),
+        part: z.string(),
+        at: omissible(z.string()),
+        target: omissible(z.string()),
+        detail: omissible(z.string()),
+        duration: omissible(SECONDS),
+      })
+      .refine(({ event, detail }) => DETAILS[event]?.includes(detail) ?? true, { path: ["detail"] }),
   ),
 });

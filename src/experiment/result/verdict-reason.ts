@@ -18,7 +18,7 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
   if (verdict === "missed") return { label: "", clause: `the whole ${interval} is below the target` };
   const { observations } = reached ?? service.metrics.availability;
   if (observations < REPLICATIONS_TO_DECIDE_MIN) {
-    const clause = `the run has too few replications (${observations}; a verdict needs ${REPLICATIONS_TO_DECIDE_MIN})`;
+    const clause = `the simulation has too few replications (${observations}); use --replications ${REPLICATIONS_TO_DECIDE_MIN} or more`;
     return { label: undecidedLabel(observations), clause };
   }
   if (reached === undefined)

@@ -32,7 +32,8 @@ function linesOf(block: Block, style: Appearance): string[] {
   switch (block.kind) {
     case "section": {
       const content = blockLines(block.blocks, { ...style, width: style.width - INDENT.length });
-      const summary = block.summary === undefined || block.fold ? [] : statementLines({ text: block.summary }, style);
+      const summary =
+        block.summary === undefined || block.fold ? [] : statementLines({ text: block.summary }, style);
       return content.length === 0
         ? []
         : [...titleLines(block.title, style), ...summary, ...indented(content)];

@@ -33,6 +33,12 @@ export function leadingServices({ services, sets }: Result, most = Infinity): Se
     .slice(0, most);
 }
 
+/** The name of a leading service, and how many identical services it represents. */
+export function nameCell({ sets }: Result, service: ServiceResult): Cell {
+  const set = sets.find(({ services }) => services.includes(service));
+  return { estimate: service.name, interval: set ? `worst of ${set.services.length}` : "" };
+}
+
 /** `where` says where the omitted services are. */
 export function omittedServices(count: number, where: string): Line | undefined {
   return count > 0
@@ -75,9 +81,12 @@ export function intervalNote(runs: readonly Result[], services: readonly Service
   const { size } = new Set(runs.flatMap(({ run }) => run.unknowns ?? []).map(({ name }) => name));
   if (size === 0) return quiet("Confidence intervals (CI) cover sampling error, not parameter uncertainty.");
   const reached = services.flatMap((service) => precisionReached(service) ?? []);
-  const error = reached.length === 0 ? "" : ` (${formatPrecision(Math.max(...reached))})`;
+  const error =
+    reached.length === 0
+      ? ""
+      : ` Sampling error alone is up to ${formatPrecision(Math.max(...reached))} of the downtime.`;
   const parameters = `${size} uncertain parameter${size === 1 ? "" : "s"}`;
-  return quiet(`Confidence intervals (CI) cover ${parameters} and sampling error${error}.`);
+  return quiet(`Confidence intervals (CI) cover ${parameters} and sampling error.${error}`);
 }
 
 export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {

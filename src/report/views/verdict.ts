@@ -3,7 +3,7 @@ import type { Verdict } from "../../experiment/metrics/service/objective.ts";
 import { type Threshold, verdictOnAll } from "../../experiment/metrics/service/thresholds.ts";
 import type { ServiceEstimates } from "../../experiment/result/result.ts";
 import { verdictReason } from "../../experiment/result/verdict-reason.ts";
-import { formatShare } from "../../format/format.ts";
+import { formatDuration, formatExactPercent, formatShare } from "../../format/format.ts";
 import { joined } from "../../format/joined.ts";
 import { inBrackets, PERCENT, rough, roughly } from "../../format/rough.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
@@ -23,7 +23,9 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
   const decisive = thresholds.find(({ verdict }) => verdict === verdictOnAll(thresholds));
   if (decisive === undefined) return undefined;
   const { estimate, tone } = VERDICTS[decisive.verdict];
-  const target = thresholds.every(({ years }) => years === undefined) ? `${decisive.words}: ` : "";
+  const count = thresholds.filter(({ verdict }) => verdict === decisive.verdict).length;
+  const single = decisive.years === undefined ? `${decisive.words}: ` : "";
+  const target = thresholds.length > 1 ? `${count} of ${thresholds.length} ` : single;
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
 }
 
@@ -42,7 +44,9 @@ export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | und
 /** One sentence with the reason for each SLO that is not met or undecided. A scripted run has no rates. */
 export function openSloLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
-    service.thresholds.filter(({ verdict }) => verdict !== "met").map((slo) => verdictLine(service, slo, hasRates)),
+    service.thresholds
+      .filter(({ verdict }) => verdict !== "met")
+      .map((slo) => verdictLine(service, slo, hasRates)),
   );
 }
 
@@ -65,16 +69,32 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
 function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true): Line {
   const { verdict, words, years, reached } = slo;
   const { tone } = VERDICTS[verdict];
-  const target = years === undefined ? `${words} SLO` : `SLO (${words})`;
   if (verdict === "undecided") {
+    const target = years === undefined ? `${words} SLO` : `yearly SLO (${words})`;
     const { clause } = verdictReason(service, slo);
     return { text: `The ${target} of ${service.name} is undecided because ${clause}.`, tone };
   }
-  const claim = `${service.name} ${verdict === "met" ? "meets" : "misses"} its ${target}`;
-  if (years !== undefined && reached !== undefined)
-    return { text: `${claim}. Share of years that comply: ${inBrackets(formatShare(reached))}.`, tone };
+  const claim = `${service.name} ${verdict === "met" ? "meets" : "misses"} its`;
+  if (years !== undefined && reached !== undefined) {
+    const share =
+      reached.estimate > 0 && reached.estimate < 1
+        ? inBrackets(formatShare(reached))
+        : formatShare(reached).interval;
+    const text = `${claim} yearly SLO: ${share} of years ${yearlyCondition(slo)}, and the target is ${formatExactPercent(years)}.`;
+    return { text, tone };
+  }
   const used = hasRates && budgetCell(service);
-  return { text: `${claim}${used ? ` on average, using ${used.estimate} of the error budget` : ""}.`, tone };
+  return {
+    text: `${claim} ${words} SLO${used ? ` on average, using ${used.estimate} of the error budget` : ""}.`,
+    tone,
+  };
+}
+
+function yearlyCondition({ availability, longest }: Threshold): string {
+  return joined([
+    ...(availability === undefined ? [] : [`reach ${formatExactPercent(availability)}`]),
+    ...(longest === undefined ? [] : [`have no outage over ${formatDuration(longest)}`]),
+  ]);
 }
 
 /** The verdicts on all SLOs in a few words, for a heading. */

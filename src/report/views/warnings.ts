@@ -8,15 +8,19 @@ import { type Line, type Section, section, type Text, text, warn } from "../docu
 
 const NAMES_MAX = 3;
 
-/** Lists each warning once. One that applies to only some of the runs starts with their names. */
+/** Lists each warning once. Unless all warnings apply to all runs, each starts with the runs that have it. */
 export function warningLines(runs: readonly Result[]): Line[] {
   const all = runs.flatMap(({ run }) =>
     run.diagnostics.map((warning) => ({ line: warningLine(warning), name: run.scenario.name })),
   );
-  return grouped(all, ({ line }) => line).map(([line, found]) => {
-    const names = [...new Set(found.map(({ name }) => name))];
-    return warn(names.length === runs.length ? line : `In ${nameList(names, NAMES_MAX)}: ${line}`);
-  });
+  const groups = grouped(all, ({ line }) => line).map(([line, found]) => ({
+    line,
+    names: [...new Set(found.map(({ name }) => name))],
+  }));
+  if (groups.every(({ names }) => names.length === runs.length)) return groups.map(({ line }) => warn(line));
+  return groups.map(({ line, names }) =>
+    warn(`In ${names.length === runs.length ? "all" : nameList(names, NAMES_MAX)}: ${line}`),
+  );
 }
 
 /** A first screen shows up to `WARNINGS_MAX` warnings, and of more only the first `WARNINGS_KEPT`. */

@@ -148,7 +148,7 @@ it("a warning that is true of several is told once, with how many", () => {
       code: "few-outages",
       parts: Array(few).fill(expect.stringMatching(/^tenant-\d$/)),
       figures: { replications: COUNT, set: "tenant", set_size: 3 },
-      message: `tenant (${few} of 3 services): Too few replications had an outage for reliable estimates. Run more replications.`,
+      message: `tenant (${few} of 3 services): Fewer than ten replications had an outage, so the estimates are unreliable. Run more replications.`,
     },
   ]);
 });

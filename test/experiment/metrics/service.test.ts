@@ -131,7 +131,7 @@ describe("estimates of a service", () => {
         parts: ["api"],
         figures: { replications: 4, with_outages: 3 },
         message:
-          "api: Too few replications had an outage for reliable estimates (3 of 4). Run more replications.",
+          "api: Fewer than ten replications had an outage (3 of 4), so the estimates are unreliable. Run more replications.",
       },
     ]);
   });

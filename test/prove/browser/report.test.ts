@@ -27,7 +27,11 @@ import {
 
 const isMissing = browserIsMissing("chromium");
 const folder = mkdtempSync(join(tmpdir(), "quorate-browser-"));
-const PAGES = { run: join(folder, "run", "report.html"), comparison: join(folder, "both", "report.html"), sweep: join(folder, "sweep", "report.html") };
+const PAGES = {
+  run: join(folder, "run", "report.html"),
+  comparison: join(folder, "both", "report.html"),
+  sweep: join(folder, "sweep", "report.html"),
+};
 const LIGHT: BrowserContextOptions = { colorScheme: "light", viewport: { width: 1280, height: 900 } };
 const DARK: BrowserContextOptions = { ...LIGHT, colorScheme: "dark" };
 const NARROW: BrowserContextOptions = { ...LIGHT, viewport: { width: 360, height: 740 } };

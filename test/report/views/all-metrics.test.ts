@@ -7,11 +7,7 @@ import { servicesSection } from "../../../src/report/views/run/all-metrics.ts";
 import { GivenSimulator, HOUR, NAMELESS, YEAR } from "../../experiment/simulator.ts";
 
 /** The metrics of a service whose downtime in each replication is given in `hours`. */
-function section(
-  hours: readonly number[],
-  objective: number,
-  { width = 80, horizon = YEAR }  = {},
-): string[] {
+function section(hours: readonly number[], objective: number, { width = 80, horizon = YEAR } = {}): string[] {
   const outagesOf = (replication: number) =>
     hours[replication] === 0 ? [] : [{ duration: hours[replication] * HOUR, cause: 0 }];
   const simulator = new GivenSimulator(outagesOf, 1, horizon);

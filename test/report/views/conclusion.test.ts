@@ -73,7 +73,11 @@ it("says so when two came out alike", () => {
 it("says of a service that was never down that it was not, and asks for no more replications", () => {
   const pairs = [difference("b", "a", "alike"), difference("c", "a", "alike"), difference("c", "b", "alike")];
   expect(conclusionsOf(pairs, new Set(["api"]))).toEqual([
-    { service: "api", kind: "none", sentences: ["The service had no outage in 400 replications of a, b or c."] },
+    {
+      service: "api",
+      kind: "none",
+      sentences: ["The service had no outage in 400 replications of a, b or c."],
+    },
   ]);
 });
 

@@ -4,7 +4,13 @@ import type { Objective } from "../../../src/experiment/metrics/service/objectiv
 import type { RunManifest } from "../../../src/experiment/result/manifest.ts";
 import type { ServiceResult } from "../../../src/experiment/result/result.ts";
 import { frequencyText, serviceSentences, setSentences } from "../../../src/report/views/run/words.ts";
-import { budgetCell, metSloLine, openSloLines, sloHeadline, verdictCell } from "../../../src/report/views/verdict.ts";
+import {
+  budgetCell,
+  metSloLine,
+  openSloLines,
+  sloHeadline,
+  verdictCell,
+} from "../../../src/report/views/verdict.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
 
 const YEAR = 8760 * 3600;
@@ -44,7 +50,12 @@ const MANIFEST = {
 const objective = (verdict: Objective["verdict"]): Objective => ({ availability: 0.999, verdict });
 
 /** A service with a 99.9 % SLO, whose error budget is a thousandth of the year. */
-function withSlo(verdict: Objective["verdict"], [down, lower, upper]: number[], given: Given = {}, runs = 100) {
+function withSlo(
+  verdict: Objective["verdict"],
+  [down, lower, upper]: number[],
+  given: Given = {},
+  runs = 100,
+) {
   const reached = { ...interval(1 - down, 1 - upper, 1 - lower), observations: runs };
   return service(down, lower, upper, {
     ...given,
@@ -58,10 +69,28 @@ describe("a verdict", () => {
   test("gives the share of the error budget that the downtime uses", () => {
     const met = withSlo("met", [4.6e-4, 4.4e-4, 4.8e-4]);
     expect(budgetCell(met)).toMatchObject({ estimate: "46 %", interval: "44 … 48", tone: "good" });
-    expect(metSloLine([met])?.text).toBe("api meets its 99.9 % SLO on average, using 46 % of the error budget.");
+    expect(metSloLine([met])?.text).toBe(
+      "api meets its 99.9 % SLO on average, using 46 % of the error budget.",
+    );
     expect(openSloLines([met, withSlo("missed", [2.5e-3, 2.3e-3, 2.7e-3])])).toEqual([
       { text: "api misses its 99.9 % SLO on average, using 250 % of the error budget.", tone: "bad" },
     ]);
+  });
+
+  test("counts the SLOs of a service that has several, and separates a yearly result from its target", () => {
+    const met = withSlo("met", [1e-4, 9e-5, 11e-5]);
+    const yearly = {
+      longest: 3600,
+      years: 0.97,
+      words: "",
+      reached: interval(0.82, 0.8, 0.84),
+      verdict: "missed",
+    };
+    const both = { ...met, thresholds: [...met.thresholds, yearly] };
+    expect(verdictCell(both)?.estimate).toBe("1 of 2 not met");
+    expect(openSloLines([both])[0].text).toBe(
+      "api misses its yearly SLO: 82 % (80 … 84 %) of years have no outage over 1 h, and the target is 97 %.",
+    );
   });
 
   test("gives an upper bound on the error budget if no outage was observed", () => {
@@ -69,15 +98,21 @@ describe("a verdict", () => {
   });
 
   test("names the service that is closest to its limit if several SLOs are met", () => {
-    const services = [withSlo("met", [1e-4, 9e-5, 11e-5]), withSlo("met", [8e-4, 7.8e-4, 8.2e-4], { name: "db" })];
+    const services = [
+      withSlo("met", [1e-4, 9e-5, 11e-5]),
+      withSlo("met", [8e-4, 7.8e-4, 8.2e-4], { name: "db" }),
+    ];
     expect(metSloLine(services)?.text).toBe("2 SLOs are met; db uses the most of its error budget, 80 %.");
   });
 
   test("blames too few replications, not the interval, if the interval is clear of the SLO", () => {
     const few = withSlo("undecided", [1e-5, 0.9e-5, 1.1e-5], {}, 10);
-    expect(verdictCell(few)).toMatchObject({ estimate: "99.9 %: undecided", interval: "too few replications" });
+    expect(verdictCell(few)).toMatchObject({
+      estimate: "99.9 %: undecided",
+      interval: "too few replications",
+    });
     expect(openSloLines([few])[0].text).toBe(
-      "The 99.9 % SLO of api is undecided because the run has too few replications (10; a verdict needs 20).",
+      "The 99.9 % SLO of api is undecided because the simulation has too few replications (10); use --replications 20 or more.",
     );
   });
 
@@ -94,7 +129,10 @@ describe("a verdict", () => {
   test("blames parameter uncertainty if more replications would not help", () => {
     const metrics = { downtime_per_year_luck: interval(1e-3 * YEAR, 0.99e-3 * YEAR, 1.01e-3 * YEAR) };
     const open = withSlo("undecided", [1e-3, 0.5e-3, 2e-3], { metrics });
-    const uncertain = { ...open, each: { ...open.each, doubt_share: [{ of: "x", value: interval(1, 1, 1) }] } };
+    const uncertain = {
+      ...open,
+      each: { ...open.each, doubt_share: [{ of: "x", value: interval(1, 1, 1) }] },
+    };
     expect(verdictCell(uncertain)?.interval).toBe("uncertain parameters");
   });
 
@@ -108,14 +146,17 @@ describe("a verdict", () => {
     [["met", "missed", "met"], "Of 3 SLOs, 1 is not met and 2 are met"],
     [["undecided", "undecided", "undecided"], "All 3 SLOs are undecided"],
   ] as const)("on %j has the headline: %s", (verdicts, text) => {
-    const services = verdicts.map((verdict) => (verdict ? withSlo(verdict, [1e-4, 0, 1e-3]) : service(1e-4, 0, 1e-3)));
+    const services = verdicts.map((verdict) =>
+      verdict ? withSlo(verdict, [1e-4, 0, 1e-3]) : service(1e-4, 0, 1e-3),
+    );
     expect(sloHeadline(services)).toBe(text);
   });
 });
 
 describe("the summary in sentences", () => {
   const sentences = (given: Given) => serviceSentences(service(1e-4, 0.8e-4, 1.3e-4, given), MANIFEST);
-  const FIRST = "api goes down 2.5 times a year (2.4 … 2.6), for an expected total of 53 min (42 … 68) per year.";
+  const FIRST =
+    "api goes down 2.5 times a year (2.4 … 2.6), for an expected total of 53 min (42 … 68) per year.";
 
   test("gives the frequency and the downtime with their intervals", () => {
     expect(sentences({})).toBe(FIRST);
@@ -130,7 +171,9 @@ describe("the summary in sentences", () => {
   test("names root causes until they explain most of the downtime", () => {
     const cause = (of: string, share: number) => ({ of, value: interval(share, share - 0.04, share + 0.04) });
     const named = (...causes: ValueFor[]) => sentences({ causes }).slice(FIRST.length + 1);
-    expect(named(cause("power", 0.75), cause("disk", 0.25))).toBe("The main root cause is power (75 % of the downtime).");
+    expect(named(cause("power", 0.75), cause("disk", 0.25))).toBe(
+      "The main root cause is power (75 % of the downtime).",
+    );
     expect(named(cause("power", 0.4), cause("disk", 0.35), cause("crash", 0.25))).toBe(
       "The main root causes are power (40 % of the downtime) and disk (35 % of the downtime).",
     );

@@ -83,7 +83,7 @@ export function breakEvenLines(
 /** `avoided` is the cost of the downtime that the `extra` price avoids. `chance` is NaN if no parameter is uncertain. */
 function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";
-  const price = ` and avoids ${inBrackets(roughly(avoided, scale))} of downtime cost, which is its break-even price.`;
+  const price = `, and its break-even price (the downtime cost that it avoids) is ${inBrackets(roughly(avoided, scale))}.`;
   if (avoided.lower > extra) return `${price} It pays off.`;
   if (avoided.upper < extra) return `${price} It does not pay off.`;
   return Number.isNaN(chance)

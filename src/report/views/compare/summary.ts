@@ -48,7 +48,8 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
       ...warnings,
       omittedServices(serviceNames(runs).length - names.length, elsewhere),
       areScripts(runs) ? SCRIPT_NOTE : intervalNote(runs, shown),
-      differences.length > 0 && quiet("A change is statistically significant if its CI does not include 0."),
+      differences.length > 0 &&
+        quiet("A change is significant if its CI excludes 0. Figures are rounded to their CI."),
       ...closing,
     ),
   ];
@@ -112,7 +113,7 @@ function variantsTable({ runs, differences }: Compared, names: readonly string[]
         ({ variant, service, pairs }) =>
           changeCell(pairs, variant, TIME, isScript ? service.observed / YEAR : 1),
       ],
-      [numeric("chance of being\u00a0better"), ({ variant, pairs }) => chanceOfBetter(pairs, variant)],
+      [numeric("chance to beat\u00a0baseline"), ({ variant, pairs }) => chanceOfBetter(pairs, variant)],
       ["SLO", ({ service }) => verdictCell(service)],
     ],
     { isStacked: true },
@@ -129,30 +130,26 @@ export function headline({ runs, differences }: Compared): string {
   const names = runs.map(({ run }) => run.scenario.name);
   const decided = conclusions.filter(({ best }) => best !== undefined);
   if (new Set(decided.map(({ best }) => best)).size > 1) return "The best variant depends on the service";
+  const scope = (services: readonly string[]): string =>
+    services.length === conclusions.length ? "" : ` for ${listed(services, "services")}`;
+  const subject = (name: string): string =>
+    name === names[0] ? `The baseline, ${name},` : `Variant ${name}`;
   if (decided.length > 0) {
-    const winner = decided[0].best === names[0] ? `The baseline, ${names[0]},` : decided[0].best;
-    const scope =
-      decided.length === conclusions.length
-        ? ""
-        : ` for ${listed(
-            decided.map(({ service }) => service),
-            "services",
-          )}`;
-    return `${winner} has the ${runs.length > 2 ? "lowest" : "lower"} downtime${scope}`;
+    const lowest = runs.length > 2 ? "lowest" : "lower";
+    return `${subject(decided[0].best ?? "")} has the ${lowest} downtime${scope(decided.map(({ service }) => service))}`;
   }
-  const { beaten, service } = conclusions.find((conclusion) => conclusion.beaten !== undefined) ?? {};
-  if (beaten === undefined) return `No significant difference between ${listed(names, "variants")}`;
-  const others = runs
-    .filter(
-      ({ run, services }) =>
-        !beaten.includes(run.scenario.name) && services.some(({ name }) => name === service),
-    )
-    .map(({ run }) => run.scenario.name);
-  const rest =
-    others.length > 1
-      ? `no significant difference between ${listed(others, "others")}`
-      : "no variant beats all others";
-  return `${listed(beaten, "variants")} ${beaten.length === 1 ? "is" : "are"} worse${conclusions.length > 1 ? ` for ${service}` : ""}; ${rest}`;
+  const { beaten, service = "" } = conclusions.find((conclusion) => conclusion.beaten !== undefined) ?? {};
+  if (beaten === undefined)
+    return `No significant difference in downtime between ${listed(names, "variants")}`;
+  const leaders = runs
+    .filter(({ services }) => services.some(({ name }) => name === service))
+    .map(({ run }) => run.scenario.name)
+    .filter((name) => !beaten.includes(name));
+  const lowest = `the lowest downtime${scope([service])}`;
+  if (leaders.length === 1)
+    return `${subject(leaders[0])} has ${lowest}, but not every difference is significant`;
+  const variants = leaders.length > NAMES_MAX ? `${leaders.length} variants` : `Variants ${joined(leaders)}`;
+  return `${variants} have ${lowest}, with no significant difference between them`;
 }
 
 function listed(names: readonly string[], plural: string): string {

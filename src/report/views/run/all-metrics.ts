@@ -43,6 +43,12 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
     groupedTable("All metrics of each service", groups, labeledColumns("metric", withCi("estimate", run))),
     table("Means over identical services", sets, [
       ["identical services", ({ name, services: members }) => `${name} (${members.length})`],
+      [
+        "SLO",
+        ({ services: members }) =>
+          members[0].objective &&
+          `met by ${members.filter(({ objective }) => objective?.verdict === "met").length} of ${members.length}`,
+      ],
       ...metricColumns(SET_METRICS),
     ]),
     sets.map(({ name, services: members }) =>

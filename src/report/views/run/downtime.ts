@@ -108,7 +108,7 @@ export function risksTable({ risks, run }: Result, most: number): Table | undefi
         roughEstimate({ estimate, lower, upper }, TIME),
     ],
     [
-      numeric("cost/year"),
+      numeric("downtime cost/year"),
       ({ cost_per_year: estimate, cost_lower: lower, cost_upper: upper }) =>
         estimate > 0 && roughEstimate({ estimate, lower, upper }, money(run.cost?.currency ?? "")),
     ],

@@ -31,13 +31,14 @@ export function runOutput(run: FinishedRun, hints: readonly string[], options: O
   const { result, folder } = run;
   const { scenario, replications, happened } = result.run;
   if (replications.finished === 0) return nothingFinished(scenario.title, folder);
+  const { finished } = replications;
+  const title = `${scenario.title} (simulation, ${formatCount(finished)} replication${finished === 1 ? "" : "s"})`;
   const warnings = shownWarnings([result], options);
   const closing = options.markdown ? [] : hints.map(quiet);
-  if (!options.full)
-    return { title: scenario.title, blocks: runSummary(result, ONE_SCREEN, warnings, closing) };
+  if (!options.full) return { title, blocks: runSummary(result, ONE_SCREEN, warnings, closing) };
   const isHard = result.rules.map(({ must }) => must);
   return {
-    title: scenario.title,
+    title,
     blocks: [
       runSummary(result, NO_LIMITS, warnings),
       happened === undefined && [

@@ -23,6 +23,7 @@ import {
   downtimeCell,
   intervalNote,
   leadingServices,
+  nameCell,
   omittedServices,
   SCRIPT_NOTE,
   scriptDowntimeCell,
@@ -89,7 +90,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       "SLO verdict, availability and error budget of each service",
       services,
       [
-        ["service", ({ name }) => name],
+        ["service", (service) => nameCell(result, service)],
         ["SLO", verdictCell],
         [numeric(withCi("availability", run)), availabilityCell],
         [numeric("downtime per year"), ({ metrics }) => downtimeCell(metrics.downtime_per_year)],
@@ -106,10 +107,10 @@ export function answerSection(result: Result, prefix: string): Section | undefin
   );
 }
 
-function availabilityTable({ run }: Result, services: readonly ServiceResult[]): Table | undefined {
+function availabilityTable(result: Result, services: readonly ServiceResult[]): Table | undefined {
   return table("Availability of each service", services, [
-    ["service", ({ name }) => name],
-    [numeric(withCi("availability", run)), availabilityCell],
+    ["service", (service) => nameCell(result, service)],
+    [numeric(withCi("availability", result.run)), availabilityCell],
     [
       numeric("infrastructure only"),
       ({ metrics: { availability_infrastructure: share } }) => share && infrastructureText(share),

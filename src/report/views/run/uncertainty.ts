@@ -14,7 +14,7 @@ export function measureFirstLines({ run }: Result, services: readonly ServiceRes
   return byParameter.map(([path, [{ name, each }]]) => {
     const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
     const downtime = inBrackets(formatDurationInterval(each.downtime_per_year_given[0].value));
-    return `The most useful parameter to measure is "${parameterName(path)}". At its median, ${median}, ${name} would have ${downtime} of downtime per year.`;
+    return `Measuring "${parameterName(path)}" would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
   });
 }
 
