@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 
-/** Version of the package that this file is in, from source or one folder deeper in dist. */
+/** Returns the version of the quorate package. */
 export function version(): string {
+  // The compiled file in dist/ is one folder deeper than the source.
   const candidates = ["../package.json", "../../package.json"];
   const file = candidates.map((path) => new URL(path, import.meta.url)).find((url) => existsSync(url));
   if (file === undefined) throw new Error("package.json of quorate is missing");

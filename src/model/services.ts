@@ -12,7 +12,7 @@ export interface Term {
   readonly parts: readonly Part[];
 }
 
-/** What a share of the `years`, 0..1, is to keep to: an availability of its own, no outage longer than so many s, or both. */
+/** A yearly SLO: the share `years` of all years must meet `availability`, `longest` (seconds) or both. */
 export interface YearObjective {
   readonly availability?: number;
   readonly longest?: number;

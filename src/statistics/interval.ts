@@ -1,19 +1,19 @@
 /**
- * What every estimator of this folder returns: an estimate that never comes without its interval.
+ * An estimate with its confidence interval.
  *
- * `confidence` is the two-sided confidence (0.95 for 95 %), except where `method` says "one-sided", which is
- * so when nothing was observed and only an upper bound can be given. A bound that the data cannot give is
- * infinite (or the edge of the possible range, where there is one), never left out.
+ * The interval is two-sided unless `method` says "one-sided", which is the case if no event was observed and
+ * only a bound can be estimated. A bound that the data cannot determine is infinite, or the limit of the
+ * possible range if there is one.
  */
 export interface Interval {
   readonly estimate: number;
   readonly lower: number;
   readonly upper: number;
-  /** in (0, 1) */
+  /** The confidence level, such as 0.95 for 95 %. */
   readonly confidence: number;
-  /** how many independent observations (replications, trials) are behind the estimate */
+  /** The number of independent observations, such as replications, behind the estimate. */
   readonly observations: number;
-  /** short name for people, such as "skewness-adjusted t (Hall 1992)" */
+  /** The statistical method, such as "skewness-adjusted t (Hall 1992)". */
   readonly method: string;
 }
 

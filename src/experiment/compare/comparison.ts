@@ -13,7 +13,7 @@ import type { ExperimentRecord } from "../record/record.ts";
 import type { ServiceRecord } from "../record/service-record.ts";
 import { setsOf } from "../result/sets.ts";
 
-/** How much more of a metric a service has in `variant` than in `than`. */
+/** A service's metric in `variant` minus the same metric in `than`. */
 export type Difference = RowOf<typeof DIFFERENCES>;
 
 /** What is compared: one value per replication, per second of observed time. */

@@ -24,7 +24,7 @@ import { YEAR } from "../../text/units.ts";
 import type { DownSums, PartSums } from "../record/importance-record.ts";
 import type { ExperimentRecord } from "../record/record.ts";
 
-/** One part and one service: a row of importance.arrow. */
+/** The importance of one component for one service: a row of importance.arrow. */
 export type Importance = RowOf<typeof IMPORTANCE>;
 
 /** Parts that had a part in the downtime of a service; the one whose absence would save most comes first. */

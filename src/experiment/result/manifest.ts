@@ -1,4 +1,4 @@
-/** run.json of a run and of a comparison: what ran and how, the same object whether written or read. */
+/** The structure of run.json for a run and for a comparison, used both to write and to read the file. */
 import { z } from "zod";
 import { currentProvenance, type Provenance } from "../../results/provenance.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
@@ -15,15 +15,15 @@ export function manifestHead(quorate: string): { readonly version: number } & Pr
 export const SCENARIO = z.object({
   name: z.string(),
   title: z.string(),
-  /** The variant of the text that it is; none as it is written. */
+  /** The name of the variant. Absent for the baseline. */
   variant: z.string().optional(),
-  /** What was changed in it from outside, by path. */
+  /** The values that were overridden outside the scenario file, keyed by path. */
   changes: z.record(z.string(), z.unknown()).optional(),
-  /** Of its text and the files it names, hex. */
+  /** The hexadecimal SHA-256 hash of the scenario text and the files that it references. */
   sha256: z.string(),
 });
 
-/** How well the downtime of a service was to be known, how many replications that takes by the pilot, and what was reached. */
+/** A service's target precision, the pilot's estimate of the replications needed, and the result. */
 const PRECISION = z.object({
   service: z.string(),
   precision: z.number(),
@@ -31,14 +31,14 @@ const PRECISION = z.object({
   reached: z.number().nullable(),
 });
 
-/** What decided how many replications were run. */
+/** The stopping rule, which determines the number of replications. */
 const METHOD = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("fixed") }),
   z.object({
     kind: z.literal("precision"),
     precision: z.number(),
     maximum: z.number(),
-    /** Nobody asked: the precision is reached as nearly as so many events allow. */
+    /** The limit on simulated events. Present only if the run used the default precision. */
     events: z.number().optional(),
     pilot_replications: z.number(),
     decided_by: z.string().nullable(),
@@ -50,7 +50,7 @@ const METHOD = z.discriminatedUnion("kind", [
 const COST = z.object({
   currency: z.string(),
   period_s: z.number(),
-  /** What has to be paid over the period, without what can be left out and with it. */
+  /** The total cost over the period, excluding optional items. */
   total: z.number(),
   total_with_optional: z.number(),
   items: z.array(z.object({ name: z.string(), total: z.number(), optional: z.boolean() })),
@@ -68,7 +68,7 @@ const WARNING: z.ZodType<Warning> = z.object({
 export const RUN = z.object({
   version: z.number(),
   quorate: z.string(),
-  /** The number of the stored format. */
+  /** The version of the results folder's format. */
   format: z.int(),
   /** The version of the engine that made the results. */
   engine: z.int(),
@@ -77,16 +77,16 @@ export const RUN = z.object({
   seed: z.string(),
   horizon_s: z.number().positive(),
   warm_up_s: z.number().nonnegative(),
-  /** Of all intervals, 0..1. */
+  /** The confidence level of all intervals, between 0 and 1. */
   confidence: z.number().gt(0).lt(1),
-  /** Fewer are finished than were asked for when it was interrupted. */
+  /** The numbers of requested and completed replications, which differ if the run was interrupted. */
   replications: z
     .object({ asked: z.int().nonnegative(), finished: z.int().nonnegative() })
     .refine(({ asked, finished }) => finished <= asked),
   method: METHOD,
-  /** Failures were made to happen in branches off the histories; as they come unless told. */
+  /** Present if the run used importance sampling, and absent for plain Monte Carlo. */
   failures: z.literal("forced").optional(),
-  /** Why none were although that was wanted. */
+  /** Why the run fell back from importance sampling to plain Monte Carlo. */
   plain_because: z.string().optional(),
   interrupted: z.boolean(),
   objectives: z.array(
@@ -94,7 +94,7 @@ export const RUN = z.object({
       service: z.string(),
       availability: z.number().optional(),
       longest_s: z.number().optional(),
-      /** Share of the years that are to keep to these; without it the availability is that of the long run. */
+      /** The share of years that must meet the limits. Absent for a long-run availability SLO. */
       years: z.number().optional(),
       verdict: z.enum(["met", "missed", "undecided"]),
       /** Why the SLO got this verdict, in a sentence. Releases before 0.3.0 did not store it. */
@@ -102,11 +102,11 @@ export const RUN = z.object({
     }),
   ),
   cost: COST.optional(),
-  /** Inputs of which only a range is known. */
+  /** The uncertain parameters, each with its 90 % range and its median (`middle`). */
   unknowns: z.array(z.object({ name: z.string(), range: z.string(), middle: z.string() })).optional(),
   /** The messages of the warnings about single points of failure. */
   shared_fates: z.array(z.string()).default([]),
-  /** Only where nothing fails but by a script: the first outages of the first replication. */
+  /** The first outages of replication 0. Present only if all failures are scripted. */
   happened: z
     .array(
       z.object({ service: z.string(), start_s: z.number(), duration_s: z.number(), censored: z.boolean() }),
@@ -116,12 +116,12 @@ export const RUN = z.object({
   warnings: z.array(z.string()),
   /** All warnings, the most important first. */
   diagnostics: z.array(WARNING),
-  /** Rows by file, in the order in which they were written. */
+  /** The row count of each table by file name, in the order in which the tables were written. */
   tables: z.record(z.string(), z.int().nonnegative()),
-  /** What differs from run to run; nothing else does. */
+  /** Run time and throughput. Only this field differs between identical runs. */
   timing: z.object({
     workers: z.number(),
-    /** From start to end, and of it that of the pilot. */
+    /** The wall time in seconds, including that of the pilot (`pilot_s`). */
     wall_s: z.number(),
     pilot_s: z.number(),
     events: z.number(),

@@ -1,6 +1,6 @@
 /**
- * What a run came to. It is made from the record of its replications (estimate.ts) or read from its folder (read.ts), and is
- * the same either way; everything that shows results takes it.
+ * The result of a run, from which all output is built. It is the same whether it is estimated from the
+ * replications (estimate.ts) or read from a results folder (read.ts).
  */
 import type { Interval } from "../../statistics/interval.ts";
 import type { DOWNTIME_COST, PAID } from "../metrics/cost.ts";
@@ -18,58 +18,62 @@ import type { RunManifest } from "./manifest.ts";
 import type { Risk } from "./risks.ts";
 
 export interface Result extends Estimates {
-  /** What ran, how, and what to know before relying on it: run.json. */
+  /** The contents of run.json: the scenario, settings, SLO verdicts and warnings of the run. */
   readonly run: RunManifest;
 }
 
-/** All that is estimated from the replications; without a finished one there is nothing in it. */
+/** The estimates of a run. They are empty if no replication finished. */
 export interface Estimates {
-  /** In the order of the scenario. */
+  /** The services, in the order of the scenario. */
   readonly services: readonly ServiceResult[];
-  /** Services alike, such as the APIs of many tenants; each is among `services` too. */
+  /** Sets of identical services, such as the APIs of many tenants. Each member is also in `services`. */
   readonly sets: readonly SetResult[];
-  /** The worst first. */
+  /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
   readonly risks: readonly Risk[];
-  /** What the platform had to do. */
+  /** Platform activity, such as restarts and migrations per year. */
   readonly platform: Partial<ValuesOf<typeof PLATFORM_METRICS>>;
+  /** The violations of each placement rule. */
   readonly rules: readonly RuleResult[];
-  /** Nothing when the scenario says nothing of costs. */
+  /** The cost metrics. Empty if the scenario specifies no costs. */
   readonly cost: Partial<ValuesOf<typeof PAID & typeof DOWNTIME_COST>>;
 }
 
-/** A service as far as its own outages tell, which is all that is known of it in a sweep. */
+/** The estimates that follow from a service's outages alone. A sweep computes only these. */
 export interface ServiceEstimates {
   readonly name: string;
-  /** Observed time of a replication, s. */
+  /** The observed time of one replication, in seconds. */
   readonly observed: number;
-  /** Of the availability in the long run; undefined when none is stated. */
+  /** The long-run availability SLO and its verdict. Undefined if the service has no such SLO. */
   readonly objective: Objective | undefined;
-  /** That, and what is asked of single years. */
+  /** All SLOs of the service, long-run and yearly, with their verdicts. */
   readonly thresholds: readonly Threshold[];
+  /** The estimates, named as in metrics.arrow. */
   readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
+  /** The metrics that have one value per yearly SLO or per uncertain parameter. */
   readonly each: ValuesOfEach<typeof SERVICE_FAMILIES>;
 }
 
 export interface ServiceResult extends ServiceEstimates {
-  /** Shares of its downtime, the largest first. */
+  /** The shares of the downtime by root cause, level and recovery phase, largest first. */
   readonly shares: ValuesOfEach<typeof DOWNTIME_SHARES>;
-  /** Undefined when its downtime costs nothing. */
+  /** The expected downtime cost over the cost period. Undefined if downtime has no price. */
   readonly costOfDowntime: Interval | undefined;
-  /** The part whose absence would save most comes first. */
+  /** Component importance, sorted by the downtime saved if the component never failed, highest first. */
   readonly importance: readonly Importance[];
-  /** Most downtime first. */
+  /** The observed minimal cut sets, sorted by downtime, highest first. */
   readonly cutSets: readonly CutSet[];
 }
 
 export interface SetResult {
   readonly name: string;
   readonly services: readonly ServiceResult[];
-  /** Means over the services. */
+  /** The metrics averaged over the services of the set. */
   readonly metrics: ValuesOf<typeof SET_METRICS>;
 }
 
 export interface RuleResult {
   readonly name: string;
+  /** True for a hard rule, and false for a soft rule. */
   readonly must: boolean;
   readonly metrics: ValuesOf<typeof RULE_METRICS>;
 }

@@ -19,21 +19,21 @@ import type { Finding } from "../language/given.ts";
 import { type Path, pathText } from "../paths.ts";
 import { unquoted } from "./unquoted.ts";
 
-/** A problem with its position, 1-based. */
+/** An error in a scenario, with its line and column counted from 1. */
 export interface Problem {
   readonly file: string;
   readonly line: number;
   readonly column: number;
   readonly path: string;
   readonly message: string;
-  /** It is wrong only in this variant, though it does not stand there. */
+  /** The variant that makes this setting invalid, if the setting itself is outside that variant. */
   readonly variant?: string;
-  /** Its file is one that the scenario includes, of which nothing is quoted. */
+  /** True if the problem is in an included file, whose contents are never quoted. */
   readonly included?: true;
   readonly quote?: Quote;
 }
 
-/** What is wrong as it is written, shortened and escaped: a value behind its key, an item of a list, or a key. */
+/** The invalid value, list item or key as it appears in the file, shortened and escaped. */
 interface Quote {
   readonly key?: string;
   readonly wrong: string;
@@ -53,7 +53,7 @@ export interface Source {
   readonly isIncluded?: boolean;
 }
 
-/** The scenario is wrong; the message is the text for a person, with the first ten problems. */
+/** The scenario is invalid. The message describes up to ten problems, and `problems` lists all of them. */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
   /** The system's error code, such as ENOENT, if the file itself cannot be read. */

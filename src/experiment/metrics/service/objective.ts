@@ -13,14 +13,14 @@ import { historiesUpTo } from "./spans.ts";
 import { OBJECTIVE_TOLERANCE, yearsKeeping } from "./years.ts";
 
 /**
- * - `met`: the whole interval of the availability is at the objective or above it.
- * - `missed`: all of it is below.
- * - `undecided`: the objective lies inside it, or there are too few replications; more may tell.
+ * - `met`: the whole confidence interval is at or above the SLO.
+ * - `missed`: the whole confidence interval is below the SLO.
+ * - `undecided`: the confidence interval includes the SLO, or there are too few replications.
  */
 export type Verdict = "met" | "missed" | "undecided";
 
 export interface Objective {
-  /** Wanted availability, 0..1. */
+  /** The target availability, from 0 to 1. */
   readonly availability: number;
   readonly verdict: Verdict;
 }

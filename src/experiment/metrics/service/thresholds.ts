@@ -8,11 +8,11 @@ import { type Verdict, verdictOf } from "./objective.ts";
 import type { ServiceFamilies } from "./source.ts";
 import { yearsKeeping } from "./years.ts";
 
-/** Without `years` it is the availability in the long run. */
+/** One SLO and its verdict. Without `years`, it is a long-run availability SLO. */
 export interface Threshold extends Partial<YearObjective> {
-  /** "99.9 %", "no outage over 1 h in 95 % of years" */
+  /** The SLO as text, such as "99.9 %" or "no outage over 1 h in 95 % of years". */
   readonly words: string;
-  /** The availability, or the share of years that keep to it; undefined where too little was kept to tell. */
+  /** The estimated availability or share of years that comply. Undefined if there is too little data. */
   readonly reached: Interval | undefined;
   readonly verdict: Verdict;
 }
