@@ -33,7 +33,7 @@ export function register(program: Command): void {
   withRunOptions(command, OUT).addHelpText("after", HELP).action(compare);
 }
 
-const OUT = "result folder, with a subfolder for each variant (default: results/<names>-<seed>)";
+const OUT = "results folder, with a subfolder for each variant (default: results/<names>-<seed>)";
 
 const HELP = `
 The first scenario is the baseline. All variants use common random numbers: a

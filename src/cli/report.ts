@@ -1,4 +1,4 @@
-/** `quorate report`: writes the HTML report of a result folder. */
+/** `quorate report`: writes the HTML report of a results folder. */
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
@@ -12,8 +12,8 @@ export function register(program: Command): void {
   program
     .command("report")
     .description("write the HTML report of a run, comparison or sweep")
-    .argument("<run>", "result folder")
-    .option("-o, --out <file>", "output file (default: report.html in the result folder)")
+    .argument("<run>", "results folder")
+    .option("-o, --out <file>", "output file (default: report.html in the results folder)")
     .addHelpText("after", HELP)
     .action(report);
 }

@@ -38,7 +38,7 @@ export function register(program: Command): void {
 }
 
 const OUT =
-  "result folder, with a subfolder for each of several scenarios (default: results/<scenario>-<seed>)";
+  "results folder, with a subfolder for each of several scenarios (default: results/<scenario>-<seed>)";
 
 const HELP = `
 Ctrl-C keeps the finished replications, and quorate resume continues the run.

@@ -19,7 +19,7 @@ export const network2011: FieldData = {
   ],
   leavesOut: [
     "Link failures and redundancy are not included. Model redundant devices with `needs: 1 of switch`.",
-    "The paper's percentage of failing devices is used as the annual failure rate, although load balancers that fail tend to fail repeatedly.",
+    "The paper's percentage of failing devices is used as the annualized failure rate, although load balancers that fail tend to fail repeatedly.",
   ],
   kinds: {
     switch: {

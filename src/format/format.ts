@@ -96,11 +96,11 @@ function shareDecimals(share: number, supported: number): number {
   return Math.min(Math.max(supported, first), DECIMALS_MAX);
 }
 
-/** Part of a whole that is there, such as downtime by one cause: all of it is said so, with how much that is at least. */
+/** Formats a share of an observed total, such as downtime by one cause. 100 % comes with its lower bound. */
 export function formatPart(share: Estimate): Formatted {
   const { estimate, interval } = formatShare(share);
   return share.estimate >= 1
-    ? { estimate: "all of it", interval: interval.replace("above", "at least") }
+    ? { estimate: "100 %", interval: interval.replace("above", "at least") }
     : { estimate, interval };
 }
 

@@ -29,7 +29,7 @@ const INTERRUPTION = {
 
 const SCENARIO = {
   "control-plane-hosts": {
-    description: "The control plane takes unspecified hosts.",
+    description: "The control plane reserves hosts by default.",
     message: (hosts, { platform }: { platform: string }) =>
       `The ${platform} control plane reserves ${names(hosts)} by default, so your instances use the other hosts. ` +
       "To choose its hosts, add a host group named controllers.",
@@ -54,14 +54,14 @@ const SCENARIO = {
       `but only ${gigabytes(capacity_bytes)} remain without ${lost}.`,
   },
   "no-failover-domain": {
-    description: "Anti-affinity leaves no place to restart.",
+    description: "Anti-affinity leaves no failure domain for a restart.",
     message: ([group], { instances }: { instances: number }) =>
       `Anti-affinity puts the ${instances} instances of ${group} in all ${instances} eligible failure ` +
       "domains, so an instance cannot restart when its domain fails. Add a failure domain, or use " +
       "spread, which is a soft rule.",
   },
   "self-hosted-management": {
-    description: "Management must restart its own instances.",
+    description: "The management plane runs on the cluster that it manages.",
     message: ([service, instance]) =>
       `${service} runs on the cluster that it manages. While it is down, ${instance} is not restarted until ` +
       "a responder intervenes.",
@@ -87,7 +87,7 @@ const SCENARIO = {
       "For example, write services: {shop: {needs: 80% of worker}}.",
   },
   "no-failure-domains": {
-    description: "Hosts only fail independently.",
+    description: "The scenario has no failure domains.",
     message: () =>
       "The scenario has no failure domains, so hosts never lose power, network or storage together and the " +
       "results are too optimistic. For example, write domains: {rack: 2} and add in: rack to the hosts.",
@@ -140,7 +140,7 @@ const SCENARIO = {
       `To drain them first, write to: ${cluster}.`,
   },
   "unpaired-dependency": {
-    description: "Equally sized groups are not paired.",
+    description: "Two groups of equal size are not paired one to one.",
     message: ([group, ...others], { members, needed }: { members: number; needed: "all" | "any" }) => {
       const settings = others.map((other) => `${other}: {per: ${group}}`).join(", ");
       const relation = needed === "all" ? "depends on all" : "can use any of the";
@@ -207,7 +207,7 @@ const STATISTICS = {
       `from a few replications${outOf(figures.with_half_of_downtime, figures)}. Run more replications.`,
   },
   "forced-failures-dominate": {
-    description: "A few importance samples dominate.",
+    description: "A few forced failures dominate the estimate.",
     message: (services, figures: Sample & { largest_share?: number; effective_sample_size?: number }) => {
       const { largest_share: share, effective_sample_size: size } = figures;
       const evidence =
@@ -222,7 +222,7 @@ const STATISTICS = {
 /** The first `points` parts are the single points of failure, and the rest are quorums or services. */
 const SINGLE_POINTS = {
   "single-point-of-failure": {
-    description: "One failure defeats a redundant group.",
+    description: "One host or domain takes down a redundant group.",
     message: (parts, figures: Loss & { points: number; needed: number; relation: "holds" | "supports" }) => {
       const { points, needed, relation, lost, members, member_kind } = figures;
       const affected = parts.slice(points);
@@ -283,7 +283,7 @@ const SWEEP = {
 
 const STORED = {
   "stored-text": {
-    description: "An earlier release stored this text.",
+    description: "An earlier release stored this warning as text only.",
     message: textAsGiven,
   },
 } satisfies Entries;

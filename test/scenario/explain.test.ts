@@ -73,7 +73,7 @@ test("names are told with what they stand for", () => {
   const racks = SMALL.replace("net: {kind: network, in: rack-1}", "net: {kind: network, count: 2, in: rack}");
   expect(Object.fromEntries(namesIn(parseScenario(racks, "s.yaml")))).toMatchObject({
     "domains.rack.needs": "feed-1, feed-2",
-    "clusters.prod.hosts.host.needs": "the nearest in each case: net-1; net-2; ...",
+    "clusters.prod.hosts.host.needs": "the nearest match for each component: net-1; net-2; ...",
     "services.api.quorum.etcd": "prod/cp-1, prod/cp-2, prod/cp-3",
     "services.web.needs.0": "any 2 of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
     "services.web.needs.1": "api",

@@ -143,7 +143,7 @@ export function withWorkOptions(command: Command): Command {
   return command
     .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
     .option("--json", "print the result as one JSON object")
-    .option("-q, --quiet", "do not print progress");
+    .option("-q, --quiet", "do not show progress");
 }
 
 /** UsageError for options that exclude each other, or miss one that they go with. Each group is of models that run together. */

@@ -18,7 +18,7 @@ export interface Knob {
 const PLACES = ["site", "zone", "room", "row", "rack"];
 const RATES: Readonly<Record<string, string>> = {
   mtbf: "MTBF",
-  afr: "annual failure rate",
+  afr: "annualized failure rate",
   tested: "test interval",
 };
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { checked } from "../../results/folder/checksums.ts";
 import { readRows } from "../../results/read-rows.ts";
-import { ResultsError } from "../../results/results-error.ts";
+import { damaged } from "../../results/results-error.ts";
 import type { Table } from "../../results/table.ts";
 import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../results/tables.ts";
 import { DOWNTIME_COST, PAID } from "../metrics/cost.ts";
@@ -45,7 +45,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
   const services = inputs.services.map(({ name, objective, yearly }): ServiceResult => {
     const own = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
     if (own.availability === undefined) {
-      throw new ResultsError(`${join(folder, METRICS.file)} says nothing of the service ${name}`);
+      throw damaged(join(folder, METRICS.file), `it has no availability for the service ${name}`);
     }
     const each = familiesBy(SERVICE_FAMILIES, (family) => metrics.each(name, family));
     return {

@@ -110,7 +110,7 @@ export function checkCandidates(candidates: readonly Candidate[], services: read
         `the designs have costs in both ${costs[0].currency} and ${currency}; use one currency`,
       );
     if (period !== costs[0].period)
-      throw new UsageError("the designs have different cost periods; use the same period for all of them");
+      throw new UsageError("the designs have different cost periods; do not vary cost.period");
   }
 }
 

@@ -110,7 +110,9 @@ export class Compilation {
   meanings(): Map<string, string> {
     const all = [...this.#meant, ...this.#nearest].map(([path, [first, ...others]]): [string, string] => [
       path,
-      others.length === 0 ? first : `the nearest in each case: ${[first, ...others].join("; ")}; ...`,
+      others.length === 0
+        ? first
+        : `the nearest match for each component: ${[first, ...others].join("; ")}; ...`,
     ]);
     return new Map(all);
   }

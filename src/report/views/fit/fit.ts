@@ -54,7 +54,7 @@ export function fitView(reading: Reading, analyses: readonly Analysis[], options
       analyses.map((analysis) => quantitySection(analysis, options)),
       options.fragment === undefined
         ? [
-            text("Paste these lines into a failure process in your scenario:"),
+            text("Paste these lines into a failure mode in your scenario:"),
             code(fragmentLines(analyses).join("\n")),
           ]
         : text(`Wrote the scenario snippet to ${options.fragment}.`),
