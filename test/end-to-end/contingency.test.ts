@@ -41,12 +41,12 @@ Tested failures of 4 hosts and 2 failure domains, alone (N-1) and in pairs
   fails.
 
                                      sets by outcome
-                                     sustained        temporary
-service    contingency  sets tested  outage           outage           no outage
-key value  N-1          6            2                1                3
-key value  N-2          15           15               0                0
-any        N-1          6            0                0                6
-any        N-2          15           1                0                14
+                                                       temporary
+service    contingency  sets tested  sustained outage  outage          no outage
+key value  N-1          6            2                 1               3
+key value  N-2          15           15                0               0
+any        N-1          6            0                 0               6
+any        N-2          15           1                 0               14
 
 key value
   minimal cut set                                   contingency  recovery time

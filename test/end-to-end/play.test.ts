@@ -75,7 +75,7 @@ test.each([
   [["site.yaml", "nowhere.yaml"], "nowhere.yaml:1:1"],
   [["site.yaml", "--at", "3y"], "ends after 365 d"],
   [["site.yaml", "--at", "tomorrow"], "It must be a point in time"],
-  [["site.yaml", "--variant", "x"], "it has lost"],
+  [["site.yaml", "--variant", "x"], "its variants are lost"],
   [["site.yaml", "--out", "no/such/x.html"], "the parent folder does not exist; create it first"],
   [["site.yaml", "--out", "."], "this is a folder"],
 ])("%j is refused", async (args, message) => {

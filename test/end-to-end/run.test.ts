@@ -325,7 +325,7 @@ describe("several scenarios", () => {
       expect(row(label), label).not.toBe("");
     expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
     expect(sideBySide).toContain("(438 kUSD with");
-    expect(sideBySide).toContain("cost over 2 years");
+    expect(sideBySide).toMatch(/cost over 2\s+years/);
     // openstack costs more than harvester for the same nines, and vsphere has more of them.
     expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
     for (const name of ["vsphere", "openstack", "harvester"]) {

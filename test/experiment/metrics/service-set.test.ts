@@ -123,7 +123,7 @@ describe("three tenants on four hosts", () => {
 
     it("have one row of means, and a table of all members", () => {
       const [before, members] = render(servicesSection(result)).split("All 3 tenant services");
-      expect(before).toMatch(/^ *tenant \(3\) +\d/m);
+      expect(before).toMatch(/^ *tenant \(3\) +met by 3 of 3 +\d/m);
       expect(namesIn(before)).toEqual(["tenant-all", "tenant-most"]);
       expect(namesIn(members)).toEqual(["tenant-1", "tenant-2", "tenant-3"]);
     });

@@ -49,7 +49,7 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
       omittedServices(serviceNames(runs).length - names.length, elsewhere),
       areScripts(runs) ? SCRIPT_NOTE : intervalNote(runs, shown),
       differences.length > 0 &&
-        quiet("A change is significant if its CI excludes 0. Figures are rounded to their CI."),
+        quiet("A change is significant if its CI excludes 0. Uncertain digits are rounded off."),
       ...closing,
     ),
   ];

@@ -85,7 +85,7 @@ export function methodBlocks(run: RunManifest): Blocks {
       [numeric("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
       [
         numeric("replications needed"),
-        ({ replications }) => (replications === null ? "out of reach" : formatCount(replications)),
+        ({ replications }) => (replications === null ? "more than the maximum" : formatCount(replications)),
       ],
     ]),
   ];

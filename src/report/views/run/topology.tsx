@@ -8,7 +8,7 @@ import { Picture } from "../../site/picture.tsx";
 import { untriedOf } from "../../site/still.ts";
 
 const REFUSED =
-  "The topology cannot be drawn, because the installed engine refuses a setting of this scenario. Run quorate validate scenario.yaml to see which.";
+  "The topology cannot be drawn, because the installed engine rejects a setting of this scenario. Run quorate validate scenario.yaml to see which.";
 
 export function topologySection({ still, result }: RunPage, prefix: string): Section | undefined {
   const summary = "Failure domains, hosts and instances";

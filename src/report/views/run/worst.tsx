@@ -108,11 +108,13 @@ function eventTable(story: readonly StoryLine[], { start }: ReplayedOutage): Blo
       "Timeline of events",
       rows,
       [
-        ["time", ({ time, isNew }) => isNew && formatDayMinute(time)],
-        [numeric("since the outage began"), ({ time, isNew }) => isNew && offset(time - start)],
+        [
+          "time (since the outage began)",
+          ({ time, isNew }) => isNew && { estimate: formatDayMinute(time), interval: offset(time - start) },
+        ],
         ["event", (line) => ({ estimate: line.text, interval: "", tone: TONES[line.tone] })],
       ],
-      { hasTitle: true, isStacked: true },
+      { hasTitle: true },
     ),
     text(
       omitted > 0 && quiet(`${formatCount(omitted)} more events follow. quorate replay prints all of them.`),
