@@ -113,7 +113,7 @@ function variantsTable({ runs, differences }: Compared, names: readonly string[]
         ({ variant, service, pairs }) =>
           changeCell(pairs, variant, TIME, isScript ? service.observed / YEAR : 1),
       ],
-      [numeric("chance to beat\u00a0baseline"), ({ variant, pairs }) => chanceOfBetter(pairs, variant)],
+      [numeric("chance to beat baseline"), ({ variant, pairs }) => chanceOfBetter(pairs, variant)],
       ["SLO", ({ service }) => verdictCell(service)],
     ],
     { isStacked: true },
