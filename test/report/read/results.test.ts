@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../src/experiment/compare/comparison.ts";
-import { writeReport } from "../../../src/report/page/write.ts";
+import { writeReport } from "../../../src/report/write.ts";
 import { readResults } from "../../../src/report/read/results.ts";
 import type { RunData } from "../../../src/report/read/run-data.ts";
 import { completeFolder } from "../../../src/results/folder/checksums.ts";
