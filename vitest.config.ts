@@ -1,4 +1,4 @@
-/** `npm test`: all tests but the notebooks and those of test/prove/, which has a configuration of its own. */
+/** `npm test`: all tests but the notebooks and those of test/slow/, which has a configuration of its own. */
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
@@ -7,7 +7,7 @@ const BUILT = fileURLToPath(new URL("dist", import.meta.url));
 export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
-    exclude: ["test/prove/**", "test/notebooks/**"],
+    exclude: ["test/slow/**"],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // All cores: by default one is left idle, half of a small machine.
@@ -16,10 +16,10 @@ export default defineConfig({
     isolate: false,
     // What tests import of the source is taken as built, and loaded by Node itself as it would be without tests: Vitest makes a call of
     // each use of an import, which slows simulations down.
-    globalSetup: ["test/build.ts"],
+    globalSetup: ["test/support/build.ts"],
     alias: [{ find: /^(?:\.\.\/)+((?:src|workers|fuzz)\/.*)\.tsx?$/, replacement: `${BUILT}/$1.js` }],
     server: { deps: { external: [/\/dist\//] } },
-    // As many random cases as tests ask for (test/cases.ts).
+    // As many random cases as tests ask for (test/support/cases.ts).
     provide: { thoroughness: 1 },
   },
 });

@@ -4,11 +4,11 @@
  * variance taken from the weighted outages, as plain runs miss their own tail.
  */
 import { parse } from "yaml";
-import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
-import { ExperimentRecord, recordedModel } from "../src/experiment/record/record.ts";
-import { plainVariance, relativeVariance } from "../src/experiment/run/method.ts";
-import { REPLICATIONS_MIN } from "../src/experiment/run/pilot.ts";
+import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { ExperimentRecord, recordedModel } from "../src/metrics/accumulators/record.ts";
 import type { Model } from "../src/model/model.ts";
+import { plainVariance, relativeVariance } from "../src/runner/method.ts";
+import { REPLICATIONS_MIN } from "../src/runner/pilot.ts";
 import { parseVariants } from "../src/scenario/index.ts";
 import { learn } from "./learn.ts";
 import { cpuOf, printTable } from "./measure.ts";

@@ -2,7 +2,7 @@
  * What must not become slow again, as ratios within one run: the engine against a loop written by hand, large sites against small ones,
  * what is on by default against all. Takes a minute; exits 1 when one is more than a third over its mark. Run: npm run bench -- --quick
  */
-import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
+import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { learn } from "./learn.ts";
 import { byHand, MACHINE_REPAIR } from "./machine-repair.ts";
 import { printTable, sharesOf, timesAsLong } from "./measure.ts";

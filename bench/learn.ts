@@ -1,6 +1,6 @@
-import type { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
-import { Learning } from "../src/engine/branches/learning.ts";
-import type { BranchPlan } from "../src/engine/branches/plan.ts";
+import type { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { Learning } from "../src/engine/rare-events/learning.ts";
+import type { BranchPlan } from "../src/engine/rare-events/plan.ts";
 import type { Model } from "../src/model/model.ts";
 
 /** Learns in this thread by which plan branches leave the histories of a model. */

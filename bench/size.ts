@@ -1,5 +1,5 @@
 /** Large sites: the time to set one up and to simulate a year of it, and what a worker holds. */
-import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
+import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { cpuOf, memoryInUse, printTable } from "./measure.ts";
 import { modelOf, simulationOf, site } from "./sites.ts";
 

@@ -15,10 +15,10 @@ export type {
   ServiceEstimates,
   ServiceResult,
 } from "./compat/api/index.ts";
-export type { Progress } from "./experiment/replicate/progress.ts";
 export type { Conclusion } from "./report/views/compare/conclusion.ts";
-export { ResultsError } from "./results/results-error.ts";
+export type { Progress } from "./runner/pool/progress.ts";
 export { type Problem, ScenarioError } from "./scenario/index.ts";
 export type { Interval } from "./statistics/interval.ts";
+export { ResultsError } from "./storage/results-error.ts";
 export { version } from "./version.ts";
 export type { Warning } from "./warnings/warning.ts";

@@ -1,11 +1,11 @@
 /** What a worker thread does with a task of a backtest: plain histories in, the figures that a log of each would have out. */
 
-import { DownTimes } from "../src/engine/observers/down-times.ts";
+import { DownTimes } from "../src/engine/attribution/down-times.ts";
 import { Simulation } from "../src/engine/simulation.ts";
-import { failuresAmong, figuresOf, type Span, seen, type View } from "../src/logs/figures.ts";
 import type { Model } from "../src/model/model.ts";
 import { causeNames } from "../src/model/parts.ts";
-import { modelIn } from "../src/scenario/unknowns/worlds.ts";
+import { modelIn } from "../src/scenario/uncertainty/worlds.ts";
+import { failuresAmong, figuresOf, type Span, seen, type View } from "../src/text/logs/figures.ts";
 
 /** What each thread is given once, when it starts. */
 export interface BacktestSetup {

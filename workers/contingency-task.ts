@@ -6,7 +6,7 @@
 
 import { Simulation, type SimulationSnapshot } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import { OUTAGES } from "../src/results/tables.ts";
+import { OUTAGES } from "../src/tables/tables.ts";
 
 /** What each thread is given once, when it starts. */
 export interface ContingencySetup {

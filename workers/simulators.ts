@@ -1,4 +1,4 @@
-import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
+import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
 import type { WorldsSimulator } from "./worlds.ts";

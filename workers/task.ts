@@ -3,11 +3,11 @@
  * thread's own file, replications.ts, only carries messages, so that all of this is tested in-process.
  */
 
-import type { Findings } from "../src/engine/branches/findings.ts";
-import type { BranchPlan } from "../src/engine/branches/plan.ts";
+import type { Findings } from "../src/engine/rare-events/findings.ts";
+import type { BranchPlan } from "../src/engine/rare-events/plan.ts";
 import { Runaway } from "../src/kernel/runaway.ts";
 import type { Model } from "../src/model/model.ts";
-import type { ColumnBatch } from "../src/results/table.ts";
+import type { ColumnBatch } from "../src/tables/table.ts";
 
 /** What each thread is given once, when it starts. */
 export interface WorkerSetup {

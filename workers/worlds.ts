@@ -1,11 +1,11 @@
 /** Replications of a model with inputs that are not known: each is simulated with the model of its world. */
-import { BranchingSimulation } from "../src/engine/branches/branching-simulation.ts";
-import { type BranchPlan, planInWorld } from "../src/engine/branches/plan.ts";
+import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { type BranchPlan, planInWorld } from "../src/engine/rare-events/plan.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import { type ColumnBatch, joinedBatches } from "../src/results/table.ts";
-import { modelIn } from "../src/scenario/unknowns/worlds.ts";
-import { worldOf } from "../src/statistics/doubt/worlds.ts";
+import { modelIn } from "../src/scenario/uncertainty/worlds.ts";
+import { worldOf } from "../src/statistics/uncertainty/worlds.ts";
+import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 import type { Simulator } from "./task.ts";
 
 /** Of up to so many hosts and instances a plain history takes less than setting it up: all worlds are kept then, else the last. */

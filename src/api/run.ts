@@ -1,5 +1,6 @@
 /** The `run` and `compare` functions of the public API. */
 import { availableParallelism } from "node:os";
+import { compareExperiment } from "../analysis/compare/compare.ts";
 import {
   compatibleComparison,
   compatibleResult,
@@ -7,14 +8,13 @@ import {
   legacyDefaults,
   type Result,
 } from "../compat/api/index.ts";
-import { compareExperiment } from "../experiment/compare/compare.ts";
-import type { Progress } from "../experiment/replicate/progress.ts";
-import type { Method } from "../experiment/run/method.ts";
-import type { RunOptions as ExperimentOptions } from "../experiment/run/options.ts";
-import { KNOWN_WELL } from "../experiment/run/precision.ts";
-import { runExperiment } from "../experiment/run/run.ts";
 import type { Model } from "../model/model.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
+import type { Method } from "../runner/method.ts";
+import type { RunOptions as ExperimentOptions } from "../runner/options.ts";
+import type { Progress } from "../runner/pool/progress.ts";
+import { KNOWN_WELL } from "../runner/precision.ts";
+import { runExperiment } from "../runner/run.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
 

@@ -1,9 +1,9 @@
 /** `quorate backtest`: what a scenario expects for the period of a log, against what happened. */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { UTC } from "../logs/zones.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { UTC } from "../text/logs/zones.ts";
 import { fromLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
@@ -71,8 +71,8 @@ The exit code is 99 if the log is inconsistent with the model. For a correct
 model, this happens with at most 5 % of logs. See docs/guides/calibrate.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
-  const { backtest } = await import("../backtest/backtest.ts");
-  const { readLog } = await import("../logs/read.ts");
+  const { backtest } = await import("../analysis/backtest/backtest.ts");
+  const { readLog } = await import("../text/logs/read.ts");
   const { cause, of, name: names = {}, shortest, planned, seed, zone = UTC, variant } = options;
   const period = periodOf(options);
   const [{ model }] = await readScenarios([file], {}, { variant });

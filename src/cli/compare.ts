@@ -1,9 +1,9 @@
 /** `quorate compare`: simulates variants with common random numbers and tests which is better. */
 import { join } from "node:path";
 import type { Command } from "commander";
-import type { CompareOutcome } from "../experiment/compare/compare.ts";
+import type { CompareOutcome } from "../analysis/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
-import { variantFolder } from "../results/folder/variant-folder.ts";
+import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { type Choice, checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
@@ -56,7 +56,7 @@ export async function answerComparison(
   options: RunArguments,
 ): Promise<void> {
   const interrupt = onInterrupt();
-  const { compareExperiment, hasResults } = await import("../experiment/compare/compare.ts");
+  const { compareExperiment, hasResults } = await import("../analysis/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     compareExperiment(variants, {
       ...runOptionsOf(
@@ -128,7 +128,7 @@ async function printed(outcome: CompareOutcome, folder: string, options: RunArgu
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));
   }
-  const { hasResults } = await import("../experiment/compare/compare.ts");
+  const { hasResults } = await import("../analysis/compare/compare.ts");
   const { nothingFinished } = await import("../report/views/nothing-finished.ts");
   if (!hasResults(outcome)) return render(nothingFinished("Comparison", folder), options);
   const { severalOutput } = await import("../report/views/compare/output.ts");

@@ -1,10 +1,10 @@
 /** `quorate contingency`: what fails when every part, and every set of a few parts, fails. */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CandidateKind } from "../experiment/contingency/model.ts";
-import { formatCount } from "../format/format.ts";
+import type { CandidateKind } from "../analysis/contingency/model.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
@@ -73,8 +73,8 @@ recovers before that. Failure domains that nothing depends on are skipped.`;
 
 async function contingency(file: string, options: ContingencyArguments): Promise<void> {
   const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });
-  const { contingencyModel } = await import("../experiment/contingency/model.ts");
-  const { runContingency, SETS_MAX, setsToTry } = await import("../experiment/contingency/contingency.ts");
+  const { contingencyModel } = await import("../analysis/contingency/model.ts");
+  const { runContingency, SETS_MAX, setsToTry } = await import("../analysis/contingency/contingency.ts");
   const times = { at: options.at, apart: options.sequential ?? 0, duration: options.for };
   const { candidates } = contingencyModel(model, options.of, times, options.size);
   if (model.services.length === 0)

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { formatCount } from "../format/format.ts";
 import { CLEAR_LINE, canRepaint } from "../report/terminal/appearance.ts";
-import type { ExportedTable } from "../results/export/export-tables.ts";
-import { EXPORT_FORMATS, type ExportFormat } from "../results/export/formats.ts";
-import type { RunTable } from "../results/export/tables-of-run.ts";
-import { RUN_FILE } from "../results/run-folder.ts";
+import type { ExportedTable } from "../storage/export/export-tables.ts";
+import { EXPORT_FORMATS, type ExportFormat } from "../storage/export/formats.ts";
+import type { RunTable } from "../storage/export/tables-of-run.ts";
+import { RUN_FILE } from "../storage/run-folder.ts";
+import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { onInterrupt } from "./running/interrupt.ts";
 
@@ -43,10 +43,10 @@ folder deletes the exports in the default output folder. For format details and
 for reading the Arrow tables directly, see docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
-  const { tablesOfRun } = await import("../results/export/tables-of-run.ts");
+  const { tablesOfRun } = await import("../storage/export/tables-of-run.ts");
   const tables = tablesOfRun(run, options.tables);
   const folder = options.out ?? defaultFolder(run, options.format);
-  const { checkNoLink, exportTables } = await import("../results/export/export-tables.ts");
+  const { checkNoLink, exportTables } = await import("../storage/export/export-tables.ts");
   if (options.out === undefined) checkNoLink(folder);
   const interrupt = onInterrupt(() => {});
   const progress = options.quiet ? undefined : progressLine();

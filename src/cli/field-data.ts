@@ -22,7 +22,7 @@ With "from", you can also add failures or override individual values:
   failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}, node: {repair: 8h}}`;
 
 async function fieldData(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
-  const { FIELD_DATA } = await import("../field-data/index.ts");
+  const { FIELD_DATA } = await import("../catalog/field-data/index.ts");
   const dataSet = name === undefined ? undefined : namedEntry("data set", name, FIELD_DATA);
   if (json) {
     const { withLevelNames, withLevels } = await legacyJson();

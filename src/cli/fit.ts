@@ -1,11 +1,11 @@
 /** `quorate fit`: lifetime and repair-time distributions from a log of failures. */
 import { type Command, Option } from "commander";
+import type { GivenColumns } from "../analysis/fit/columns.ts";
+import type { Reading } from "../analysis/fit/observed.ts";
 import { legacyJson } from "../compat/cli/index.ts";
-import type { GivenColumns } from "../fit/columns.ts";
-import type { Reading } from "../fit/observed.ts";
-import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { fromLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
@@ -75,7 +75,7 @@ likelihood and ranked by AIC. Columns that you do not specify are detected by
 name. See docs/guides/calibrate.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
-  const { analyse } = await import("../fit/analysis.ts");
+  const { analyse } = await import("../analysis/fit/analysis.ts");
   const reading = await read(file, options);
   const { confidence, seed, simulations, fragment } = options;
   tellIfLong(reading);
@@ -87,7 +87,7 @@ async function fit(file: string, options: FitArguments): Promise<void> {
       `${file} has no durations to fit in the observation period; check --from and --until`,
     );
   if (fragment !== undefined) {
-    const { fragmentLines } = await import("../fit/fragment.ts");
+    const { fragmentLines } = await import("../analysis/fit/fragment.ts");
     const head = `# Fitted by quorate fit to ${file}: ${reading.summary}.`;
     writeNamedFile(fragment, `${[head, ...fragmentLines(analyses)].join("\n")}\n`);
   }
@@ -138,10 +138,10 @@ async function read(file: string, options: FitArguments): Promise<Reading> {
       `--${outageOption} applies to an outage log and --${durationOption} to a column of durations; use only one of them`,
     );
   }
-  const { readDurations } = await import("../fit/durations.ts");
-  const { readOutages } = await import("../fit/outages.ts");
-  const { LogError } = await import("../logs/problems.ts");
-  const { readLog } = await import("../logs/read.ts");
+  const { readDurations } = await import("../analysis/fit/durations.ts");
+  const { readOutages } = await import("../analysis/fit/outages.ts");
+  const { LogError } = await import("../text/logs/problems.ts");
+  const { readLog } = await import("../text/logs/read.ts");
   const { scenario, population, column, censored, count, unit } = options;
   const [site] = await readScenarios(scenario === undefined ? [] : [scenario], {}, { variant: undefined });
   const fleet = { ...periodOf(options), population, hosts: site?.model.hosts };

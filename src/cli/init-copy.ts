@@ -7,14 +7,14 @@ import { renderBlocks } from "../report/document/terminal.ts";
 import { shellWord } from "../report/shell-word.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { createdView, examplesView } from "../report/views/init.ts";
-import { onDisk } from "../results/results-error.ts";
-import { WholeFile } from "../results/whole-file.ts";
 import { STREAM } from "../scenario/load/read-file.ts";
-import { type Example, examples } from "../starters/examples.ts";
-import { SAMPLES, type Sample } from "../starters/samples.ts";
+import { onDisk } from "../storage/results-error.ts";
+import { WholeFile } from "../storage/whole-file.ts";
 import { nearest } from "../text/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 import { writeNamedFile } from "./running/write-file.ts";
+import { type Example, examples } from "./starters/examples.ts";
+import { SAMPLES, type Sample } from "./starters/samples.ts";
 
 const HOW_TO_LIST = "run quorate init --example to list the examples";
 

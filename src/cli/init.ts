@@ -1,16 +1,16 @@
 /** `quorate init`: writes a starter scenario, or copies a bundled example or sample input files. */
 import { type Command, Option } from "commander";
 import pc from "picocolors";
-import type { Platform } from "../platforms/index.ts";
+import type { Platform } from "../catalog/platforms/index.ts";
 import { code, text } from "../report/document/document.ts";
 import { renderBlocks } from "../report/document/terminal.ts";
 import { shellWord } from "../report/shell-word.ts";
 import { appearanceOf, widthOf } from "../report/terminal/appearance.ts";
 import { createdView } from "../report/views/init.ts";
-import { SAMPLES, type Sample } from "../starters/samples.ts";
 import { UsageError } from "../usage-error.ts";
 import { namedEntry } from "./input/named-entry.ts";
 import { writeNamedFile } from "./running/write-file.ts";
+import { SAMPLES, type Sample } from "./starters/samples.ts";
 
 interface InitArguments {
   readonly platform?: string;
@@ -64,11 +64,11 @@ async function writeStarter(
   wanted: string | undefined,
   force: boolean,
 ): Promise<void> {
-  const { PLATFORMS } = await import("../platforms/index.ts");
+  const { PLATFORMS } = await import("../catalog/platforms/index.ts");
   // There is no default platform, because the results depend on it more than on anything else.
   if (wanted === undefined) throw new UsageError(await missingPlatformMessage(PLATFORMS, path));
   const platform = namedEntry("platform", wanted, PLATFORMS);
-  const { starterText } = await import("../starters/starter.ts");
+  const { starterText } = await import("./starters/starter.ts");
   const file = path ?? `${platform.name}.yaml`;
   if (file === STANDARD_OUTPUT) {
     process.stdout.write(starterText(platform, "FILE"));

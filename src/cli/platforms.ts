@@ -21,7 +21,7 @@ Set options on a cluster in the scenario, for example:
   platform: {openstack: {service_down_time: 120s}}`;
 
 async function platforms(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
-  const { PLATFORMS } = await import("../platforms/index.ts");
+  const { PLATFORMS } = await import("../catalog/platforms/index.ts");
   const platform = name === undefined ? undefined : namedEntry("platform", name, PLATFORMS);
   if (json) {
     const { withMethods, withSettings } = await legacyJson();

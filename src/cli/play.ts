@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { fileName } from "../results/file-name.ts";
+import { fileName } from "../storage/file-name.ts";
 import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
 import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
@@ -36,8 +36,8 @@ const FOLDER = "results";
 
 async function play(paths: string[], options: OpeningOptions & { readonly out?: string }): Promise<void> {
   const { readOpening } = await import("./input/opening.ts");
-  const { stillOf } = await import("../report/site/still.ts");
-  const { playPage } = await import("../play/document.tsx");
+  const { stillOf } = await import("../report/topology/still.ts");
+  const { playPage } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
   const { text, warn } = await import("../report/document/document.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");

@@ -1,14 +1,14 @@
 /** `quorate replay`: what happened in one replication. */
 import { availableParallelism } from "node:os";
 import type { Command } from "commander";
-import type { History } from "../experiment/replay/history.ts";
-import type { ReplayOverview } from "../experiment/replay/replay.ts";
-import type { ReplaySource } from "../experiment/replay/source.ts";
-import type { StoredRun } from "../experiment/run/stored-run.ts";
-import { formatCount, formatDuration } from "../format/format.ts";
+import type { History } from "../analysis/replay/history.ts";
+import type { ReplayOverview } from "../analysis/replay/replay.ts";
+import type { ReplaySource } from "../analysis/replay/source.ts";
 import { howSeldom } from "../report/how-seldom.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import type { StoredRun } from "../runner/stored-run.ts";
+import { formatCount, formatDuration } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
@@ -72,9 +72,9 @@ importance sampling, an outage of a length expected about once in 1,000 years.`;
 
 async function replay(path: string, options: ReplayArguments): Promise<void> {
   checkOptions(options);
-  const { replaySource } = await import("../experiment/replay/source.ts");
-  const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../experiment/replay/selection.ts");
-  const { fidelityWarning, matchesStoredOutages } = await import("../experiment/replay/fidelity.ts");
+  const { replaySource } = await import("../analysis/replay/source.ts");
+  const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../analysis/replay/selection.ts");
+  const { fidelityWarning, matchesStoredOutages } = await import("../analysis/replay/fidelity.ts");
   const source = replaySource(path, options.seed, options.variant);
   const { history, isSubstitute, ...found } = await find(source, options);
   const overview = await simulate(source, history, options.arrow);
@@ -134,7 +134,7 @@ interface Found {
 async function find(source: ReplaySource, options: ReplayArguments): Promise<Found> {
   const { worst, replication = 0, branch } = options;
   if (worst === undefined) return { history: await historyAskedFor(source, replication, branch), why: [] };
-  const { checkService } = await import("../experiment/replay/selection.ts");
+  const { checkService } = await import("../analysis/replay/selection.ts");
   checkService(source.model, worst);
   return source.run?.plan === undefined
     ? worstReplication(source, worst, options)
@@ -152,10 +152,10 @@ async function historyAskedFor(
       "--branch requires a run that used importance sampling; specify the results folder of such a run, or omit --branch",
     );
   }
-  const { historyOf } = await import("../experiment/replay/history.ts");
+  const { historyOf } = await import("../analysis/replay/history.ts");
   const history = historyOf(run, replication, branch);
   if (history !== undefined) return history;
-  const { engineNotice } = await import("../results/provenance.ts");
+  const { engineNotice } = await import("../storage/provenance.ts");
   const notice = engineNotice(run.provenance);
   throw new UsageError(
     notice === undefined
@@ -170,7 +170,7 @@ async function worstReplication(
   service: string,
   { quiet }: ReplayArguments,
 ): Promise<Found> {
-  const { worstOfModel, worstOfTable } = await import("../experiment/replay/worst.ts");
+  const { worstOfModel, worstOfTable } = await import("../analysis/replay/worst.ts");
   const { replication, downtime, of } =
     run === undefined
       ? await withProgress(quiet, (show) =>
@@ -184,11 +184,11 @@ async function worstReplication(
 
 /** Where failures were forced: the outage to reckon with. */
 async function worstBranch(run: StoredRun, service: string): Promise<Found> {
-  const { worstOutage } = await import("../experiment/replay/worst-outage.ts");
+  const { worstOutage } = await import("../analysis/replay/worst-outage.ts");
   const worst = await worstOutage(run, service);
   if (worst === undefined) throw neverDown(service, run.finished);
   const { replication, branch, start, duration, apart } = worst;
-  const { historyOf } = await import("../experiment/replay/history.ts");
+  const { historyOf } = await import("../analysis/replay/history.ts");
   const history = historyOf(run, replication, branch);
   if (history === undefined) return { history: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [howSeldom(service, duration, apart)];
@@ -210,9 +210,9 @@ async function simulate(
   history: History,
   arrow: string | undefined,
 ): Promise<ReplayOverview> {
-  const { overviewOf } = await import("../experiment/replay/replay.ts");
+  const { overviewOf } = await import("../analysis/replay/replay.ts");
   if (arrow === undefined) return overviewOf(model, history);
-  const { writeTimeline } = await import("../experiment/replay/timeline-file.ts");
+  const { writeTimeline } = await import("../analysis/replay/timeline-file.ts");
   const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, version: version() };
   return writeTimeline(arrow, model, history, metadata);
 }

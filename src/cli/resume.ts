@@ -1,9 +1,9 @@
 /** `quorate resume`: a run, comparison or sweep goes on, is joined from its parts, or is made larger. */
 import { join } from "node:path";
 import type { Command } from "commander";
-import type { Request } from "../experiment/parts/request.ts";
-import { damaged } from "../results/results-error.ts";
-import { REQUEST_FILE, SCENARIO_FILE } from "../results/run-folder.ts";
+import type { Request } from "../runner/checkpoints/request.ts";
+import { damaged } from "../storage/results-error.ts";
+import { REQUEST_FILE, SCENARIO_FILE } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { answerComparison } from "./compare.ts";
 import { checkNames, compiled } from "./input/scenarios.ts";
@@ -41,7 +41,7 @@ For Slurm and Kubernetes examples, see docs/guides/batch.md.`;
 
 async function resume(folder: string, given: AnswerArguments): Promise<void> {
   checkRunOptions(given);
-  const { requestIn, whyNotReusable } = await import("../experiment/parts/request.ts");
+  const { requestIn, whyNotReusable } = await import("../runner/checkpoints/request.ts");
   const { parseScenario } = await import("../scenario/index.ts");
   const request = requestIn(folder);
   const reason = whyNotReusable(request);

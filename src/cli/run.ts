@@ -4,9 +4,9 @@ import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { shellWord } from "../report/shell-word.ts";
 import type { FinishedRun } from "../report/views/run/output.ts";
-import { isThere } from "../results/folder/entries.ts";
-import { variantFolder } from "../results/folder/variant-folder.ts";
-import { RUN_FILE, UNFINISHED } from "../results/run-folder.ts";
+import { isThere } from "../storage/folder/entries.ts";
+import { variantFolder } from "../storage/folder/variant-folder.ts";
+import { RUN_FILE, UNFINISHED } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
@@ -88,7 +88,7 @@ async function runAll(
   signal: AbortSignal,
   show: ShowProgress,
 ): Promise<FinishedRun[]> {
-  const { runExperiment } = await import("../experiment/run/run.ts");
+  const { runExperiment } = await import("../runner/run.ts");
   const runs: FinishedRun[] = [];
   for (const [i, one] of planned.entries()) {
     if (i > 0 && signal.aborted) break;
@@ -125,7 +125,7 @@ async function plan(
     const told = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
     return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant, [one.model]) };
   });
-  const { createRunFolder } = await import("../results/folder/output.ts");
+  const { createRunFolder } = await import("../storage/folder/output.ts");
   for (const { folder } of planned) createRunFolder(folder);
   return planned;
 }

@@ -1,17 +1,17 @@
 /** `quorate sweep`: parameter sweeps, sensitivity analysis, and ranking and selection. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
+import type { Plan } from "../analysis/sweep/design.ts";
+import { isAnySimulated, type SweepOutcome } from "../analysis/sweep/outcome.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
-import type { Share } from "../experiment/parts/job.ts";
-import type { SweepAsked } from "../experiment/parts/request.ts";
-import type { Progress } from "../experiment/replicate/progress.ts";
-import type { Method } from "../experiment/run/method.ts";
-import type { Plan } from "../experiment/sweep/design.ts";
-import { isAnySimulated, type SweepOutcome } from "../experiment/sweep/outcome.ts";
-import { formatCount } from "../format/format.ts";
 import { jsonText } from "../report/json/text.ts";
 import { nothingFinished } from "../report/views/nothing-finished.ts";
+import type { Share } from "../runner/checkpoints/job.ts";
+import type { SweepAsked } from "../runner/checkpoints/request.ts";
+import type { Method } from "../runner/method.ts";
+import type { Progress } from "../runner/pool/progress.ts";
 import type { Resolved } from "../scenario/index.ts";
+import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { OBJECTIVE_MISSED, overridesOf, withHistoryOptions } from "./options/run.ts";
@@ -132,8 +132,8 @@ export async function answerSweep(
   options: SweepArguments,
 ): Promise<void> {
   const { parseParameters } = await import("./options/parameters.ts");
-  const { planSweep } = await import("../experiment/sweep/plan.ts");
-  const { runSweep, sweepShare } = await import("../experiment/sweep/run-sweep.ts");
+  const { planSweep } = await import("../analysis/sweep/plan.ts");
+  const { runSweep, sweepShare } = await import("../analysis/sweep/run-sweep.ts");
   const { seed, method, replications, confidence, workers = availableParallelism(), part, resumes } = options;
   const sweep = planSweep(base, {
     parameters: parseParameters(set),

@@ -1,12 +1,12 @@
 /** What is other in an estate than it was, in sentences: what matters most comes first. */
 
-import { formatCount } from "../format/format.ts";
-import { grouped } from "../format/grouped.ts";
-import { nameList } from "../format/name-list.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { isMap, type RawMap, valueAt } from "../scenario/paths.ts";
+import { formatCount } from "../text/format/format.ts";
+import { grouped } from "../text/format/grouped.ts";
+import { nameList } from "../text/format/name-list.ts";
 import { type SingleFate, singleFates } from "../warnings/shared-fates.ts";
 import { SinglePoints } from "../warnings/single-points.ts";
 import { many, sum } from "./inventory.ts";

@@ -8,8 +8,8 @@
  * the same good and bad luck at the same draw.
  */
 
-import { exp, expm1, log } from "../numerics/elementary.ts";
-import { gammaFunction, normalQuantile } from "../numerics/special-functions.ts";
+import { exp, expm1, log } from "../statistics/numerics/elementary.ts";
+import { gammaFunction, normalQuantile } from "../statistics/numerics/special-functions.ts";
 import type { Streams } from "./streams.ts";
 
 // Kinds, for those who know a distribution from within.

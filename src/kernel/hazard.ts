@@ -1,8 +1,8 @@
 /** Hazard of a lifetime: the rate at which what has reached an age fails. */
 
-import { exp, log } from "../numerics/elementary.ts";
-import { logNormalSurvival, logUpperGamma } from "../numerics/incomplete-gamma.ts";
-import { gammaFunction } from "../numerics/special-functions.ts";
+import { exp, log } from "../statistics/numerics/elementary.ts";
+import { logNormalSurvival, logUpperGamma } from "../statistics/numerics/incomplete-gamma.ts";
+import { gammaFunction } from "../statistics/numerics/special-functions.ts";
 import {
   cumulativeHazard,
   type Distribution,

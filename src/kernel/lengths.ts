@@ -3,7 +3,7 @@
  * twice the mean over itself, whatever the tail.
  */
 
-import { exp } from "../numerics/elementary.ts";
+import { exp } from "../statistics/numerics/elementary.ts";
 import { type Distribution, mean, valueAt } from "./distributions.ts";
 
 /** Intervals on either side of the median, ever narrower towards the ends: the outermost are of 1e-9. */

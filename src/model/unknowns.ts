@@ -1,9 +1,9 @@
 /** Inputs of which only a range is known. A model has their middle values; each world of a run has a model of its own. */
 import { StateArrays } from "../kernel/arrays.ts";
 import { Streams } from "../kernel/streams.ts";
-import { Doubt } from "../statistics/doubt/doubt.ts";
-import { WORLDS } from "../statistics/doubt/worlds.ts";
 import { shuffled } from "../statistics/sensitivity/latin-hypercube.ts";
+import { Doubt } from "../statistics/uncertainty/doubt.ts";
+import { WORLDS } from "../statistics/uncertainty/worlds.ts";
 
 export interface Unknown {
   /** Its path in the scenario. */

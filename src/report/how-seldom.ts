@@ -1,6 +1,6 @@
 /** The return period of an outage that importance sampling found. */
-import { formatCount, formatDuration } from "../format/format.ts";
-import { formatSpan } from "../format/span.ts";
+import { formatCount, formatDuration } from "../text/format/format.ts";
+import { formatSpan } from "../text/format/span.ts";
 import { YEAR } from "../text/units.ts";
 
 /** `apart` is the mean time between outages that last at least `duration`. Both are in seconds. */

@@ -1,9 +1,9 @@
 /** Reads a result folder and writes its HTML report. */
 import { join, resolve } from "node:path";
-import { stillTheSame } from "../results/folder/checksums.ts";
-import { isThere, textOfFile } from "../results/folder/entries.ts";
-import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_FILE } from "../results/run-folder.ts";
-import { writeWhole } from "../results/whole-file.ts";
+import { stillTheSame } from "../storage/folder/checksums.ts";
+import { isThere, textOfFile } from "../storage/folder/entries.ts";
+import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_FILE } from "../storage/run-folder.ts";
+import { writeWhole } from "../storage/whole-file.ts";
 import type { Document } from "./document/document.ts";
 import { renderHtml } from "./document/html.tsx";
 import { readResults, type SeveralRuns } from "./read/results.ts";

@@ -2,10 +2,10 @@
  * Quantiles and distribution functions. Against SciPy and Cephes the relative error is below 4e-10 for t (1 to 1e5 degrees of
  * freedom), chi-square (1 to 4,000) and beta (parameters 1 to 1e6), and below 1e-8 for the binomial distribution up to a million trials.
  */
-import { exp, expm1, log } from "../numerics/elementary.ts";
-import { betaTail, type Tail } from "../numerics/incomplete-beta.ts";
-import { logNormalSurvival, logUpperGamma } from "../numerics/incomplete-gamma.ts";
-import { logGamma, normalQuantile as uncheckedNormalQuantile } from "../numerics/special-functions.ts";
+import { exp, expm1, log } from "./numerics/elementary.ts";
+import { betaTail, type Tail } from "./numerics/incomplete-beta.ts";
+import { logNormalSurvival, logUpperGamma } from "./numerics/incomplete-gamma.ts";
+import { logGamma, normalQuantile as uncheckedNormalQuantile } from "./numerics/special-functions.ts";
 
 /** Standard normal quantile: the z with P(Z <= z) = probability, for probability in (0, 1). */
 export function normalQuantile(probability: number): number {

@@ -2,8 +2,8 @@
  * The wording of every warning. A check returns a `Finding` (a code, parts and figures), and `toWarning` adds
  * the message. The table in docs/reference/warnings.md is generated from this file.
  */
-import { formatCount, formatDuration, formatWholePercent } from "../format/format.ts";
-import { nameList } from "../format/name-list.ts";
+import { formatCount, formatDuration, formatWholePercent } from "../text/format/format.ts";
+import { nameList } from "../text/format/name-list.ts";
 import type { Warning } from "./warning.ts";
 
 type Parts = readonly string[];

@@ -3,8 +3,8 @@ import type { Model } from "../model/model.ts";
 import type { ReplicatedStore } from "../model/stores.ts";
 import { allAround } from "../scenario/compile/domains.ts";
 import type { Resolved } from "../scenario/index.ts";
-import { KINDS } from "../scenario/language/kinds.ts";
 import { pathText } from "../scenario/paths.ts";
+import { KINDS } from "../scenario/schema/kinds.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** The largest first. */

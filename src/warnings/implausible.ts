@@ -3,8 +3,8 @@ import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import { hasRandomFaults } from "../model/without-random-faults.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
-import type { Failure } from "../scenario/language/failures.ts";
 import type { Path } from "../scenario/paths.ts";
+import type { Failure } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
 type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, Failure>> }>>;

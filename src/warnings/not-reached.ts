@@ -1,7 +1,7 @@
 /** What names a thing, and does not reach what is in it. */
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
-import { KINDS } from "../scenario/language/kinds.ts";
+import { KINDS } from "../scenario/schema/kinds.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
 export function notReached(scenario: Scenario, model: Model): ScenarioFinding[] {

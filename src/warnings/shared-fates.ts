@@ -1,7 +1,8 @@
 /** Finds single points of failure: hosts and domains whose loss takes down a redundant quorum or service. */
-import { grouped } from "../format/grouped.ts";
+
 import type { Model } from "../model/model.ts";
 import type { Part, Term } from "../model/services.ts";
+import { grouped } from "../text/format/grouped.ts";
 import { type Finding, type Loss, lossText, toWarning } from "./catalog.ts";
 import { type Point, SinglePoints } from "./single-points.ts";
 import type { Warning } from "./warning.ts";

@@ -4,7 +4,7 @@ import type { Requirement } from "../model/domains.ts";
 import type { Effect } from "../model/effects.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
-import { KINDS } from "../scenario/language/kinds.ts";
+import { KINDS } from "../scenario/schema/kinds.ts";
 
 /** What runs goes on running. */
 const HARMLESS: readonly Effect[] = ["isolate", "slow", "unmanage"];

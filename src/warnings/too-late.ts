@@ -5,8 +5,8 @@ import { type Distribution, fixed, isExponential, isNever, mean, sample } from "
 import { Streams } from "../kernel/streams.ts";
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
-import type { Failure } from "../scenario/language/failures.ts";
 import type { Path } from "../scenario/paths.ts";
+import type { Failure } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
 export function lateFailures(scenario: Scenario, model: Model): ScenarioFinding[] {

@@ -1,8 +1,8 @@
 /** As many of one thing as of what it needs, and yet each needs any or all of them rather than one of its own. */
 
 import type { Scenario } from "../scenario/index.ts";
-import type { Domain } from "../scenario/language/domains.ts";
-import type { Hosts } from "../scenario/language/hosts.ts";
+import type { Domain } from "../scenario/schema/domains.ts";
+import type { Hosts } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
 /** Two racks on either of two feeds are common; from three on it is likely that each was to have its own. */

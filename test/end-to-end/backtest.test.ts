@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { plainSite } from "../backtest/logs.ts";
-import { range } from "../logs/prometheus.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { plainSite } from "../unit/analysis/backtest/logs.ts";
+import { range } from "../unit/text/logs/prometheus.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

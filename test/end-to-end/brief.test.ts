@@ -2,10 +2,10 @@
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
-import { readRows } from "../../src/results/read-rows.ts";
-import { INPUTS, OUTAGES } from "../../src/results/tables.ts";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { readRows } from "../../src/storage/read-rows.ts";
+import { INPUTS, OUTAGES } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readTable } from "../../src/results/read-table.ts";
-import { DIFFERENCES, METRICS, REPLICATIONS } from "../../src/results/tables.ts";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { readTable } from "../../src/storage/read-table.ts";
+import { DIFFERENCES, METRICS, REPLICATIONS } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
-import { hasProgram } from "../tools.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasProgram } from "../support/tools.ts";
 import { PROGRAM, quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
@@ -65,7 +65,7 @@ done
 zpty -d shell
 `;
 
-/** A line, and what becomes of its last word. What can stand where is tested in test/cli/completion. */
+/** A line, and what becomes of its last word. What can stand where is tested in test/unit/cli/completion. */
 const COMPLETED: [line: string, word: string][] = [
   ["quorate plat", "platforms"],
   ["quorate run -n 5 --quiet --js", "--json"],

@@ -1,9 +1,9 @@
 /** `quorate contingency` as it is typed. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readTable } from "../../src/results/read-table.ts";
-import { CONTINGENCIES } from "../../src/results/tables.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { readTable } from "../../src/storage/read-table.ts";
+import { CONTINGENCIES } from "../../src/tables/tables.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

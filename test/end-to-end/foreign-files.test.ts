@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, twoOfThree } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

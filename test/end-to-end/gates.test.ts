@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,7 +1,7 @@
-/** A quick check of the examples in `--help`. test/prove/package-long.test.ts runs all of them from an installed package. */
+/** A quick check of the examples in `--help`. test/slow/package-long.test.ts runs all of them from an installed package. */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { commandsIn, examplesIn } from "./help-examples.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
 

@@ -1,8 +1,8 @@
 /** `quorate import` in a folder: what it writes, what it leaves alone, and what it says of changes. */
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { useImport } from "../import/imported.ts";
-import { CONTROL, list, node } from "../import/site.ts";
+import { useImport } from "../unit/import/imported.ts";
+import { CONTROL, list, node } from "../unit/import/site.ts";
 import { quorate } from "./quorate.ts";
 
 const { inFolder, write } = useImport();

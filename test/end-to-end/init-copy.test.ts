@@ -2,9 +2,9 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { examples } from "../../src/cli/starters/examples.ts";
 import { loadScenario } from "../../src/index.ts";
-import { examples } from "../../src/starters/examples.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

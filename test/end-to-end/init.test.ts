@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PLATFORM_NAMES } from "../../src/platforms/index.ts";
+import { PLATFORM_NAMES } from "../../src/catalog/platforms/index.ts";
 import { listed } from "../../src/text/nearest.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,10 +1,10 @@
 import pc from "picocolors";
 import { expect, test } from "vitest";
-import { PLATFORMS } from "../../src/platforms/index.ts";
+import { PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import { renderTerminal } from "../../src/report/document/terminal.ts";
 import { platformView } from "../../src/report/views/catalog.ts";
 import { listed } from "../../src/text/nearest.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,12 +1,12 @@
-/** `quorate play` as far as the file; the page itself is tried in test/prove/browser. */
+/** `quorate play` as far as the file; the page itself is tried in test/slow/browser. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { beforeEach, expect, test, vi } from "vitest";
-import type { Contents } from "../../src/play/contents.ts";
-import { Simulator } from "../../src/play/simulator.ts";
-import { Story } from "../../src/report/account/story.ts";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import type { Contents } from "../../src/playground/contents.ts";
+import { Simulator } from "../../src/playground/simulator.ts";
+import { Story } from "../../src/report/narrative/story.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import type { ServiceResult } from "../../src/index.ts";
-import { provedTest } from "../cases.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -1,11 +1,11 @@
 /** `quorate replay` as a program: from runs and files, what it prints and writes, and what it says to wrong input. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { readTable } from "../../src/results/read-table.ts";
-import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/results/tables.ts";
-import { provedTest } from "../cases.ts";
-import { hasPolars, readWithPolars } from "../results/polars.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { readTable } from "../../src/storage/read-table.ts";
+import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

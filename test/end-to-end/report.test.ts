@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { completeFolder } from "../../src/results/folder/checksums.ts";
+import { completeFolder } from "../../src/storage/folder/checksums.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));

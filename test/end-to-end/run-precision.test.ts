@@ -1,7 +1,7 @@
 /** Runs that are as long as the precision of a service takes. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

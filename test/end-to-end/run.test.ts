@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { runExperiment } from "../../src/experiment/run/run.ts";
-import { readTable } from "../../src/results/read-table.ts";
-import { REPLICATIONS } from "../../src/results/tables.ts";
+import { runExperiment } from "../../src/runner/run.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { provedTest } from "../cases.ts";
-import { resultIn } from "../endurance/folders.ts";
-import { hasPolars, readWithPolars } from "../results/polars.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { readTable } from "../../src/storage/read-table.ts";
+import { REPLICATIONS } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
+import { resultIn } from "./endurance/folders.ts";
 import { finished, quorate, REPOSITORY, rowsWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -2,9 +2,13 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { describe, expect, test } from "vitest";
-import { formatAvailability, formatDurationChange, formatDurationInterval } from "../../src/format/format.ts";
-import { jsonIn, RELEASES, rowsIn, unpack } from "../compat/results/released.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import {
+  formatAvailability,
+  formatDurationChange,
+  formatDurationInterval,
+} from "../../src/text/format/format.ts";
+import { jsonIn, RELEASES, rowsIn, unpack } from "../regression/compat/storage/released.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { type Finished, quorate, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

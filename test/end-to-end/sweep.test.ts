@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
-import { resultIn } from "../endurance/folders.ts";
-import { hasPolars, readWithPolars } from "../results/polars.ts";
-import { useTemporaryFolder } from "../results/temporary-folder.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
+import { resultIn } from "./endurance/folders.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -2,7 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Argument, Command, Option } from "commander";
-import { SCENARIO_FILE } from "../../results/run-folder.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 
 export interface Candidate {
   readonly text: string;
@@ -86,15 +86,15 @@ async function valuesOf(
       return "folders";
     case "platform":
     case "platforms": {
-      const { PLATFORMS } = await import("../../platforms/index.ts");
+      const { PLATFORMS } = await import("../../catalog/platforms/index.ts");
       return PLATFORMS.map(({ name, title }) => ({ text: name, description: title }));
     }
     case "field-data": {
-      const { FIELD_DATA } = await import("../../field-data/index.ts");
+      const { FIELD_DATA } = await import("../../catalog/field-data/index.ts");
       return FIELD_DATA.map(({ name, title }) => ({ text: name, description: title }));
     }
     case "example": {
-      const { examples } = await import("../../starters/examples.ts");
+      const { examples } = await import("../starters/examples.ts");
       return examples().map(({ name, title }) => ({ text: name, description: title }));
     }
     case "service":

@@ -1,11 +1,11 @@
 /** What has changed since the last import, and what it costs: the same scenario over both estates, on the same histories. */
 import { availableParallelism } from "node:os";
-import { compareExperiment } from "../../experiment/compare/compare.ts";
-import type { Method } from "../../experiment/run/method.ts";
-import { runScenario } from "../../experiment/run/scenario.ts";
-import { rough, TIME } from "../../format/rough.ts";
+import { compareExperiment } from "../../analysis/compare/compare.ts";
 import { changesBetween, newlyFragile, type State } from "../../import/changes.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
+import type { Method } from "../../runner/method.ts";
+import { runScenario } from "../../runner/scenario.ts";
+import { rough, TIME } from "../../text/format/rough.ts";
 import { version } from "../../version.ts";
 import { onInterrupt } from "../running/interrupt.ts";
 import { withProgress } from "../running/progress.ts";

@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { State } from "../../import/changes.ts";
 import { ESTATE_FILE, ESTATE_MARK } from "../../import/write/estate.ts";
-import { makeFolders } from "../../results/folder/entries.ts";
 import { compile, parseScenario, ScenarioError, writtenIn } from "../../scenario/index.ts";
 import { scenarioText } from "../../scenario/readable.ts";
+import { makeFolders } from "../../storage/folder/entries.ts";
 import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
 

@@ -1,5 +1,5 @@
 /** What `quorate import` does; it is loaded only then. */
-import { joined } from "../../format/joined.ts";
+
 import type { State } from "../../import/changes.ts";
 import { importEstate } from "../../import/import.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
@@ -9,6 +9,7 @@ import { shellWord } from "../../report/shell-word.ts";
 import { appearanceOf } from "../../report/terminal/appearance.ts";
 import { importView } from "../../report/views/import.ts";
 import { ScenarioError } from "../../scenario/index.ts";
+import { joined } from "../../text/format/joined.ts";
 import { singlePointWarnings } from "../../warnings/shared-fates.ts";
 import { warningLine } from "../../warnings/warning.ts";
 import { warningsOn } from "../../warnings/warnings.ts";

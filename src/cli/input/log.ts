@@ -4,7 +4,7 @@ import { UsageError } from "../../usage-error.ts";
 
 /** What `read` makes of the text of a file. UsageError with file, line and column of what is wrong in it. */
 export async function fromLogFile<T>(file: string, read: (text: string) => T): Promise<T> {
-  const { LogError } = await import("../../logs/problems.ts");
+  const { LogError } = await import("../../text/logs/problems.ts");
   const { givenFile } = await import("../../scenario/readable.ts");
   try {
     return read(decoded(givenFile(file)));

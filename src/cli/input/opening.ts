@@ -1,21 +1,21 @@
 /** What the page of `quorate play` opens with, from a scenario file or a run's folder. */
 import { basename } from "node:path";
-import { fidelityWarning, matchesStoredOutages } from "../../experiment/replay/fidelity.ts";
-import { firstWithOutage } from "../../experiment/replay/first-with-outage.ts";
-import { overviewOf } from "../../experiment/replay/replay.ts";
-import { replaySource } from "../../experiment/replay/source.ts";
-import { type WorstHistory, watchedService, worstHistory } from "../../experiment/replay/worst-history.ts";
-import { readResult } from "../../experiment/result/read.ts";
-import { readManifest } from "../../experiment/result/read-manifest.ts";
-import type { StoredRun } from "../../experiment/run/stored-run.ts";
-import { formatCount, formatDuration } from "../../format/format.ts";
+import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
+import { firstWithOutage } from "../../analysis/replay/first-with-outage.ts";
+import { overviewOf } from "../../analysis/replay/replay.ts";
+import { replaySource } from "../../analysis/replay/source.ts";
+import { type WorstHistory, watchedService, worstHistory } from "../../analysis/replay/worst-history.ts";
+import { readResult } from "../../metrics/estimates/read.ts";
+import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
-import type { Opening } from "../../play/contents.ts";
+import type { Opening } from "../../playground/contents.ts";
 import { howSeldom } from "../../report/how-seldom.ts";
-import { LEAD } from "../../report/time/film.ts";
-import { SCENARIO_FILE } from "../../results/run-folder.ts";
+import { LEAD } from "../../report/timeline/film.ts";
+import type { StoredRun } from "../../runner/stored-run.ts";
 import { compile, ownNameOf } from "../../scenario/index.ts";
 import { parseVariant } from "../../scenario/load/one-variant.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface OpeningOptions {

@@ -1,8 +1,9 @@
 /** Scenario files read for a command that runs them: the problems of all files at once, before any of them runs. */
-import type { RunScenario } from "../../experiment/run/scenario.ts";
+
 import type { Model } from "../../model/model.ts";
-import { fileName } from "../../results/file-name.ts";
+import type { RunScenario } from "../../runner/scenario.ts";
 import type { Resolved } from "../../scenario/index.ts";
+import { fileName } from "../../storage/file-name.ts";
 import { UsageError } from "../../usage-error.ts";
 import { nameInRun } from "./run-copy.ts";
 
@@ -55,7 +56,7 @@ export async function compiled(
   originalFile?: string,
 ): Promise<ReadScenario> {
   const { compile } = await import("../../scenario/index.ts");
-  const { runScenario } = await import("../../experiment/run/scenario.ts");
+  const { runScenario } = await import("../../runner/scenario.ts");
   const model = compile(resolved);
   const label = resolved.variant === undefined ? file : `${file} (${resolved.variant})`;
   const scenario = runScenario(resolved, model, originalFile);

@@ -1,8 +1,8 @@
 /** What can be said of a log, the same for `fit` and `backtest`. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { LogOptions, Period } from "../../logs/log.ts";
-import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../logs/times.ts";
-import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../logs/zones.ts";
+import type { LogOptions, Period } from "../../text/logs/log.ts";
+import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../text/logs/times.ts";
+import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../text/logs/zones.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface LogArguments extends Pick<LogOptions, "start" | "end" | "part" | "zone" | "dates"> {

@@ -7,7 +7,7 @@ import {
   type Range,
   type Scalar,
   type Value,
-} from "../../experiment/sweep/parameter.ts";
+} from "../../analysis/sweep/parameter.ts";
 import { parsePath, pathText } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 

@@ -2,13 +2,13 @@
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import { withLegacyDefaults } from "../../compat/cli/index.ts";
-import { HISTORIES } from "../../experiment/histories.ts";
-import type { Share } from "../../experiment/parts/job.ts";
-import type { Result } from "../../experiment/result/result.ts";
-import type { Method } from "../../experiment/run/method.ts";
-import type { RunOptions } from "../../experiment/run/options.ts";
-import { KNOWN_WELL, type PrecisionGoal } from "../../experiment/run/precision.ts";
+import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
+import type { Share } from "../../runner/checkpoints/job.ts";
+import { HISTORIES } from "../../runner/default-replications.ts";
+import type { Method } from "../../runner/method.ts";
+import type { RunOptions } from "../../runner/options.ts";
+import { KNOWN_WELL, type PrecisionGoal } from "../../runner/precision.ts";
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {

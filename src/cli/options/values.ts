@@ -1,7 +1,7 @@
 /** Values of command-line options; what is wrong with one is said in a single line that commander prints. */
 import { InvalidArgumentError } from "commander";
-import type { Share } from "../../experiment/parts/job.ts";
-import { POINTS_MAX } from "../../experiment/sweep/outcome.ts";
+import { POINTS_MAX } from "../../analysis/sweep/outcome.ts";
+import type { Share } from "../../runner/checkpoints/job.ts";
 import { parseUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { shellWord } from "../../report/shell-word.ts";
 import { CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
-import { isThere } from "../../results/folder/entries.ts";
-import { REQUEST_FILE, UNFINISHED } from "../../results/run-folder.ts";
+import { isThere } from "../../storage/folder/entries.ts";
+import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
 
 /** What the shell sees of a program ended by a signal: 128 and its number. */
 const EXIT_CODES = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 };

@@ -3,11 +3,11 @@ import { realpathSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { isOwnMark, markOf } from "../../compat/cli/index.ts";
 import type { Model } from "../../model/model.ts";
-import { resultsFolder } from "../../results/file-name.ts";
-import { isFolder, makeFolders, textOfFile } from "../../results/folder/entries.ts";
-import { codeOf, onDisk } from "../../results/results-error.ts";
-import { SOURCE_FILE } from "../../results/run-folder.ts";
-import { writeWhole } from "../../results/whole-file.ts";
+import { resultsFolder } from "../../storage/file-name.ts";
+import { isFolder, makeFolders, textOfFile } from "../../storage/folder/entries.ts";
+import { codeOf, onDisk } from "../../storage/results-error.ts";
+import { SOURCE_FILE } from "../../storage/run-folder.ts";
+import { writeWhole } from "../../storage/whole-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** results/NAME, or results/NAME.2 and so on if that is of other files, or of another variant. It is theirs from now on. */

@@ -1,6 +1,7 @@
 /** `--part 3/16`: a share of the work goes into a folder, and nothing is said of services yet. */
-import type { Share } from "../../experiment/parts/job.ts";
+
 import { shellWord } from "../../report/shell-word.ts";
+import type { Share } from "../../runner/checkpoints/job.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { ReadScenario } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
@@ -45,7 +46,7 @@ export async function doPartOfRuns(
     throw new UsageError(
       "--part requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
     );
-  const { runShare } = await import("../../experiment/run/run-job.ts");
+  const { runShare } = await import("../../runner/run-job.ts");
   return doPart(part, options, (folder, signal, show) =>
     runShare(designs.length === 1 ? "run" : "compare", designs, {
       ...runOptions,

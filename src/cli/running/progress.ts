@@ -2,9 +2,10 @@
  * Progress on stderr: on a terminal one line that is painted over, elsewhere a plain line now and then. Nothing is left
  * behind on a terminal when the run is over.
  */
-import type { Progress } from "../../experiment/replicate/progress.ts";
-import { formatAvailability, formatCount, formatWait } from "../../format/format.ts";
+
 import { CLEAR_LINE, canRepaint, colorsOf, widthOf } from "../../report/terminal/appearance.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import { formatAvailability, formatCount, formatWait } from "../../text/format/format.ts";
 
 /** Least time between two paintings, ms. */
 const REPAINT = 100;

@@ -1,8 +1,8 @@
 /** Files that a person names for writing: whole or not at all, and never through a link, which somebody else may have laid. */
 import { accessSync, chmodSync, constants, lstatSync, writeFileSync } from "node:fs";
-import { codeOf, ResultsError, reasonOf } from "../../results/results-error.ts";
-import { writeWhole } from "../../results/whole-file.ts";
 import { STREAM } from "../../scenario/load/read-file.ts";
+import { codeOf, ResultsError, reasonOf } from "../../storage/results-error.ts";
+import { writeWhole } from "../../storage/whole-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
 const WHY: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /** Some fields of 0.1.0 are counts that a current result does not hold. They are taken from the record behind each service. */
-import type { ServiceRecord } from "../../experiment/record/service-record.ts";
+import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
 
 const RECORDS = new WeakMap<object, ServiceRecord>();
 

@@ -4,11 +4,11 @@
  * They are enumerable only if the scenario is written in the language of 0.1.0, as the scenarios of every program of that
  * release are. Such a program finds them in a spread and in `JSON.stringify`, and a later program sees no additional keys.
  */
-import type { Difference as DifferenceRow } from "../../experiment/compare/comparison.ts";
-import { costsPerSecond } from "../../experiment/metrics/cost.ts";
-import type { ServiceRecord } from "../../experiment/record/service-record.ts";
-import { metricRows } from "../../experiment/result/metric-rows.ts";
-import type { Result as CurrentResult } from "../../experiment/result/result.ts";
+import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
+import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
+import { costsPerSecond } from "../../metrics/definitions/cost.ts";
+import { metricRows } from "../../metrics/estimates/metric-rows.ts";
+import type { Result as CurrentResult } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import { recordOf, releaseRecords } from "./records.ts";
 import { objectiveFields, serviceFields } from "./service.ts";

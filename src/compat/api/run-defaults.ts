@@ -1,7 +1,8 @@
 /** How scenario files of 0.1.0 are run by default, and what a precision means for them. */
-import type { Method } from "../../experiment/run/method.ts";
-import type { PrecisionGoal } from "../../experiment/run/precision.ts";
+
 import type { Model } from "../../model/model.ts";
+import type { Method } from "../../runner/method.ts";
+import type { PrecisionGoal } from "../../runner/precision.ts";
 
 type Settings = Pick<Model, "legacy">;
 

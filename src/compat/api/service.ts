@@ -1,7 +1,8 @@
 /** The fields that 0.1.0 gave for a service and its objective, from the current metrics. */
-import type { ValueFor } from "../../experiment/metrics/metric.ts";
-import type { ServiceRecord } from "../../experiment/record/service-record.ts";
-import type { ServiceResult } from "../../experiment/result/result.ts";
+
+import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
+import type { ValueFor } from "../../metrics/definitions/metric.ts";
+import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import { countNonZero } from "../../statistics/pilot.ts";

@@ -1,11 +1,11 @@
 /** The types of the programming interface of 0.1.0, and the exported types that offer its fields beside the current ones. */
-import type { Difference as DifferenceRow } from "../../experiment/compare/comparison.ts";
-import type { Objective as CurrentObjective } from "../../experiment/metrics/service/objective.ts";
+import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
+import type { Objective as CurrentObjective } from "../../metrics/definitions/service/objective.ts";
 import type {
   Result as CurrentResult,
   ServiceResult as CurrentService,
   SetResult as CurrentSet,
-} from "../../experiment/result/result.ts";
+} from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 
 /** The result of a run. */

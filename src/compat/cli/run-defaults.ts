@@ -1,6 +1,7 @@
 /** The defaults of `run`, `compare` and `sweep` for scenario files of 0.1.0. */
-import type { Method } from "../../experiment/run/method.ts";
+
 import type { Model } from "../../model/model.ts";
+import type { Method } from "../../runner/method.ts";
 import { AS_STATED, legacyDefaults, statesPrecision } from "../api/run-defaults.ts";
 
 interface Given {

@@ -1,5 +1,5 @@
 /** Clusters of 0.1.0: hosts, instances with the rules that held for them, and what was chosen of the platform. */
-import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
+import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { clockOf } from "./defaults.ts";
 import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
 import {

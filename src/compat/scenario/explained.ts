@@ -1,11 +1,11 @@
 /** The values in force in a scenario of 0.1.0: those of its translation, corrected for the settings that are applied. */
-import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
-import type { Options } from "../../platforms/platform.ts";
-import type { ExplainedValue } from "../../scenario/language/given.ts";
-import { POLICY_SETTINGS } from "../../scenario/language/policies.ts";
-import type { Scenario } from "../../scenario/language/scenario.ts";
-import { type Settings, shortText } from "../../scenario/language/type.ts";
+import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import type { Options } from "../../catalog/platforms/platform.ts";
 import { type Path, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { ExplainedValue } from "../../scenario/schema/given.ts";
+import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
+import type { Scenario } from "../../scenario/schema/scenario.ts";
+import { type Settings, shortText } from "../../scenario/schema/type.ts";
 import { policyValuesOf } from "./apply/policies.ts";
 import { maintenanceOf } from "./apply/stores.ts";
 import { storesOf } from "./defaults.ts";

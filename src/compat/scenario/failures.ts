@@ -1,6 +1,6 @@
 /** Failures and times of 0.1.0 in the words of the language. */
-import { FIELD_DATA } from "../../field-data/index.ts";
-import { exp, log1p } from "../../numerics/elementary.ts";
+import { FIELD_DATA } from "../../catalog/field-data/index.ts";
+import { exp, log1p } from "../../statistics/numerics/elementary.ts";
 import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } from "./old.ts";
 
 /** The 95th percentile of the standard normal distribution. */

@@ -1,6 +1,7 @@
 /** Expands the hosted control planes of 0.1.0 into the instances, rules, quorums and services that they stand for. */
-import type { Finding } from "../../scenario/language/given.ts";
+
 import { type Path, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { Finding } from "../../scenario/schema/given.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { compact, entriesOf, mapOf, type Old } from "./old.ts";
 

@@ -1,11 +1,12 @@
 /** The current defaults of stores and quorums, for what a file of 0.1.0 leaves out. */
+
+import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
-import type { EnginePolicies } from "../../platforms/platform.ts";
-import { storageOn } from "../../scenario/language/choices.ts";
-import { type ExplainedValue, Given, Reading } from "../../scenario/language/given.ts";
-import { service } from "../../scenario/language/services.ts";
 import { parsePath } from "../../scenario/paths.ts";
+import { storageOn } from "../../scenario/schema/choices.ts";
+import { type ExplainedValue, Given, Reading } from "../../scenario/schema/given.ts";
+import { service } from "../../scenario/schema/services.ts";
 import { PLATFORMS } from "./defaults.ts";
 import type { OldStore } from "./grammar/clusters.ts";
 import { compact } from "./old.ts";

@@ -2,9 +2,10 @@
  * Opens a scenario of 0.1.0 to run it. The file is checked against the old grammar. Its parts are translated into the current
  * language, and the settings that the grammar marks as applied are set while that translation is compiled (apply/apply.ts).
  */
-import type { Finding } from "../../scenario/language/given.ts";
+
 import { ScenarioError, type Source, scenarioError } from "../../scenario/load/problems.ts";
 import { mapValues, type Path, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { Finding } from "../../scenario/schema/given.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { Checked } from "./grammar/rules.ts";

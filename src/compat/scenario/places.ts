@@ -2,7 +2,7 @@
  * Where things are and what they need. In 0.1.0 a host named all it hung on; now it names its place, a place what hosts in it
  * need, and a cluster the array its disks are on.
  */
-import { KINDS as CURRENT } from "../../scenario/language/kinds.ts";
+import { KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
 import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
 import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
 import { compact, entriesOf, few, mapOf, type Old } from "./old.ts";

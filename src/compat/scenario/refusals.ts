@@ -1,5 +1,5 @@
 /** Settings of 0.1.0 whose mechanism is gone, where that depends on other settings. The grammar finds all others. */
-import type { Finding } from "../../scenario/language/given.ts";
+import type { Finding } from "../../scenario/schema/given.ts";
 import { HOUR } from "../../text/units.ts";
 import { coresOf } from "./apply/policies.ts";
 import { removal } from "./grammar/rules.ts";

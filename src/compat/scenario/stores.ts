@@ -1,5 +1,5 @@
 /** Where the disks of a cluster of 0.1.0 are, in the current language. */
-import { PLATFORMS as CURRENT } from "../../platforms/index.ts";
+import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";

@@ -1,6 +1,7 @@
 /** The CSV files that a scenario of 0.1.0 names: observed times, and traces. */
-import type { Finding } from "../../scenario/language/given.ts";
+
 import { mapValues, type Path } from "../../scenario/paths.ts";
+import type { Finding } from "../../scenario/schema/given.ts";
 import { parseCsv, positionIn } from "../../text/csv.ts";
 import { parseIsoTime } from "../../text/iso-time.ts";
 import { parseUnit } from "../../text/units.ts";

@@ -7,14 +7,14 @@
 import type { Engine } from "../../kernel/engine.ts";
 import { softwareCauses } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
-import { ColumnLog } from "../../results/column-log.ts";
-import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import type { Blame } from "../attribution/blame.ts";
+import { PHASES } from "../attribution/phases.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { Path } from "../state/path.ts";
-import type { Blame } from "./blame.ts";
 import type { Incidents } from "./incidents.ts";
-import { PHASES } from "./phases.ts";
 
 /** `downSince` of a service that is up. */
 const UP = -1;

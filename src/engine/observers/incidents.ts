@@ -8,13 +8,13 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Times } from "../../kernel/times.ts";
 import type { Parts } from "../../model/parts.ts";
-import { ColumnLog } from "../../results/column-log.ts";
-import { INCIDENTS } from "../../results/tables.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { INCIDENTS } from "../../tables/tables.ts";
+import type { PartTimes } from "../attribution/part-times.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { Path } from "../state/path.ts";
 import { KeptRows } from "./kept-rows.ts";
-import type { PartTimes } from "./part-times.ts";
 
 export class Incidents implements Partial<Events> {
   readonly rows = new ColumnLog(INCIDENTS);

@@ -1,5 +1,5 @@
 /** Rows that a branch of a history changes, as they were before it; branches off branches included. */
-import type { ColumnArray } from "../../results/table.ts";
+import type { ColumnArray } from "../../tables/table.ts";
 
 interface Branch {
   /** Rows from here on were added since. */

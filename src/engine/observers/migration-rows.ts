@@ -1,7 +1,7 @@
 /** One row per live migration that had begun. */
 import type { Engine } from "../../kernel/engine.ts";
-import { ColumnLog } from "../../results/column-log.ts";
-import { MIGRATIONS } from "../../results/tables.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { MIGRATIONS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/outcomes.ts";

@@ -1,16 +1,16 @@
 /** Everything that is measured in a replication: who listens, and the rows of all tables for whoever runs replications. */
 
-import type { ColumnLog } from "../../results/column-log.ts";
-import type { ColumnArray, ColumnBatch, Table } from "../../results/table.ts";
+import type { ColumnLog } from "../../tables/column-log.ts";
+import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
+import { Blame } from "../attribution/blame.ts";
+import { PartTimes } from "../attribution/part-times.ts";
+import { type Holders, Reasons } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { EVENT_NAMES, type Events } from "../mechanisms/events.ts";
 import { Activity } from "./activity.ts";
 import { Availability } from "./availability.ts";
-import { Blame } from "./blame.ts";
 import { Incidents } from "./incidents.ts";
 import { MigrationRows } from "./migration-rows.ts";
-import { PartTimes } from "./part-times.ts";
-import { type Holders, Reasons } from "./reasons.ts";
 import { RuleViolations } from "./rule-violations.ts";
 
 export interface ObservedSnapshot {

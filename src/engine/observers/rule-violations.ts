@@ -6,8 +6,8 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
-import { ColumnLog } from "../../results/column-log.ts";
-import { VIOLATIONS } from "../../results/tables.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { VIOLATIONS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { Rules } from "../state/rules.ts";

@@ -11,9 +11,9 @@ import { NONE } from "../../kernel/none.ts";
 import { EFFECTS, type Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, type Parts, partNames } from "../../model/parts.ts";
-import { ColumnLog } from "../../results/column-log.ts";
-import type { ColumnBatch, ColumnsOf } from "../../results/table.ts";
-import { TIMELINE } from "../../results/tables.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
+import { TIMELINE } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import {

@@ -1,6 +1,6 @@
 /** `kubectl get vm,vmi -A -o json` of KubeVirt, Harvester and OpenShift. Its hosts are the nodes of another file, or of the same. */
 import { z } from "zod";
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
 import {

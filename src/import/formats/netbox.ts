@@ -1,8 +1,8 @@
 /** NetBox's REST API: `/api/dcim/devices/`, and with them `racks/` and `power-feeds/`. It tells where hosts are, not what they have. */
 import { basename } from "node:path";
 import { z } from "zod";
-import { grouped } from "../../format/grouped.ts";
 import type { RawMap } from "../../scenario/paths.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
 import { itemsOf } from "../files/listing.ts";
 import type { Format } from "./format.ts";

@@ -1,6 +1,6 @@
 /** RVTools: a workbook, or the CSV files of its sheets. */
 import { dirname } from "node:path";
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import { asShown, type Fields, fieldsOf, type Table } from "../files/table.ts";

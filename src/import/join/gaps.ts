@@ -1,5 +1,5 @@
 /** What a scenario cannot do without and the files do not say is assumed, and that is noted. */
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { type Cluster, GIB, type Host, type Inventory, most, noteOn, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 

@@ -1,5 +1,5 @@
 /** Nodes of Kubernetes are VMs of the inventory, or machines of their own. */
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import {
   addCluster,

@@ -1,5 +1,5 @@
 /** Hosts get the places that a list has for their names, however these are spelled. */
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { type Host, type Inventory, LEVELS, noteOn, type Place, SUPPLIES } from "../inventory.ts";
 

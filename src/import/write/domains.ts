@@ -1,7 +1,8 @@
 /** The domains that the places of hosts come to: one key for each kind, so that a scenario can speak of all racks. */
-import { grouped } from "../../format/grouped.ts";
-import { NO_PLACE } from "../../scenario/language/places.ts";
+
 import type { RawMap } from "../../scenario/paths.ts";
+import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { type Host, LEVELS, type Level, SUPPLIES, type Supply } from "../inventory.ts";
 import { amountOf, oneOrAll } from "./lines.ts";
 import { byName, inRows, type Names } from "./names.ts";

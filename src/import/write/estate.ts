@@ -1,7 +1,7 @@
 /** From an inventory to the text of estate.yaml, and what there is to say of it. */
-import { grouped } from "../../format/grouped.ts";
-import { joined } from "../../format/joined.ts";
-import { nameList } from "../../format/name-list.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { joined } from "../../text/format/joined.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import { asShown } from "../files/table.ts";
 import { type Cluster, GIB, type Inventory, many, type Note, type Role, sum } from "../inventory.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";

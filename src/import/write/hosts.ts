@@ -1,6 +1,7 @@
 /** The hosts of a cluster, grouped by size; each keeps its name, by which it has the same history from one import to the next. */
-import { grouped } from "../../format/grouped.ts";
-import { NO_PLACE } from "../../scenario/language/places.ts";
+
+import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { GIB, type Host, most, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { Frame, Group } from "./frame.ts";

@@ -2,8 +2,8 @@
  * The VMs of a cluster as groups: by what they are to Kubernetes, by their rules, and else by size. A group has the mean size of
  * its VMs, so that the cluster is as full as it is.
  */
-import { grouped } from "../../format/grouped.ts";
-import { nameList } from "../../format/name-list.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import { asShown } from "../files/table.ts";
 import { GIB, noteOn, sum, VM_SETTINGS, type Vm } from "../inventory.ts";
 import type { Frame, Group } from "./frame.ts";

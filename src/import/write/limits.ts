@@ -1,5 +1,5 @@
 /** What a cluster keeps free and what it may overcommit, such that all that runs in the files runs in the estate. */
-import { grouped } from "../../format/grouped.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { type Cluster, most, noteOn, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { Frame, Setting } from "./frame.ts";

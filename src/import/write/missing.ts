@@ -1,7 +1,8 @@
 /** What the files do not tell and hosts fail by together, as lines of a scenario that only lack the removal of their `#`. */
-import { NO_PLACE } from "../../scenario/language/places.ts";
-import { namesBetween } from "../../scenario/language/reference.ts";
+
 import { valueAt } from "../../scenario/paths.ts";
+import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { namesBetween } from "../../scenario/schema/reference.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { Domains } from "./domains.ts";
 import { entry, oneOrAll } from "./lines.ts";

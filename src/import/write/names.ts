@@ -1,7 +1,8 @@
 /** Every name in an estate comes from here: so it is one that the language takes, no other thing has it, and none gives anything away. */
-import { grouped } from "../../format/grouped.ts";
+
 import { asCompared } from "../../scenario/compile/names.ts";
-import { nameProblem } from "../../scenario/language/type.ts";
+import { nameProblem } from "../../scenario/schema/type.ts";
+import { grouped } from "../../text/format/grouped.ts";
 
 /** Words that mean something else where a name can stand. */
 const TAKEN =

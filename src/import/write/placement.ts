@@ -1,6 +1,7 @@
 /** Where the VMs of a group must be, are to be apart, and are today. */
-import { grouped } from "../../format/grouped.ts";
+
 import type { RawMap } from "../../scenario/paths.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { type Host, noteOn, type Rule, type Vm } from "../inventory.ts";
 import type { Frame } from "./frame.ts";
 import { oneOrAll } from "./lines.ts";

@@ -1,5 +1,5 @@
 /** The scenario that is written once, beside the estate, and is then its owner's. */
-import { joined } from "../../format/joined.ts";
+import { joined } from "../../text/format/joined.ts";
 import { ESTATE_FILE, type Estate } from "./estate.ts";
 import { comment, entry } from "./lines.ts";
 

@@ -1,6 +1,7 @@
 /** Services to begin with: API and workers of each Kubernetes cluster; without any, all VMs of each cluster. */
-import { grouped } from "../../format/grouped.ts";
+
 import type { RawMap } from "../../scenario/paths.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import type { Role } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { Frame } from "./frame.ts";

@@ -1,6 +1,6 @@
 /** Estimates as dots with interval bars, a row each, beside what they are compared with. */
 import { scaleLinear, scaleLog } from "d3-scale";
-import { formatExactPercent } from "../../format/format.ts";
+import { formatExactPercent } from "../../text/format/format.ts";
 import { element, escaped, rounded } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, type Scale, type XAxis } from "./axis.ts";
 import type { ChartWords, Range } from "./chart.ts";

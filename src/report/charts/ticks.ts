@@ -1,6 +1,6 @@
 /** Where people expect the ticks of durations (s) and of shares of time. */
 import { scaleLinear } from "d3-scale";
-import { formatCount } from "../../format/format.ts";
+import { formatCount } from "../../text/format/format.ts";
 import type { Scale } from "./axis.ts";
 
 const MINUTE = 60;

@@ -2,7 +2,7 @@
  * Downtime of years as the share of years with more than x of it. With many years without any and a few very bad ones,
  * a histogram shows one bar and nothing else; here both can be read, and so can the share of years beyond a budget.
  */
-import { formatCount, formatDuration } from "../../format/format.ts";
+import { formatCount, formatDuration } from "../../text/format/format.ts";
 import type { ChartWords, StepCurve, StepPoint } from "./chart.ts";
 import { drawStepCurves } from "./step-curves.ts";
 

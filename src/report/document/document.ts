@@ -2,7 +2,7 @@
  * The document model. A view describes its output as a `Document`, and one of three renderers prints it:
  * terminal.ts, markdown.ts or html.tsx. Every string in a document is plain text, which the renderers escape.
  */
-import type { Formatted } from "../../format/format.ts";
+import type { Formatted } from "../../text/format/format.ts";
 
 export interface Document {
   readonly title: string;

@@ -1,5 +1,5 @@
 /** Renders a document as the Markdown of GitHub and GitLab. */
-import { inBrackets } from "../../format/rough.ts";
+import { inBrackets } from "../../text/format/rough.ts";
 import { type Blocks, type Document, flatten, fullTitle, type Table, type Tone } from "./document.ts";
 
 const SIGNS: Readonly<Record<Tone, string>> = { good: "✅ ", bad: "❌ ", warn: "⚠️ ", quiet: "" };

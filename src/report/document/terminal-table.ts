@@ -3,7 +3,7 @@
  * headings, drop the bars and the optional columns, wrap the cells, continue the remaining columns in a second
  * table, and break words. No digit is ever cut off.
  */
-import { inBrackets } from "../../format/rough.ts";
+import { inBrackets } from "../../text/format/rough.ts";
 import type { Appearance, Colors } from "../terminal/appearance.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { type Cell, type Column, spansOf, type Table, type Tone, unbroken } from "./document.ts";

@@ -1,6 +1,11 @@
 /** What `quorate backtest --json` prints; times in s. What is not known or has no end is null. */
-import { type Backtest, EXPECTED, FALSE_ALARMS, type TestedSubject } from "../../backtest/backtest.ts";
-import type { Measure } from "../../logs/figures.ts";
+import {
+  type Backtest,
+  EXPECTED,
+  FALSE_ALARMS,
+  type TestedSubject,
+} from "../../analysis/backtest/backtest.ts";
+import type { Measure } from "../../text/logs/figures.ts";
 import { mtbfRange } from "../views/backtest.ts";
 
 const KEYS: Readonly<Record<Measure, string>> = {

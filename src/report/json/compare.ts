@@ -1,8 +1,8 @@
 /** What `quorate compare --json` prints: each run as if run alone, their differences, and what they say. */
 import { join } from "node:path";
-import type { CompareOutcome } from "../../experiment/compare/compare.ts";
-import { manifestHead } from "../../experiment/result/manifest.ts";
-import { variantFolder } from "../../results/folder/variant-folder.ts";
+import type { CompareOutcome } from "../../analysis/compare/compare.ts";
+import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import { version } from "../../version.ts";
 import { conclusionsOfRuns } from "../views/compare/conclusion.ts";
 import { runJson } from "./run.ts";

@@ -1,8 +1,8 @@
 /** The result of a contingency analysis for machines: what `--json` prints. */
-import type { ContingencyOutcome } from "../../experiment/contingency/contingency.ts";
-import type { SetGroup } from "../../experiment/contingency/groups.ts";
-import type { WorstCase } from "../../experiment/contingency/record.ts";
-import { manifestHead } from "../../experiment/result/manifest.ts";
+import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
+import type { SetGroup } from "../../analysis/contingency/groups.ts";
+import type { WorstCase } from "../../analysis/contingency/record.ts";
+import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {

@@ -1,8 +1,8 @@
 /** What `quorate fit --json` prints; times in s. */
 
-import type { Analysis, TestedFit } from "../../fit/analysis.ts";
-import { fragmentLines, fragmentValue, scenarioDistribution } from "../../fit/fragment.ts";
-import type { Reading } from "../../fit/observed.ts";
+import type { Analysis, TestedFit } from "../../analysis/fit/analysis.ts";
+import { fragmentLines, fragmentValue, scenarioDistribution } from "../../analysis/fit/fragment.ts";
+import type { Reading } from "../../analysis/fit/observed.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { verdictText } from "../views/fit/verdict.ts";
 

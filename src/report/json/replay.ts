@@ -1,10 +1,10 @@
 /** What `quorate replay --json` prints: the replication, and the selected outages, incidents and events. */
 
-import { withComponent } from "../../compat/results/old-columns.ts";
-import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../experiment/replay/replay.ts";
-import type { Selection } from "../../experiment/replay/selection.ts";
-import type { ReplaySource } from "../../experiment/replay/source.ts";
-import { ENGINE_VERSION } from "../../results/provenance.ts";
+import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../analysis/replay/replay.ts";
+import type { Selection } from "../../analysis/replay/selection.ts";
+import type { ReplaySource } from "../../analysis/replay/source.ts";
+import { withComponent } from "../../compat/storage/old-columns.ts";
+import { ENGINE_VERSION } from "../../storage/provenance.ts";
 
 /** Fields may be added within a version. */
 const REPLAY_FORMAT = 1;

@@ -1,6 +1,6 @@
 /** What `quorate run --json` prints: run.json, the folder, and the rows of the metrics table. */
-import { metricRows } from "../../experiment/result/metric-rows.ts";
-import type { Result } from "../../experiment/result/result.ts";
+import { metricRows } from "../../metrics/estimates/metric-rows.ts";
+import type { Result } from "../../metrics/estimates/result.ts";
 
 export function runJson(result: Result, folder: string): Record<string, unknown> {
   const { run } = result;

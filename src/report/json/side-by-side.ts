@@ -1,6 +1,6 @@
 /** What `quorate run --json` prints of several scenarios: each run as if run alone, and what a nine more costs. */
-import { type CostPerNine, costsPerNine } from "../../experiment/compare/cost-per-nine.ts";
-import { JSON_VERSION } from "../../experiment/result/manifest.ts";
+import { type CostPerNine, costsPerNine } from "../../analysis/compare/cost-per-nine.ts";
+import { JSON_VERSION } from "../../metrics/estimates/manifest.ts";
 import type { FinishedRun } from "../views/run/output.ts";
 import { runJson } from "./run.ts";
 

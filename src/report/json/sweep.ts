@@ -1,6 +1,6 @@
 /** The output of `quorate sweep --json`: run.json, the conclusion, the folder and the rows of both tables. */
-import type { SweepOutcome } from "../../experiment/sweep/outcome.ts";
-import { sweepRows } from "../../experiment/sweep/tables.ts";
+import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
+import { sweepRows } from "../../analysis/sweep/tables.ts";
 import { type SweepData, sweepDataOf } from "../read/sweep.ts";
 import { answerOf, hasSlo } from "../views/sweep/answer.ts";
 

@@ -1,11 +1,11 @@
 /** What a folder holds, as data for a page: a run, or several beside each other. */
 import { join } from "node:path";
-import type { Difference } from "../../experiment/compare/comparison.ts";
-import { readManifest } from "../../experiment/result/read-manifest.ts";
-import { checked, checkedVariant } from "../../results/folder/checksums.ts";
-import { readRows } from "../../results/read-rows.ts";
-import { ResultsError } from "../../results/results-error.ts";
-import { DIFFERENCES } from "../../results/tables.ts";
+import type { Difference } from "../../analysis/compare/comparison.ts";
+import { readManifest } from "../../metrics/estimates/read-manifest.ts";
+import { checked, checkedVariant } from "../../storage/folder/checksums.ts";
+import { readRows } from "../../storage/read-rows.ts";
+import { ResultsError } from "../../storage/results-error.ts";
+import { DIFFERENCES } from "../../tables/tables.ts";
 import { readRun } from "./run.ts";
 import type { RunData } from "./run-data.ts";
 

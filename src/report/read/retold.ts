@@ -1,11 +1,11 @@
 /** The parts of a run's report that come from a simulation: the picture of the site and the worst timeline. */
-import { watchedService, worstHistory } from "../../experiment/replay/worst-history.ts";
-import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../experiment/replay/worst-timeline.ts";
-import { readStoredRun, type StoredRun } from "../../experiment/run/stored-run.ts";
-import { engineNotice } from "../../results/provenance.ts";
+import { watchedService, worstHistory } from "../../analysis/replay/worst-history.ts";
+import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../analysis/replay/worst-timeline.ts";
+import { readStoredRun, type StoredRun } from "../../runner/stored-run.ts";
 import { ScenarioError } from "../../scenario/index.ts";
-import { foldedLines } from "../account/event-text.ts";
-import { stillOf } from "../site/still.ts";
+import { engineNotice } from "../../storage/provenance.ts";
+import { foldedLines } from "../narrative/event-text.ts";
+import { stillOf } from "../topology/still.ts";
 import type { Retold, RunData, StoryLine } from "./run-data.ts";
 
 /** Takes the timeline from the folder. If none is stored, it simulates one and keeps it only if it has the stored outage. */

@@ -1,9 +1,9 @@
 /** What a page is made of: the result of a run, and what is read or simulated for its charts. */
-import type { WorstTimeline } from "../../experiment/replay/worst-timeline.ts";
-import type { StoredResult } from "../../experiment/result/read.ts";
-import type { ServiceResult } from "../../experiment/result/result.ts";
+import type { WorstTimeline } from "../../analysis/replay/worst-timeline.ts";
+import type { StoredResult } from "../../metrics/estimates/read.ts";
+import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import type { StepPoint } from "../charts/index.ts";
-import type { Still } from "../site/still.ts";
+import type { Still } from "../topology/still.ts";
 
 export interface RunData extends StoredResult {
   /** Services that are shown one by one: all but most of those alike. */

@@ -1,15 +1,16 @@
 /** A run's folder read for its page: its result, and of the larger tables what is shown. */
-import { yearsOf } from "../../experiment/metrics/service/spans.ts";
-import { rowsOf } from "../../experiment/record/columns.ts";
-import type { ServiceRecord } from "../../experiment/record/service-record.ts";
-import { ServiceRecords } from "../../experiment/record/service-records.ts";
-import { storedRows } from "../../experiment/record/stored-rows.ts";
-import type { RunManifest } from "../../experiment/result/manifest.ts";
-import { readResult, type StoredResult } from "../../experiment/result/read.ts";
+
+import { rowsOf } from "../../metrics/accumulators/columns.ts";
+import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
+import { ServiceRecords } from "../../metrics/accumulators/service-records.ts";
+import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { yearsOf } from "../../metrics/definitions/service/spans.ts";
+import type { RunManifest } from "../../metrics/estimates/manifest.ts";
+import { readResult, type StoredResult } from "../../metrics/estimates/read.ts";
 import { doubtOf } from "../../model/unknowns.ts";
-import { OUTAGES, REPLICATIONS } from "../../results/tables.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
+import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { StepPoint } from "../charts/index.ts";
 import { leadingServices } from "../views/services.ts";
 import type { RunData, ShownService } from "./run-data.ts";

@@ -1,23 +1,23 @@
 /** The data that the views of a sweep show. It is read from a results folder, or made from an outcome. */
 
-import type { Verdict } from "../../experiment/metrics/service/objective.ts";
-import { earlierResultIn, type Request } from "../../experiment/parts/request.ts";
-import { readStoredScenario, type StoredScenario } from "../../experiment/run/stored-run.ts";
-import { SWEEP_MANIFEST, type SweepManifest, sweepManifest } from "../../experiment/sweep/manifest.ts";
-import type { SweepOutcome } from "../../experiment/sweep/outcome.ts";
-import type { Sensitivity } from "../../experiment/sweep/sensitivity.ts";
-import { sweepRows, writtenName } from "../../experiment/sweep/tables.ts";
-import { sweepWarnings } from "../../experiment/sweep/warnings.ts";
-import type { Estimate } from "../../format/format.ts";
-import { checked, readJson } from "../../results/folder/checksums.ts";
-import { PROVENANCE, readableProvenance } from "../../results/provenance.ts";
-import { readRows } from "../../results/read-rows.ts";
-import { damaged } from "../../results/results-error.ts";
-import { RUN_FILE, SWEEP_FILE } from "../../results/run-folder.ts";
-import type { Column, ColumnType } from "../../results/table.ts";
-import { openTable } from "../../results/table-migrations.ts";
-import { SENSITIVITY } from "../../results/tables.ts";
-import type { CellValue } from "../../results/write-rows.ts";
+import { SWEEP_MANIFEST, type SweepManifest, sweepManifest } from "../../analysis/sweep/manifest.ts";
+import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
+import type { Sensitivity } from "../../analysis/sweep/sensitivity.ts";
+import { sweepRows, writtenName } from "../../analysis/sweep/tables.ts";
+import { sweepWarnings } from "../../analysis/sweep/warnings.ts";
+import type { Verdict } from "../../metrics/definitions/service/objective.ts";
+import { earlierResultIn, type Request } from "../../runner/checkpoints/request.ts";
+import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
+import { checked, readJson } from "../../storage/folder/checksums.ts";
+import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { readRows } from "../../storage/read-rows.ts";
+import { damaged } from "../../storage/results-error.ts";
+import { RUN_FILE, SWEEP_FILE } from "../../storage/run-folder.ts";
+import { openTable } from "../../storage/table-migrations.ts";
+import type { CellValue } from "../../storage/write-rows.ts";
+import type { Column, ColumnType } from "../../tables/table.ts";
+import { SENSITIVITY } from "../../tables/tables.ts";
+import type { Estimate } from "../../text/format/format.ts";
 
 export interface SweepData {
   readonly run: SweepManifest;

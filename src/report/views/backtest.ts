@@ -5,14 +5,14 @@ import {
   FALSE_ALARMS,
   type TestedFigure,
   type TestedSubject,
-} from "../../backtest/backtest.ts";
-import { durationText, LIFETIME_MAX } from "../../fit/fragment.ts";
-import { formatCount, formatDuration, formatExactPercent } from "../../format/format.ts";
-import { formatMoment } from "../../format/moment.ts";
-import { fromTo, PLAIN, rough, roughChance, TIME } from "../../format/rough.ts";
-import type { Measure } from "../../logs/figures.ts";
-import { quoted } from "../../logs/problems.ts";
-import { WITHIN_RANGE } from "../../scenario/unknowns/range.ts";
+} from "../../analysis/backtest/backtest.ts";
+import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
+import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
+import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
+import { formatMoment } from "../../text/format/moment.ts";
+import { fromTo, PLAIN, rough, roughChance, TIME } from "../../text/format/rough.ts";
+import type { Measure } from "../../text/logs/figures.ts";
+import { quoted } from "../../text/logs/problems.ts";
 import {
   type Cell,
   type Document,

@@ -1,9 +1,9 @@
 /** The output of `quorate platforms` and `quorate field-data`: built-in values with their sources. */
-import { type Fact, type Facts, isFact } from "../../field-data/fact.ts";
-import type { FieldData } from "../../field-data/index.ts";
-import type { Choices, Options, Platform, Policies } from "../../platforms/platform.ts";
-import { POLICY_SETTINGS } from "../../scenario/language/policies.ts";
-import { type Settings, shortText } from "../../scenario/language/type.ts";
+import { type Fact, type Facts, isFact } from "../../catalog/fact.ts";
+import type { FieldData } from "../../catalog/field-data/index.ts";
+import type { Choices, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
+import { type Settings, shortText } from "../../scenario/schema/type.ts";
 import { type Blocks, type Document, list, section, table, text } from "../document/document.ts";
 
 export function platformsView(platforms: readonly Platform[]): Blocks {

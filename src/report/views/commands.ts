@@ -1,6 +1,6 @@
 /** The commands that reproduce a report. They run in the folder of the report. */
 import { join, relative } from "node:path";
-import { SCENARIO_FILE } from "../../results/run-folder.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import type { RunData, ShellCommand } from "../read/run-data.ts";
 import { shellWord } from "../shell-word.ts";
 

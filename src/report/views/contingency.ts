@@ -1,12 +1,12 @@
 /** The output of `quorate contingency`: a summary, then the minimal cut sets of each service. */
-import type { ContingencyOutcome } from "../../experiment/contingency/contingency.ts";
-import type { SetGroup } from "../../experiment/contingency/groups.ts";
-import type { Candidate, CandidateKind } from "../../experiment/contingency/model.ts";
-import type { ServiceContingencies, WorstCase } from "../../experiment/contingency/record.ts";
-import { formatCount, formatDuration, formatWait } from "../../format/format.ts";
-import { joined } from "../../format/joined.ts";
-import { nameList } from "../../format/name-list.ts";
-import { CONTINGENCIES } from "../../results/tables.ts";
+import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
+import type { SetGroup } from "../../analysis/contingency/groups.ts";
+import type { Candidate, CandidateKind } from "../../analysis/contingency/model.ts";
+import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
+import { CONTINGENCIES } from "../../tables/tables.ts";
+import { formatCount, formatDuration, formatWait } from "../../text/format/format.ts";
+import { joined } from "../../text/format/joined.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import {
   type Blocks,
   type Cell,
@@ -20,7 +20,7 @@ import {
   text,
   warn,
 } from "../document/document.ts";
-import { counted } from "../site/names.ts";
+import { counted } from "../topology/names.ts";
 
 /** The most rows for each service and kind of outage. The Arrow table has every set. */
 const ROWS_MAX = 12;

@@ -1,9 +1,9 @@
 /** The output of `quorate import`: what was written and, after an earlier import, what changed. */
-import type { Difference } from "../../experiment/compare/comparison.ts";
-import { formatDurationChange } from "../../format/format.ts";
-import { joined } from "../../format/joined.ts";
-import { inBrackets, rough, TIME } from "../../format/rough.ts";
+import type { Difference } from "../../analysis/compare/comparison.ts";
 import type { Estate } from "../../import/write/estate.ts";
+import { formatDurationChange } from "../../text/format/format.ts";
+import { joined } from "../../text/format/joined.ts";
+import { inBrackets, rough, TIME } from "../../text/format/rough.ts";
 import { type Blocks, code, list, section, text, warn } from "../document/document.ts";
 
 export interface ImportResult {

@@ -1,7 +1,7 @@
 /** Tables of metrics, labeled and formatted as their definitions specify. */
-import { type Catalogue, toldMetrics } from "../../experiment/metrics/metric.ts";
-import { SERVICE_METRICS } from "../../experiment/metrics/service/index.ts";
-import type { ServiceEstimates } from "../../experiment/result/result.ts";
+import { type Catalogue, toldMetrics } from "../../metrics/definitions/metric.ts";
+import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
+import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { type Cell, type ColumnOf, numeric } from "../document/document.ts";
 

@@ -1,9 +1,9 @@
 /** The terminal output of `quorate play`: a summary of the moment at which the page opens. */
-import { formatDayTime } from "../../format/day-time.ts";
-import { servicesDown, troublesAt } from "../account/troubles.ts";
+import { formatDayTime } from "../../text/format/day-time.ts";
 import { type Blocks, type Line, quiet, text } from "../document/document.ts";
-import { fateSentences } from "../site/fates.ts";
-import { type Still, untriedOf } from "../site/still.ts";
+import { servicesDown, troublesAt } from "../narrative/troubles.ts";
+import { fateSentences } from "../topology/fates.ts";
+import { type Still, untriedOf } from "../topology/still.ts";
 
 const IMPACTS_MAX = 8;
 

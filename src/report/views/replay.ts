@@ -1,13 +1,12 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
-import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../experiment/replay/replay.ts";
-import { EVENTS_MAX, type IncidentEvents, type Selection } from "../../experiment/replay/selection.ts";
-import { formatDayMinute, formatDayTime } from "../../format/day-time.ts";
-import { formatCount, formatDuration } from "../../format/format.ts";
-import { grouped } from "../../format/grouped.ts";
-import { formatSpan } from "../../format/span.ts";
+import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../analysis/replay/replay.ts";
+import { EVENTS_MAX, type IncidentEvents, type Selection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
+import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
+import { formatCount, formatDuration } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { formatSpan } from "../../text/format/span.ts";
 import { YEAR } from "../../text/units.ts";
-import { everyLine, foldedLines, type Line } from "../account/event-text.ts";
 import {
   type Blocks,
   type Cell,
@@ -20,9 +19,10 @@ import {
   warn,
 } from "../document/document.ts";
 import { renderBlocks, renderTerminal } from "../document/terminal.ts";
-import { counted } from "../site/names.ts";
+import { everyLine, foldedLines, type Line } from "../narrative/event-text.ts";
 import type { Appearance } from "../terminal/appearance.ts";
 import { wrap } from "../terminal/wrap.ts";
+import { counted } from "../topology/names.ts";
 
 /** The most rows in the table of outages, and the most names in a line of an incident's summary. */
 const ROWS_MAX = 20;

@@ -1,16 +1,16 @@
 /** Which services a view shows, and the cells and notes that the views of runs and comparisons share. */
-import { verdictOnAll } from "../../experiment/metrics/service/thresholds.ts";
-import type { RunManifest } from "../../experiment/result/manifest.ts";
-import type { Result, ServiceEstimates, ServiceResult } from "../../experiment/result/result.ts";
-import { hasParameterUncertainty } from "../../experiment/result/verdict-reason.ts";
-import { formatPrecision, precisionReached } from "../../experiment/run/precision.ts";
+import { verdictOnAll } from "../../metrics/definitions/service/thresholds.ts";
+import type { RunManifest } from "../../metrics/estimates/manifest.ts";
+import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
+import { hasParameterUncertainty } from "../../metrics/estimates/verdict-reason.ts";
+import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import {
   type Estimate,
   formatAvailability,
   formatDuration,
   formatExactPercent,
-} from "../../format/format.ts";
-import { rough, roughly, TIME } from "../../format/rough.ts";
+} from "../../text/format/format.ts";
+import { rough, roughly, TIME } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
 import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";

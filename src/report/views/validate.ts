@@ -1,6 +1,7 @@
 /** What `quorate validate` prints for a valid scenario: its size, capacity, defaults and warnings. */
-import { formatCount } from "../../format/format.ts";
+
 import type { UnsaidRate } from "../../scenario/index.ts";
+import { formatCount } from "../../text/format/format.ts";
 import type { Capacity, Loss } from "../../warnings/capacity.ts";
 import { type Warning, warningLine } from "../../warnings/warning.ts";
 import { type Document, numeric, type Table, table, text, warn } from "../document/document.ts";

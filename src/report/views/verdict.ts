@@ -1,12 +1,12 @@
 /** The wording of SLO verdicts, for every output. */
-import type { Verdict } from "../../experiment/metrics/service/objective.ts";
-import { type Threshold, verdictOnAll } from "../../experiment/metrics/service/thresholds.ts";
-import type { ServiceEstimates } from "../../experiment/result/result.ts";
-import { verdictReason } from "../../experiment/result/verdict-reason.ts";
-import { formatDuration, formatExactPercent, formatShare } from "../../format/format.ts";
-import { joined } from "../../format/joined.ts";
-import { inBrackets, PERCENT, rough, roughly } from "../../format/rough.ts";
+import type { Verdict } from "../../metrics/definitions/service/objective.ts";
+import { type Threshold, verdictOnAll } from "../../metrics/definitions/service/thresholds.ts";
+import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
+import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
+import { formatDuration, formatExactPercent, formatShare } from "../../text/format/format.ts";
+import { joined } from "../../text/format/joined.ts";
+import { inBrackets, PERCENT, rough, roughly } from "../../text/format/rough.ts";
 import type { Cell, Line } from "../document/document.ts";
 
 export const VERDICTS = {

@@ -1,8 +1,8 @@
 /** The warnings of one or several runs, as every output lists them. */
-import type { Result } from "../../experiment/result/result.ts";
-import { grouped } from "../../format/grouped.ts";
-import { nameList } from "../../format/name-list.ts";
-import { engineNotice, type StoredProvenance } from "../../results/provenance.ts";
+import type { Result } from "../../metrics/estimates/result.ts";
+import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import { warningLine } from "../../warnings/warning.ts";
 import { type Line, type Section, section, type Text, text, warn } from "../document/document.ts";
 

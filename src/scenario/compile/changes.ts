@@ -3,8 +3,8 @@ import { mean } from "../../kernel/distributions.ts";
 import type { Change, Flaw, Mistake, Stage } from "../../model/changes.ts";
 import type { Owner } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
-import type { Change as Given } from "../language/changes.ts";
-import type { Name } from "../language/reference.ts";
+import type { Change as Given } from "../schema/changes.ts";
+import type { Name } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
 

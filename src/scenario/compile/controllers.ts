@@ -1,5 +1,5 @@
 /** Hosts that carry a platform's own control plane, and whether they take instances besides. */
-import type { Cluster } from "../language/clusters.ts";
+import type { Cluster } from "../schema/clusters.ts";
 import type { Names } from "./names.ts";
 
 /** Of a cluster that names none. */

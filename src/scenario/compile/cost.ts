@@ -1,7 +1,7 @@
 /** Costs: what things cost, in one currency, summed up over a history; and what downtime costs. */
 import type { Cost, CostItem } from "../../model/cost.ts";
-import type { Money } from "../language/money.ts";
 import type { Path } from "../paths.ts";
+import type { Money } from "../schema/money.ts";
 import type { Compilation } from "./compilation.ts";
 import { singleServices } from "./groups.ts";
 import { type Counted, numberOf } from "./per.ts";

@@ -1,7 +1,7 @@
 /** What a line of the script with an `effect` does to the domains that it names. */
 import { type Dependent, dependentsOf, passesEffect } from "../../model/dependents.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { Struck } from "../language/effects.ts";
+import type { Struck } from "../schema/effects.ts";
 import type { Compilation } from "./compilation.ts";
 import { around, effectOf } from "./domains.ts";
 import { reach } from "./reach.ts";

@@ -2,12 +2,12 @@
 import { mean } from "../../kernel/distributions.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { Domain as Given } from "../language/domains.ts";
-import { effectName } from "../language/effects.ts";
-import { KINDS } from "../language/kinds.ts";
-import { NO_PLACE, type Places } from "../language/places.ts";
-import type { Reference } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
+import type { Domain as Given } from "../schema/domains.ts";
+import { effectName } from "../schema/effects.ts";
+import { KINDS } from "../schema/kinds.ts";
+import { NO_PLACE, type Places } from "../schema/places.ts";
+import type { Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import { checkDepth } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";

@@ -1,6 +1,6 @@
 /** Groups of instances as they are after those that exist for each of several services were written out. */
-import type { Instances } from "../language/instances.ts";
-import type { Scenario } from "../language/scenario.ts";
+import type { Instances } from "../schema/instances.ts";
+import type { Scenario } from "../schema/scenario.ts";
 
 export interface Group {
   readonly name: string;

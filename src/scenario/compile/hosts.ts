@@ -2,9 +2,9 @@
 import { fixed } from "../../kernel/distributions.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Host } from "../../model/hosts.ts";
-import type { Cluster } from "../language/clusters.ts";
-import type { Hosts } from "../language/hosts.ts";
 import type { Path } from "../paths.ts";
+import type { Cluster } from "../schema/clusters.ts";
+import type { Hosts } from "../schema/hosts.ts";
 import type { Compilation } from "./compilation.ts";
 import { controllersOf } from "./controllers.ts";
 import { around, lastWord, needsOf, needsOfPlaces, placesOf, standingIn } from "./domains.ts";

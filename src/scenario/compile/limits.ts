@@ -2,8 +2,9 @@
  * How large a model can be. A few lines can ask for any number of things, and for the product of two such numbers: what is too much
  * is found before it is made, and ends compiling at once.
  */
-import type { Finding } from "../language/given.ts";
+
 import type { Path } from "../paths.ts";
+import type { Finding } from "../schema/given.ts";
 
 /** What one worker can hold in a few gigabytes, and get through in minutes. */
 export const MOST = {

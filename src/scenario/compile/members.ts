@@ -1,6 +1,6 @@
 /** Members of what is counted, with their names and where each of them is. */
-import type { Places } from "../language/places.ts";
-import type { Name } from "../language/reference.ts";
+import type { Places } from "../schema/places.ts";
+import type { Name } from "../schema/reference.ts";
 
 export interface Member {
   readonly name: string;

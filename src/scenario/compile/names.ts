@@ -3,7 +3,7 @@
  * with a number is found with a blank and with zeros left out, too (`rack 2`, `esx-3`).
  */
 import type { Part } from "../../model/services.ts";
-import type { Name, Reference } from "../language/reference.ts";
+import type { Name, Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import type { Candidates } from "./unknown-names.ts";
 

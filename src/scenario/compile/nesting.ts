@@ -1,8 +1,8 @@
 /** Nesting: which instances of other clusters the hosts of a cluster are. */
 import type { Distribution } from "../../kernel/distributions.ts";
-import type { Instances } from "../language/instances.ts";
-import type { Reference } from "../language/reference.ts";
-import type { Scenario } from "../language/scenario.ts";
+import type { Instances } from "../schema/instances.ts";
+import type { Reference } from "../schema/reference.ts";
+import type { Scenario } from "../schema/scenario.ts";
 import type { Compilation } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
 import { reach } from "./reach.ts";

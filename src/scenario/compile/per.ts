@@ -1,8 +1,8 @@
 /** So many for each of something: two switches or hosts `per: rack`, a power supply `per: esx`. */
-import type { Domain } from "../language/domains.ts";
-import type { Hosts } from "../language/hosts.ts";
-import type { Places } from "../language/places.ts";
-import type { Scenario } from "../language/scenario.ts";
+import type { Domain } from "../schema/domains.ts";
+import type { Hosts } from "../schema/hosts.ts";
+import type { Places } from "../schema/places.ts";
+import type { Scenario } from "../schema/scenario.ts";
 import { DEEPEST, MOST } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
 

@@ -8,8 +8,8 @@ import {
   mean,
 } from "../../kernel/distributions.ts";
 import type { FailureProcess, Owner } from "../../model/failures.ts";
-import type { Failure } from "../language/failures.ts";
 import { type Path, pathText } from "../paths.ts";
+import type { Failure } from "../schema/failures.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 
 interface Described {

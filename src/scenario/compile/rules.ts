@@ -1,8 +1,8 @@
 /** Where instances may be: apart, spread, on some hosts only. */
 import type { Rule } from "../../model/rules.ts";
-import type { Instances } from "../language/instances.ts";
-import type { Name } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
+import type { Instances } from "../schema/instances.ts";
+import type { Name } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import { checkPlaced, isCalled, sharedKinds } from "./domains.ts";
 import type { Group } from "./groups.ts";

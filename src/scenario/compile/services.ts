@@ -2,8 +2,8 @@
 import type { Quorum } from "../../model/quorums.ts";
 import type { Promised, Service, Term, YearObjective } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Reference } from "../language/reference.ts";
-import type { Service as Given } from "../language/services.ts";
+import type { Reference } from "../schema/reference.ts";
+import type { Service as Given } from "../schema/services.ts";
 import type { Compilation } from "./compilation.ts";
 import { singleServices } from "./groups.ts";
 import { checkDepth } from "./limits.ts";

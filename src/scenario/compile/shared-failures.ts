@@ -3,8 +3,8 @@
  * their own bring the others.
  */
 import { exponential, isExponential, mean } from "../../kernel/distributions.ts";
-import type { SharedFailures } from "../language/hits.ts";
 import type { Path } from "../paths.ts";
+import type { SharedFailures } from "../schema/hits.ts";
 import { type Compilation, NEVER, type ProcessGroup } from "./compilation.ts";
 import { allAround, checkPlaced, isCalled, sharedKinds } from "./domains.ts";
 import { positionsBy } from "./positions-by.ts";

@@ -1,9 +1,9 @@
 /** Stores of one cluster: arrays that only some of its instances are on, and what is replicated on its hosts. */
 import type { Part } from "../../model/services.ts";
 import type { Store } from "../../model/stores.ts";
-import type { Storage } from "../language/choices.ts";
-import type { Cluster } from "../language/clusters.ts";
-import { isAmount, type Name, phraseOf } from "../language/reference.ts";
+import type { Storage } from "../schema/choices.ts";
+import type { Cluster } from "../schema/clusters.ts";
+import { isAmount, type Name, phraseOf } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import type { Names } from "./names.ts";
 import { hostsAt, placesOf, type RuleScope } from "./rules.ts";

@@ -1,8 +1,8 @@
 /** Failures that something else sets off: `{chance: 10%, when: feed, after: 5m}`. */
 import { mean } from "../../kernel/distributions.ts";
 import type { Trigger } from "../../model/common-causes.ts";
-import type { Name } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
+import type { Name } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { around, nearOnes } from "./domains.ts";
 import type { Found, PartKind } from "./names.ts";

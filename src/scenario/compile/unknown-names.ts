@@ -4,9 +4,9 @@
  */
 import { listed, nearest } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
-import { kindOfName } from "../language/kinds.ts";
-import { isAmount, type Phrase, phraseOf } from "../language/reference.ts";
 import type { Path } from "../paths.ts";
+import { kindOfName } from "../schema/kinds.ts";
+import { isAmount, type Phrase, phraseOf } from "../schema/reference.ts";
 
 /** What can be named at one key. */
 export interface Candidates {

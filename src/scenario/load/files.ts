@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { decoded } from "../../text/decoded.ts";
-import { shown } from "../language/type.ts";
 import type { Path, RawMap } from "../paths.ts";
 import { scenarioText, TABLE_MAX } from "../readable.ts";
+import { shown } from "../schema/type.ts";
 import { type FileTexts, type Resolved, readScenario, variantsIn, wholeOf, writtenIn } from "./load.ts";
 import { allRight, type Source, scenarioError } from "./problems.ts";
 import { namedBytes, Unreadable } from "./read-file.ts";

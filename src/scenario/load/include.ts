@@ -1,6 +1,7 @@
 /** `include: estate.yaml`: a scenario that lies under this one. What both name is one thing, and this one has the last word. */
-import { scenario } from "../language/scenario.ts";
+
 import { isMap, type Path, type RawMap, valueAt } from "../paths.ts";
+import { scenario } from "../schema/scenario.ts";
 import { located, ScenarioError, type Source, scenarioError } from "./problems.ts";
 
 /** What a file holds, and what is needed to point into it. */

@@ -4,12 +4,12 @@ import { inForceByOldPath, valuesInForce } from "../../compat/scenario/explained
 import { type Legacy, openLegacy } from "../../compat/scenario/open.ts";
 import type { Written } from "../../model/unknowns.ts";
 import { positionsBy } from "../compile/positions-by.ts";
-import { type ExplainedValue, type Finding, Given, Reading } from "../language/given.ts";
-import { managementOf } from "../language/management.ts";
-import { type Scenario, scenario as scenarioType } from "../language/scenario.ts";
-import { shortText } from "../language/type.ts";
 import { isMap, type Path, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
-import { type LevelOf, type WrittenRange, withNumbers } from "../unknowns/ranges.ts";
+import { type ExplainedValue, type Finding, Given, Reading } from "../schema/given.ts";
+import { managementOf } from "../schema/management.ts";
+import { type Scenario, scenario as scenarioType } from "../schema/scenario.ts";
+import { shortText } from "../schema/type.ts";
+import { type LevelOf, type WrittenRange, withNumbers } from "../uncertainty/ranges.ts";
 import { includedName, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";

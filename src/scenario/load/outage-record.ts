@@ -1,10 +1,10 @@
 /** Reads the recorded outages of a script from their log. */
-import type { Log } from "../../logs/log.ts";
-import { LogError } from "../../logs/problems.ts";
-import { readLog } from "../../logs/read.ts";
-import { momentOf, UTC, zoneCalled } from "../../logs/zones.ts";
-import type { Finding } from "../language/given.ts";
-import type { OutageRecord as Given } from "../language/script.ts";
+import type { Log } from "../../text/logs/log.ts";
+import { LogError } from "../../text/logs/problems.ts";
+import { readLog } from "../../text/logs/read.ts";
+import { momentOf, UTC, zoneCalled } from "../../text/logs/zones.ts";
+import type { Finding } from "../schema/given.ts";
+import type { OutageRecord as Given } from "../schema/script.ts";
 
 export interface OutageRecord {
   /** That of its file. */

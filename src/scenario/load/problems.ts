@@ -15,8 +15,8 @@ import {
   type YAMLMap,
 } from "yaml";
 import { bytesOf, shortened } from "../../text/visible.ts";
-import type { Finding } from "../language/given.ts";
 import { type Path, pathText } from "../paths.ts";
+import type { Finding } from "../schema/given.ts";
 import { unquoted } from "./unquoted.ts";
 
 /** An error in a scenario, with its line and column counted from 1. */

@@ -3,9 +3,9 @@
  * is told here, with them.
  */
 import { nearest } from "../../text/nearest.ts";
-import { type Finding, REMEDIES_MAX, type Reading } from "../language/given.ts";
-import { kindOfName } from "../language/kinds.ts";
 import { isMap, type RawMap } from "../paths.ts";
+import { type Finding, REMEDIES_MAX, type Reading } from "../schema/given.ts";
+import { kindOfName } from "../schema/kinds.ts";
 
 /** `written` may hold things at a wrong place: whoever means one of those is right, or will be. */
 export function strangersIn({ names, raw }: Reading, written: RawMap): Finding[] {

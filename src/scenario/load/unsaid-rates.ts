@@ -1,5 +1,5 @@
 /** How often things fail where no line of the scenario says so: what an answer may hang on without anybody having decided it. */
-import type { Origin } from "../language/given.ts";
+import type { Origin } from "../schema/given.ts";
 import type { Resolved } from "./load.ts";
 
 export interface UnsaidRate {

@@ -3,10 +3,10 @@
  * what is wrong with it is reported where the variant sets it.
  */
 import { isLegacy } from "../../compat/scenario/detect.ts";
-import type { Finding } from "../language/given.ts";
-import { scenario } from "../language/scenario.ts";
-import { shortText } from "../language/type.ts";
 import { isMap, type Path, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import type { Finding } from "../schema/given.ts";
+import { scenario } from "../schema/scenario.ts";
+import { shortText } from "../schema/type.ts";
 
 /** A scenario without its variants, and what each of them changes: values by path, null to take a key away. */
 export interface WithVariants {

@@ -1,5 +1,5 @@
-import { logUpperGamma } from "../../numerics/incomplete-gamma.ts";
-import { digamma, logGamma, trigamma } from "../../numerics/special-functions.ts";
+import { logUpperGamma } from "../numerics/incomplete-gamma.ts";
+import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import type { Family, Point } from "./family.ts";
 import { countOf, type Lifetimes, sum, totalTime } from "./lifetimes.ts";
 import { type Derivatives, maximiseNewton } from "./newton.ts";

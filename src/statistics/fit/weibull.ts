@@ -1,4 +1,4 @@
-import { logGamma } from "../../numerics/special-functions.ts";
+import { logGamma } from "../numerics/special-functions.ts";
 import type { Family, Point } from "./family.ts";
 import {
   type LocationScale,

@@ -1,15 +1,16 @@
 /** What `quorate draw` does: it reads a scenario or a run, simulates up to a moment, and writes the picture. */
+
+import { fidelityWarning } from "../../../analysis/replay/fidelity.ts";
+import { replaySource } from "../../../analysis/replay/source.ts";
 import { writeNamedFile } from "../../../cli/running/write-file.ts";
-import { fidelityWarning } from "../../../experiment/replay/fidelity.ts";
-import { replaySource } from "../../../experiment/replay/source.ts";
-import { formatDayTime } from "../../../format/day-time.ts";
-import { formatDuration } from "../../../format/format.ts";
 import { text } from "../../../report/document/document.ts";
 import { renderBlocks } from "../../../report/document/terminal.ts";
-import { stillOf } from "../../../report/site/still.ts";
 import { appearanceOf } from "../../../report/terminal/appearance.ts";
+import { stillOf } from "../../../report/topology/still.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
-import { fileName } from "../../../results/file-name.ts";
+import { fileName } from "../../../storage/file-name.ts";
+import { formatDayTime } from "../../../text/format/day-time.ts";
+import { formatDuration } from "../../../text/format/format.ts";
 import { UsageError } from "../../../usage-error.ts";
 import { siteSvg } from "./svg.ts";
 

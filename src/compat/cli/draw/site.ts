@@ -1,13 +1,14 @@
 /** The site plan as blocks: places as boxes, what hosts need as bars, and hosts with a cell for each instance. */
-import { nameList } from "../../../format/name-list.ts";
+
 import { conditionOf, isInService } from "../../../model/moment.ts";
-import type { Bar } from "../../../report/site/bars.ts";
-import type { Box } from "../../../report/site/boxes.ts";
-import { type Guests, guestsOf } from "../../../report/site/host.tsx";
-import { abbreviated, counted, endOf } from "../../../report/site/names.ts";
-import { CONDITION_WORDS } from "../../../report/site/part.tsx";
-import { isFoldable } from "../../../report/site/plan.ts";
-import type { Still } from "../../../report/site/still.ts";
+import type { Bar } from "../../../report/topology/bars.ts";
+import type { Box } from "../../../report/topology/boxes.ts";
+import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
+import { abbreviated, counted, endOf } from "../../../report/topology/names.ts";
+import { CONDITION_WORDS } from "../../../report/topology/part.tsx";
+import { isFoldable } from "../../../report/topology/plan.ts";
+import type { Still } from "../../../report/topology/still.ts";
+import { nameList } from "../../../text/format/name-list.ts";
 import { aligned, type Block, column, flow, frame, row, space, text } from "./layout.ts";
 
 interface View extends Still {

@@ -1,9 +1,9 @@
 /** The standalone SVG document of a site: its title, services, plan, legend, and what single losses would interrupt. */
 import { isInService } from "../../../model/moment.ts";
-import { counted } from "../../../report/site/names.ts";
-import { abbreviationsOf } from "../../../report/site/plan.ts";
-import type { Still } from "../../../report/site/still.ts";
 import { wrap } from "../../../report/terminal/wrap.ts";
+import { counted } from "../../../report/topology/names.ts";
+import { abbreviationsOf } from "../../../report/topology/plan.ts";
+import type { Still } from "../../../report/topology/still.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
 import { type Block, column, escaped, flow, frame, row, space, text } from "./layout.ts";
 import { letter, siteBlock } from "./site.ts";

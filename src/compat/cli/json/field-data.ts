@@ -1,6 +1,6 @@
 /** `levels` of `quorate field-data --json`: the current `kinds` with the names and the notation of 0.1.0. */
-import type { Fact } from "../../../field-data/fact.ts";
-import type { FieldData } from "../../../field-data/index.ts";
+import type { Fact } from "../../../catalog/fact.ts";
+import type { FieldData } from "../../../catalog/field-data/index.ts";
 import { mapValues } from "../../../scenario/paths.ts";
 import { legacyValue } from "./values.ts";
 

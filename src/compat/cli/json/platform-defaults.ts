@@ -1,10 +1,10 @@
 /** The defaults that a scenario file of 0.1.0 gets today, found by reading a small scenario of that language. */
 import { parse } from "yaml";
-import type { Platform } from "../../../platforms/index.ts";
+import type { Platform } from "../../../catalog/platforms/index.ts";
 import { parseScenario, type Resolved } from "../../../scenario/index.ts";
-import { POLICY_SETTINGS } from "../../../scenario/language/policies.ts";
-import type { Settings } from "../../../scenario/language/type.ts";
 import { parsePath, valueAt } from "../../../scenario/paths.ts";
+import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
+import type { Settings } from "../../../scenario/schema/type.ts";
 import { legacyText, legacyValue } from "./values.ts";
 
 export interface LegacyDefault {

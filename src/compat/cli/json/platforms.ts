@@ -4,7 +4,7 @@
  * platform-settings.json describes the settings of 0.1.0. It has `defaults` only for settings to which no
  * single current fact corresponds, such as a clock speed or the threshold of a balancer that is off by default.
  */
-import type { Platform } from "../../../platforms/index.ts";
+import type { Platform } from "../../../catalog/platforms/index.ts";
 import { defaultsOn } from "./platform-defaults.ts";
 import catalog from "./platform-settings.json" with { type: "json" };
 

@@ -1,9 +1,9 @@
 /** What sets off failures of hosts and domains: common causes, bad patches, and mistakes during maintenance. */
 import { type Distribution, exponential, mean, mixture } from "../../../kernel/distributions.ts";
 import type { Change, Flaw, Mistake } from "../../../model/changes.ts";
-import { log1p } from "../../../numerics/elementary.ts";
 import { NEVER } from "../../../scenario/compile/compilation.ts";
 import type { Path } from "../../../scenario/paths.ts";
+import { log1p } from "../../../statistics/numerics/elementary.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { asOld } from "../positions.ts";

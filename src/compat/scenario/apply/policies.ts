@@ -1,7 +1,7 @@
 /** The policies of clusters, and the settings of instances that the current language has no keys for. */
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import { POLICY_SETTINGS } from "../../../scenario/language/policies.ts";
+import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
 import { clockOf, strategyDefaults } from "../defaults.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { ClusterEntry, Context } from "./context.ts";

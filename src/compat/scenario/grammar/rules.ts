@@ -2,9 +2,10 @@
  * Building blocks of the grammar of 0.1.0. A rule checks a value and returns it in SI units. A section accepts only keys that
  * are classified as translated, applied or removed, so the grammar cannot accept a key and leave its fate open.
  */
-import { type Finding, Given, type Reader, Reading } from "../../../scenario/language/given.ts";
-import { nameProblem, shown } from "../../../scenario/language/type.ts";
+
 import type { Path } from "../../../scenario/paths.ts";
+import { type Finding, Given, type Reader, Reading } from "../../../scenario/schema/given.ts";
+import { nameProblem, shown } from "../../../scenario/schema/type.ts";
 import { suggestion } from "../../../text/nearest.ts";
 import { isMap } from "../old.ts";
 

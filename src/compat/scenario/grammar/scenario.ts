@@ -1,5 +1,5 @@
 /** The grammar of 0.1.0, from the top of a file. It is frozen: it lists every key of that release, and no other. */
-import { money } from "../../../scenario/language/money.ts";
+import { money } from "../../../scenario/schema/money.ts";
 import { nearest } from "../../../text/nearest.ts";
 import { HOUR } from "../../../text/units.ts";
 import { LEVELS } from "../defaults.ts";

@@ -1,9 +1,9 @@
 /** Values of 0.1.0: numbers with units, and distributions. */
 import type { Distribution } from "../../../kernel/distributions.ts";
-import { Wrong } from "../../../scenario/language/given.ts";
-import { quantity } from "../../../scenario/language/quantities.ts";
-import { time } from "../../../scenario/language/time.ts";
-import * as current from "../../../scenario/language/type.ts";
+import { Wrong } from "../../../scenario/schema/given.ts";
+import { quantity } from "../../../scenario/schema/quantities.ts";
+import { time } from "../../../scenario/schema/time.ts";
+import * as current from "../../../scenario/schema/type.ts";
 import { timeOf, withoutRepetition } from "../failures.ts";
 import { hertzOf, isMap, type Old } from "../old.ts";
 import { either, list, map, type Rule, refined, scalar } from "./rules.ts";

@@ -8,7 +8,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { numbered } from "../../../model/lists.ts";
-import { cosineOfTurns } from "../../../numerics/elementary.ts";
+import { cosineOfTurns } from "../../../statistics/numerics/elementary.ts";
 import type { Context } from "../context.ts";
 import { GRAIN, RING, recordOf } from "./noise.ts";
 

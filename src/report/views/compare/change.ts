@@ -1,7 +1,7 @@
 /** The change of a variant against the baseline. */
-import type { Difference } from "../../../experiment/compare/comparison.ts";
-import type { Estimate } from "../../../format/format.ts";
-import { roughChance, roughly, type Scale } from "../../../format/rough.ts";
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Estimate } from "../../../text/format/format.ts";
+import { roughChance, roughly, type Scale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";
 
 /** The wording of the verdict on a difference, for every output. */

@@ -1,14 +1,14 @@
 /** The conclusion of a comparison in sentences: which variant is better, by how much, and how certain that is. */
-import type { Difference } from "../../../experiment/compare/comparison.ts";
-import type { Result } from "../../../experiment/result/result.ts";
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
   formatCount,
   formatDurationChange,
   formatExactPercent,
-} from "../../../format/format.ts";
-import { joined } from "../../../format/joined.ts";
-import { inBrackets, rough, roughly, TIME } from "../../../format/rough.ts";
+} from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { inBrackets, rough, roughly, TIME } from "../../../text/format/rough.ts";
 import { chanceText } from "./change.ts";
 
 export interface Conclusion {

@@ -1,9 +1,9 @@
 /** The total cost of each variant, and the break-even price of the more expensive ones. */
-import type { Difference } from "../../../experiment/compare/comparison.ts";
-import type { Result } from "../../../experiment/result/result.ts";
-import type { Estimate } from "../../../format/format.ts";
-import { inBrackets, money, rough, roughly, type Scale } from "../../../format/rough.ts";
-import { formatSpan } from "../../../format/span.ts";
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
+import type { Estimate } from "../../../text/format/format.ts";
+import { inBrackets, money, rough, roughly, type Scale } from "../../../text/format/rough.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { numeric, type Table, table } from "../../document/document.ts";
 import { withCi } from "../services.ts";

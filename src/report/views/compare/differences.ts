@@ -1,15 +1,15 @@
 /** The paired differences between variants: the chart against the baseline, and the table of all pairs. */
-import { type Difference, ofServices } from "../../../experiment/compare/comparison.ts";
-import { AVAILABILITY } from "../../../experiment/metrics/service/availability.ts";
+import { type Difference, ofServices } from "../../../analysis/compare/comparison.ts";
+import { AVAILABILITY } from "../../../metrics/definitions/service/availability.ts";
 import {
   formatCount,
   formatDurationChange,
   formatExactPercent,
   formatNumberChange,
   formatWholePercent,
-} from "../../../format/format.ts";
-import { grouped } from "../../../format/grouped.ts";
-import { inBrackets } from "../../../format/rough.ts";
+} from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import {
   type Figure,

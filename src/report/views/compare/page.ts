@@ -1,6 +1,6 @@
 /** The HTML report of several runs: what differs first, then each run in a folded section. */
-import type { Difference } from "../../../experiment/compare/comparison.ts";
-import { joined } from "../../../format/joined.ts";
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
 import type { RunData, ShellCommand, ToldRun } from "../../read/run-data.ts";
 import { runSections } from "../run/page.ts";

@@ -1,12 +1,12 @@
 /** The metrics of several runs in tables with one column for each run. */
-import { type CostPerNine, costsPerNine } from "../../../experiment/compare/cost-per-nine.ts";
-import { DOWNTIME_COST, PAID } from "../../../experiment/metrics/cost.ts";
-import { toldMetrics, type ValueFor } from "../../../experiment/metrics/metric.ts";
-import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
-import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
-import { formatMoney, formatMoneyInterval, formatPart } from "../../../format/format.ts";
-import { grouped } from "../../../format/grouped.ts";
-import { formatSpan } from "../../../format/span.ts";
+import { type CostPerNine, costsPerNine } from "../../../analysis/compare/cost-per-nine.ts";
+import { DOWNTIME_COST, PAID } from "../../../metrics/definitions/cost.ts";
+import { toldMetrics, type ValueFor } from "../../../metrics/definitions/metric.ts";
+import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { formatMoney, formatMoneyInterval, formatPart } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import {
   type Cell,
   type ColumnOf,

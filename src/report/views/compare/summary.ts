@@ -1,8 +1,8 @@
 /** The first screen for several runs: each service in each variant, the changes against the baseline, and costs. */
-import type { Difference } from "../../../experiment/compare/comparison.ts";
-import type { Result } from "../../../experiment/result/result.ts";
-import { joined } from "../../../format/joined.ts";
-import { TIME } from "../../../format/rough.ts";
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { type Blocks, groupedTable, type Line, numeric, quiet, text } from "../../document/document.ts";
 import {

@@ -1,14 +1,14 @@
 /** The output of `quorate fit`: for each quantity a conclusion, the ranking, the estimates and a plot. */
-import { type Analysis, FITS_ABOVE, type TestedFit } from "../../../fit/analysis.ts";
-import { fragmentLines } from "../../../fit/fragment.ts";
-import type { Reading } from "../../../fit/observed.ts";
-import { formatCount, formatExactPercent } from "../../../format/format.ts";
-import { PLAIN, rough, roughly, type Scale, TIME } from "../../../format/rough.ts";
-import { counted } from "../../../logs/log.ts";
-import { quoted } from "../../../logs/problems.ts";
+import { type Analysis, FITS_ABOVE, type TestedFit } from "../../../analysis/fit/analysis.ts";
+import { fragmentLines } from "../../../analysis/fit/fragment.ts";
+import type { Reading } from "../../../analysis/fit/observed.ts";
 import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
+import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
+import { PLAIN, rough, roughly, type Scale, TIME } from "../../../text/format/rough.ts";
+import { counted } from "../../../text/logs/log.ts";
+import { quoted } from "../../../text/logs/problems.ts";
 import { parseUnit, YEAR } from "../../../text/units.ts";
 import {
   type Blocks,

@@ -1,6 +1,7 @@
 /** A text plot of the observed and the fitted survival curve. */
-import { formatCount } from "../../../format/format.ts";
+
 import type { SurvivalCurve } from "../../../statistics/survival.ts";
+import { formatCount } from "../../../text/format/format.ts";
 
 const ROWS = 12;
 const LABEL_WIDTH = 6;

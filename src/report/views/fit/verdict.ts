@@ -1,7 +1,12 @@
 /** The conclusion of a fit in sentences, for the terminal and for JSON. */
-import { type Analysis, FAILURES_TO_TELL, FITS_ABOVE, type TestedFit } from "../../../fit/analysis.ts";
-import { formatDuration, formatExactPercent } from "../../../format/format.ts";
-import { counted } from "../../../logs/log.ts";
+import {
+  type Analysis,
+  FAILURES_TO_TELL,
+  FITS_ABOVE,
+  type TestedFit,
+} from "../../../analysis/fit/analysis.ts";
+import { formatDuration, formatExactPercent } from "../../../text/format/format.ts";
+import { counted } from "../../../text/logs/log.ts";
 import { formatPValue } from "../p-value.ts";
 
 export function verdictText(analysis: Analysis): string {

@@ -1,14 +1,14 @@
 /** Every metric of every service of a run, and what the platform, the placement rules and the costs come to. */
-import { DOWNTIME_COST, PAID } from "../../../experiment/metrics/cost.ts";
-import { toldMetrics } from "../../../experiment/metrics/metric.ts";
-import { PLATFORM_METRICS } from "../../../experiment/metrics/platform.ts";
-import { RULE_METRICS } from "../../../experiment/metrics/rule.ts";
-import { AVAILABILITY } from "../../../experiment/metrics/service/availability.ts";
-import { SET_METRICS } from "../../../experiment/metrics/service-set.ts";
-import type { RunManifest } from "../../../experiment/result/manifest.ts";
-import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
-import { formatMoney, formatShare } from "../../../format/format.ts";
-import { formatSpan } from "../../../format/span.ts";
+import { DOWNTIME_COST, PAID } from "../../../metrics/definitions/cost.ts";
+import { toldMetrics } from "../../../metrics/definitions/metric.ts";
+import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
+import { RULE_METRICS } from "../../../metrics/definitions/rule.ts";
+import { AVAILABILITY } from "../../../metrics/definitions/service/availability.ts";
+import { SET_METRICS } from "../../../metrics/definitions/service-set.ts";
+import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { formatMoney, formatShare } from "../../../text/format/format.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
 import { type LabeledCell, labeledColumns, metricColumns, serviceMetrics } from "../metrics.ts";
 import { availabilityFigure, withCi } from "../services.ts";

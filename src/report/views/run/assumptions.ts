@@ -1,7 +1,8 @@
 /** Every input of the scenario with its source: assumptions first, then defaults, then what the user set. */
-import { grouped } from "../../../format/grouped.ts";
-import { ORIGINAL_REPORT_FILE } from "../../../results/run-folder.ts";
+
 import type { ExplainedValue } from "../../../scenario/index.ts";
+import { ORIGINAL_REPORT_FILE } from "../../../storage/run-folder.ts";
+import { grouped } from "../../../text/format/grouped.ts";
 import { groupedTable, type Section, section, text } from "../../document/document.ts";
 import type { RunData } from "../../read/run-data.ts";
 

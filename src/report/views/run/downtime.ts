@@ -1,11 +1,11 @@
 /** Where the downtime of a run comes from: its root causes and its recovery phases. */
-import type { ValueFor } from "../../../experiment/metrics/metric.ts";
-import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
-import type { Risk } from "../../../experiment/result/risks.ts";
-import { formatPart } from "../../../format/format.ts";
-import { nameList } from "../../../format/name-list.ts";
-import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../format/rough.ts";
+import type { ValueFor } from "../../../metrics/definitions/metric.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import type { Risk } from "../../../metrics/estimates/risks.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
+import { formatPart } from "../../../text/format/format.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawShares } from "../../charts/index.ts";
 import {

@@ -1,9 +1,9 @@
 /** The distribution of outage durations. */
-import { DAY_AND_NIGHT } from "../../../experiment/metrics/service/day-and-night.ts";
-import { DURATIONS } from "../../../experiment/metrics/service/durations.ts";
-import type { ServiceMetrics } from "../../../experiment/metrics/service/source.ts";
-import { formatCount, formatDuration, formatExactPercent } from "../../../format/format.ts";
-import { PERCENT, rough } from "../../../format/rough.ts";
+import { DAY_AND_NIGHT } from "../../../metrics/definitions/service/day-and-night.ts";
+import { DURATIONS } from "../../../metrics/definitions/service/durations.ts";
+import type { ServiceMetrics } from "../../../metrics/definitions/service/source.ts";
+import { formatCount, formatDuration, formatExactPercent } from "../../../text/format/format.ts";
+import { PERCENT, rough } from "../../../text/format/rough.ts";
 import { drawSurvival, type StepPoint } from "../../charts/index.ts";
 import {
   type ColumnOf,

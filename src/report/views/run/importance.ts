@@ -1,13 +1,13 @@
 /** The importance of components, and the minimal cut sets that took services down. */
-import { type Importance, measureOf, savedBy } from "../../../experiment/result/importance.ts";
-import type { Result } from "../../../experiment/result/result.ts";
+import { type Importance, measureOf, savedBy } from "../../../metrics/estimates/importance.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
   formatDurationInterval,
   formatExpected,
   formatPart,
   formatShare,
-} from "../../../format/format.ts";
+} from "../../../text/format/format.ts";
 import {
   type Cell,
   groupedTable,

@@ -1,7 +1,7 @@
 /** What `quorate run` prints for one scenario. */
-import type { Result } from "../../../experiment/result/result.ts";
-import type { RunOutcome } from "../../../experiment/run/run.ts";
-import { formatCount, formatDuration } from "../../../format/format.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
+import type { RunOutcome } from "../../../runner/run.ts";
+import { formatCount, formatDuration } from "../../../text/format/format.ts";
 import { type Document, type Line, quiet, section, text } from "../../document/document.ts";
 import { shellWord } from "../../shell-word.ts";
 import { nothingFinished } from "../nothing-finished.ts";

@@ -1,11 +1,11 @@
 /** How a run was made, how to repeat it, and how to open its tables. */
-import type { RunManifest } from "../../../experiment/result/manifest.ts";
-import { formatPrecision, KNOWN_WELL } from "../../../experiment/run/precision.ts";
-import { formatCount, formatExactPercent } from "../../../format/format.ts";
-import { joined } from "../../../format/joined.ts";
-import { formatSpan } from "../../../format/span.ts";
-import { FILES_FILE } from "../../../results/run-folder.ts";
-import { TABLES } from "../../../results/tables.ts";
+import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
+import { formatPrecision, KNOWN_WELL } from "../../../runner/precision.ts";
+import { FILES_FILE } from "../../../storage/run-folder.ts";
+import { TABLES } from "../../../tables/tables.ts";
+import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,

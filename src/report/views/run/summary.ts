@@ -1,11 +1,11 @@
 /** The first screen of a run: in the terminal and in Markdown, and at the top of the HTML report. */
-import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
-import { formatDayMinute } from "../../../format/day-time.ts";
-import { type Estimate, formatAvailability, formatDuration } from "../../../format/format.ts";
-import { PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../format/rough.ts";
-import { formatSpan } from "../../../format/span.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
+import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { type Estimate, formatAvailability, formatDuration } from "../../../text/format/format.ts";
+import { PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,

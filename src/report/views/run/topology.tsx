@@ -1,11 +1,11 @@
 /** The picture of the site's topology. */
 import { renderToString } from "preact-render-to-string";
-import { engineNotice } from "../../../results/provenance.ts";
+import { engineNotice } from "../../../storage/provenance.ts";
 import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
 import type { RunPage } from "../../read/run-data.ts";
-import { fateSentences } from "../../site/fates.ts";
-import { Picture } from "../../site/picture.tsx";
-import { untriedOf } from "../../site/still.ts";
+import { fateSentences } from "../../topology/fates.ts";
+import { Picture } from "../../topology/picture.tsx";
+import { untriedOf } from "../../topology/still.ts";
 
 const REFUSED =
   "The topology cannot be drawn, because the installed engine rejects a setting of this scenario. Run quorate validate scenario.yaml to see which.";

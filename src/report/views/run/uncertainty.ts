@@ -1,10 +1,10 @@
 /** What the uncertain parameters of a run contribute, and which of them to measure first. */
-import type { Result, ServiceResult } from "../../../experiment/result/result.ts";
-import { hasParameterUncertainty } from "../../../experiment/result/verdict-reason.ts";
-import { formatDurationInterval, formatWholePercent } from "../../../format/format.ts";
-import { grouped } from "../../../format/grouped.ts";
-import { inBrackets } from "../../../format/rough.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { hasParameterUncertainty } from "../../../metrics/estimates/verdict-reason.ts";
 import { parsePath } from "../../../scenario/paths.ts";
+import { formatDurationInterval, formatWholePercent } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
 import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 

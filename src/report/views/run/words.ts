@@ -1,7 +1,7 @@
 /** The results of a run as a few sentences that can be pasted into a message. */
-import type { ValueFor } from "../../../experiment/metrics/metric.ts";
-import type { RunManifest } from "../../../experiment/result/manifest.ts";
-import type { Result, ServiceResult, SetResult } from "../../../experiment/result/result.ts";
+import type { ValueFor } from "../../../metrics/definitions/metric.ts";
+import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
+import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
   formatCount,
@@ -9,10 +9,10 @@ import {
   formatExactPercent,
   formatNumber,
   formatPart,
-} from "../../../format/format.ts";
-import { joined } from "../../../format/joined.ts";
-import { inBrackets } from "../../../format/rough.ts";
-import { formatSpan } from "../../../format/span.ts";
+} from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { quiet, type Section, section, text } from "../../document/document.ts";
 import { leadingServices } from "../services.ts";
 

@@ -1,15 +1,14 @@
 /** The worst timeline of a run: when services were down, and the events of the longest outage. */
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
-import type { ReplayedOutage } from "../../../experiment/replay/replay.ts";
-import { watchedService } from "../../../experiment/replay/worst-history.ts";
-import type { WorstTimeline } from "../../../experiment/replay/worst-timeline.ts";
-import { formatDayMinute } from "../../../format/day-time.ts";
-import { formatCount, formatDuration } from "../../../format/format.ts";
-import { grouped } from "../../../format/grouped.ts";
-import { formatSpan } from "../../../format/span.ts";
-import { engineNotice } from "../../../results/provenance.ts";
-import { type Span, Story } from "../../account/story.ts";
+import type { ReplayedOutage } from "../../../analysis/replay/replay.ts";
+import { watchedService } from "../../../analysis/replay/worst-history.ts";
+import type { WorstTimeline } from "../../../analysis/replay/worst-timeline.ts";
+import { engineNotice } from "../../../storage/provenance.ts";
+import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { formatCount, formatDuration } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import {
   type Blocks,
   type Figure,
@@ -22,9 +21,10 @@ import {
   text,
 } from "../../document/document.ts";
 import { howSeldom } from "../../how-seldom.ts";
+import { type Span, Story } from "../../narrative/story.ts";
 import type { RunPage, StoryLine } from "../../read/run-data.ts";
-import { CloseUp, filmOf } from "../../time/close-up.tsx";
-import { Overview } from "../../time/overview.tsx";
+import { CloseUp, filmOf } from "../../timeline/close-up.tsx";
+import { Overview } from "../../timeline/overview.tsx";
 
 const OUTAGES_MAX = 40;
 const EVENTS_MAX = 60;

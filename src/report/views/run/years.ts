@@ -1,8 +1,8 @@
 /** The distribution of downtime over single years, against the error budget. */
-import { OBJECTIVE } from "../../../experiment/metrics/service/objective.ts";
-import { YEARS } from "../../../experiment/metrics/service/years.ts";
-import { formatCount, formatDuration } from "../../../format/format.ts";
-import { PERCENT, rough } from "../../../format/rough.ts";
+import { OBJECTIVE } from "../../../metrics/definitions/service/objective.ts";
+import { YEARS } from "../../../metrics/definitions/service/years.ts";
+import { formatCount, formatDuration } from "../../../text/format/format.ts";
+import { PERCENT, rough } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawYears } from "../../charts/index.ts";
 import {

@@ -1,16 +1,17 @@
 /** The conclusion of a sweep: the selected or best design, and how certain that is. */
-import type { Verdict } from "../../../experiment/metrics/service/objective.ts";
-import type { StoredSelection } from "../../../experiment/sweep/manifest.ts";
+
+import type { StoredSelection } from "../../../analysis/sweep/manifest.ts";
+import type { Verdict } from "../../../metrics/definitions/service/objective.ts";
 import {
   formatCount,
   formatDuration,
   formatDurationInterval,
   formatExactPercent,
   formatMoney,
-} from "../../../format/format.ts";
-import { nameList } from "../../../format/name-list.ts";
-import { inBrackets } from "../../../format/rough.ts";
-import { formatSpan } from "../../../format/span.ts";
+} from "../../../text/format/format.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import type { Tone } from "../../document/document.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
 import { counted, designName } from "./names.ts";

@@ -1,6 +1,8 @@
 /** Tables and charts of the designs of a sweep. */
-import { undecidedLabel } from "../../../experiment/result/verdict-reason.ts";
-import type { Standing } from "../../../experiment/sweep/selector.ts";
+
+import type { Standing } from "../../../analysis/sweep/selector.ts";
+import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
+import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import {
   formatAvailability,
   formatCount,
@@ -8,10 +10,9 @@ import {
   formatDurationInterval,
   formatExactPercent,
   formatMoney,
-} from "../../../format/format.ts";
-import { joined } from "../../../format/joined.ts";
-import { inBrackets } from "../../../format/rough.ts";
-import { SWEEP_FILE } from "../../../results/run-folder.ts";
+} from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import {

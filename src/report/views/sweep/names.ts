@@ -1,6 +1,7 @@
 /** Short names for the parameters and designs of a sweep. */
-import { formatCount } from "../../../format/format.ts";
+
 import { parsePath, pathText } from "../../../scenario/paths.ts";
+import { formatCount } from "../../../text/format/format.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
 
 /** Shortens each path to its last two keys, or to as many as distinguish it from the other paths. */

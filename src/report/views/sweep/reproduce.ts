@@ -1,9 +1,10 @@
 /** The section of a sweep's report that says how to run the sweep again. */
-import type { Request } from "../../../experiment/parts/request.ts";
-import type { StoredParameter } from "../../../experiment/sweep/manifest.ts";
-import { joined } from "../../../format/joined.ts";
-import { provenanceOf } from "../../../results/provenance.ts";
-import { FILES_FILE, SCENARIO_FILE } from "../../../results/run-folder.ts";
+
+import type { StoredParameter } from "../../../analysis/sweep/manifest.ts";
+import type { Request } from "../../../runner/checkpoints/request.ts";
+import { provenanceOf } from "../../../storage/provenance.ts";
+import { FILES_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
+import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, code, list, section, table, text } from "../../document/document.ts";
 import type { StoredSweep } from "../../read/sweep.ts";
 import { shellWord } from "../../shell-word.ts";

@@ -1,8 +1,8 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
-import type { Measure, Sensitivity } from "../../../experiment/sweep/sensitivity.ts";
-import { type Formatted, formatDurationChange } from "../../../format/format.ts";
-import { inBrackets, roughly, TIME } from "../../../format/rough.ts";
-import { SENSITIVITY } from "../../../results/tables.ts";
+import type { Measure, Sensitivity } from "../../../analysis/sweep/sensitivity.ts";
+import { SENSITIVITY } from "../../../tables/tables.ts";
+import { type Formatted, formatDurationChange } from "../../../text/format/format.ts";
+import { inBrackets, roughly, TIME } from "../../../text/format/rough.ts";
 import { drawIntervals, drawShares } from "../../charts/index.ts";
 import {
   type Blocks,

@@ -1,7 +1,8 @@
 /** The result of a sweep as a document: a summary for the terminal, and the HTML report. */
-import { formatCount, formatDuration, formatExpected } from "../../../format/format.ts";
-import { formatSpan } from "../../../format/span.ts";
-import { SWEEP_FILE } from "../../../results/run-folder.ts";
+
+import { SWEEP_FILE } from "../../../storage/run-folder.ts";
+import { formatCount, formatDuration, formatExpected } from "../../../text/format/format.ts";
+import { formatSpan } from "../../../text/format/span.ts";
 import { warningLine } from "../../../warnings/warning.ts";
 import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
 import type { StoredSweep, SweepData } from "../../read/sweep.ts";

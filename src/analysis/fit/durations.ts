@@ -1,0 +1,147 @@
+/** A column of durations, with what was cut off and how often each was seen. */
+
+import { type CsvRow, parseCsv } from "../../text/csv.ts";
+import { formatCount } from "../../text/format/format.ts";
+import { BEGINNING, type Cell, Problems, quoted } from "../../text/logs/problems.ts";
+import { parseUnit, YEAR } from "../../text/units.ts";
+import { shortened } from "../../text/visible.ts";
+import {
+  type Column,
+  columnOf,
+  type GivenColumns,
+  isEventColumn,
+  isRepairColumn,
+  unitOfName,
+} from "./columns.ts";
+import type { Reading } from "./observed.ts";
+
+/** Most durations, as many as an `empirical` distribution may have. */
+export const OBSERVATIONS_MAX = 1_000_000;
+
+/** s; longer ones are mistakes in the unit. */
+const DURATION_MAX = 30_000 * YEAR;
+
+const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
+
+/** No duration has more characters. */
+const LENGTH_MAX = 40;
+
+/** Throws LogError, which is of no log if there is no column of durations. */
+export function readDurations(text: string, given: GivenColumns, givenUnit: string | undefined): Reading {
+  const problems = new Problems(text, "command");
+  const csv = parseCsv(text, (names) => columnOf(names, "column", given) !== undefined);
+  if ("message" in csv) throw problems.fatal({ text: "", offset: csv.offset }, csv.message);
+  const names = csv.header.cells;
+  const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
+    const [found, told] = [columnOf(names, role, given), given[role]];
+    if (found === undefined && told !== undefined) throw problems.noColumn(told, names);
+    return found;
+  });
+  if (column === undefined) {
+    const remedy = "specify --start and --end for an outage log, or --column for durations";
+    throw problems.fatal(BEGINNING, `no column name was recognized; ${remedy}`, true);
+  }
+  if (csv.rows.length === 0) throw problems.fatal(BEGINNING, "the file has no rows below the header");
+  const unit = givenUnit ?? unitOfName(column.name);
+  const ended: number[] = [];
+  const censored: number[] = [];
+  for (const row of csv.rows) {
+    const duration = durationIn(cellOf(row, column), unit, problems);
+    const isCensored = censoring !== undefined && censoredIn(cellOf(row, censoring), problems);
+    const count = counting === undefined ? 1 : countIn(cellOf(row, counting), problems);
+    const target = isCensored ? censored : ended;
+    if (ended.length + censored.length + count > OBSERVATIONS_MAX)
+      throw problems.fatal(
+        cellOf(row, column),
+        `the file has more than ${formatCount(OBSERVATIONS_MAX)} durations; use a smaller sample`,
+      );
+    for (let i = 0; i < count; i++) target.push(duration);
+  }
+  problems.check();
+  if (ended.length + censored.length === 0) throw problems.fatal(BEGINNING, "all counts are 0");
+  const isRepair = isRepairColumn(column.name);
+  const total = ended.length + censored.length;
+  return {
+    summary: `${formatCount(total)} duration${total === 1 ? "" : "s"}`,
+    columns: [column, censoring, counting].flatMap((one) => one ?? []),
+    notes: notesOn(names, column, censoring, givenUnit, unit),
+    observed: [
+      {
+        key: isRepair ? "repair" : "lifetime",
+        title: shortened(column.name, LENGTH_MAX),
+        ended,
+        censored,
+        unit: unit ?? "s",
+        words: isRepair
+          ? { ended: ["repair", "repairs"], censored: "still in repair" }
+          : { ended: ["failure", "failures"], censored: "still running" },
+      },
+    ],
+  };
+}
+
+function notesOn(
+  names: readonly string[],
+  column: Column,
+  censoring: Column | undefined,
+  givenUnit: string | undefined,
+  unit: string | undefined,
+): string[] {
+  const notes: string[] = [];
+  if (givenUnit === undefined && unit !== undefined) {
+    notes.push(`The unit (${unit}) was inferred from the column name. Use --unit to override it.`);
+  }
+  const event = names.find((name) => name !== column.name && isEventColumn(name));
+  if (censoring === undefined && event !== undefined) {
+    notes.push(
+      `The column ${quoted(event)} is ignored, so no duration is treated as right-censored. Use --censored to name a column that is true or 1 for censored rows.`,
+    );
+  }
+  return notes;
+}
+
+function cellOf({ cells, offsets }: CsvRow, { index }: Column): Cell {
+  return { text: cells[index] ?? "", offset: offsets[index] ?? offsets[0] };
+}
+
+/** In s; NaN after a problem. */
+function durationIn(cell: Cell, unit: string | undefined, problems: Problems): number {
+  const { text } = cell;
+  const fail = (message: string) => {
+    problems.add(cell, message);
+    return Number.NaN;
+  };
+  if (text === "") return fail("the duration is missing");
+  const noDuration = () =>
+    fail(`${quoted(text)} is not a duration; use a number and a unit, such as 90min, 3h or 2d`);
+  if (text.length > LENGTH_MAX) return noDuration();
+  if (/^\d+,\d+$/.test(text)) return fail(`${text} has a decimal comma; write ${text.replace(",", ".")}`);
+  const isNumber = NUMBER.test(text);
+  if (isNumber && unit === undefined)
+    return fail(`${text} has no unit; specify one with --unit, such as --unit h`);
+  const parsed = parseUnit(isNumber ? `${text}${unit}` : text, "duration");
+  if ("problem" in parsed) return noDuration();
+  if (parsed.value < 0) return fail(`${quoted(text)} is negative; a duration must be 0 or more`);
+  return parsed.value > DURATION_MAX
+    ? fail(`${quoted(text)} exceeds the maximum of 30,000 years; check the unit`)
+    : parsed.value;
+}
+
+const YES = ["true", "t", "yes", "y", "1", "censored", "running", "suspended", "s", "c"];
+const NO = ["false", "f", "no", "n", "0", ""];
+
+function censoredIn(cell: Cell, problems: Problems): boolean {
+  const word = cell.text.toLowerCase();
+  if (!YES.includes(word) && !NO.includes(word)) {
+    const remedy = "use true, yes or 1 for censored rows, and false, no or 0 for the others";
+    problems.add(cell, `${quoted(cell.text)} is not a valid censoring flag; ${remedy}`);
+  }
+  return YES.includes(word);
+}
+
+function countIn(cell: Cell, problems: Problems): number {
+  const count = Number(cell.text);
+  if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
+  problems.add(cell, `${quoted(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`);
+  return 0;
+}

@@ -1,0 +1,51 @@
+/** Whether a history that is simulated again is the one that its run stored. */
+import { join } from "node:path";
+import { NONE } from "../../kernel/none.ts";
+import { rowsOf } from "../../metrics/accumulators/columns.ts";
+import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import type { StoredRun } from "../../runner/stored-run.ts";
+import { isThere } from "../../storage/folder/entries.ts";
+import { engineNotice } from "../../storage/provenance.ts";
+import { OUTAGES } from "../../tables/tables.ts";
+import type { History } from "./history.ts";
+import type { ReplayedOutage } from "./replay.ts";
+
+/**
+ * Compares the outages of a replayed history with its rows in outages.arrow. Returns undefined if the run does not include
+ * the replication, or was copied without that table. Rejects with a ResultsError if the table cannot be read.
+ */
+export async function matchesStoredOutages(
+  run: StoredRun,
+  { replication, branch }: History,
+  outages: readonly ReplayedOutage[],
+): Promise<boolean | undefined> {
+  if (replication >= run.finished || !isThere(join(run.folder, OUTAGES.file))) return undefined;
+  const replayed = new Set(outages.map(({ service, start, duration }) => `${service} ${start} ${duration}`));
+  let stored = 0;
+  for await (const { to, batches } of storedRows(run, [OUTAGES])) {
+    const { rows, columns } = rowsOf(batches, OUTAGES);
+    for (let row = 0; row < rows; row++) {
+      if (columns.replication[row] !== replication || columns.branch[row] !== (branch?.number ?? NONE))
+        continue;
+      const { name } = run.model.services[columns.service[row]];
+      if (!replayed.has(`${name} ${columns.start_s[row]} ${columns.duration_s[row]}`)) return false;
+      stored++;
+    }
+    if (to > replication) break;
+  }
+  // Importance sampling stores no row for an outage that its branches account for.
+  return run.plan !== undefined || stored === outages.length;
+}
+
+/** The warning for a timeline of a run that was simulated again. It is undefined if the engine and the outages are the same. */
+export function fidelityWarning({ provenance }: StoredRun, matches: boolean | undefined): string | undefined {
+  const notice = engineNotice(provenance);
+  if (matches === false) {
+    const cause = notice ?? "This run was probably made by a different engine version.";
+    return `${cause} This timeline was simulated again, and its outages differ from those that the run stored.`;
+  }
+  if (notice === undefined) return undefined;
+  return matches
+    ? `${notice} This timeline was simulated again; it has the stored outages, but other events may differ.`
+    : `${notice} This timeline was simulated again, and may differ from what that version simulated.`;
+}

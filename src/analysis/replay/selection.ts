@@ -1,0 +1,163 @@
+/** Selects the outages, incidents and events of a replication that `quorate replay` shows. */
+import { timelineDictionaries } from "../../engine/observers/timeline.ts";
+import { NONE } from "../../kernel/none.ts";
+import type { Model } from "../../model/model.ts";
+import { formatDayTime } from "../../text/format/day-time.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nearest, suggestion } from "../../text/nearest.ts";
+import { UsageError } from "../../usage-error.ts";
+import { eventFilter, partsNamed, withoutCluster } from "./filter.ts";
+import { endOf, type History } from "./history.ts";
+import {
+  eventsOf,
+  type ReplayedEvent,
+  type ReplayedIncident,
+  type ReplayedOutage,
+  type ReplayOverview,
+} from "./replay.ts";
+
+/** The filters of the command line. Times are in seconds. */
+export interface Query {
+  readonly service?: string;
+  readonly incident?: number;
+  readonly part?: string;
+  readonly from?: number;
+  readonly to?: number;
+  readonly all: boolean;
+}
+
+/** The selected events of one incident, or those that belong to no incident. */
+export interface IncidentEvents {
+  readonly incident: ReplayedIncident | undefined;
+  readonly events: readonly ReplayedEvent[];
+}
+
+export interface Selection {
+  /** The query, limited to the time span of a branch unless it specifies a time or an incident. */
+  readonly query: Query;
+  readonly history: History;
+  readonly overview: ReplayOverview;
+  /** The outages that match the query. Empty if the query names a component. */
+  readonly outages: readonly ReplayedOutage[];
+  /** The selected events in chronological order. */
+  readonly events: readonly ReplayedEvent[];
+  /** The same events by incident, ordered by the start of the incident. */
+  readonly byIncident: readonly IncidentEvents[];
+  /** The number of incidents that caused a matching outage but exceeded the limit. */
+  readonly omittedIncidents: number;
+  /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
+  readonly cutAt: number | undefined;
+}
+
+export interface Limits {
+  /** The most incidents to select by default, starting with the longest outages. */
+  readonly incidents: number;
+  /** The most contributing incidents to add to each of them. */
+  readonly contributing: number;
+}
+
+/** Half a million events take about 100 MB. */
+export const EVENTS_MAX = 500_000;
+export const TEXT_LIMITS: Limits = { incidents: 5, contributing: 4 };
+export const JSON_LIMITS: Limits = { incidents: Infinity, contributing: Infinity };
+
+/** Times in a query are rounded to this many seconds. */
+const TIME_RESOLUTION = 0.1;
+
+/** Simulates the replication again to collect its events. Throws a UsageError for an invalid query. */
+export function select(
+  model: Model,
+  history: History,
+  overview: ReplayOverview,
+  requested: Query,
+  limits: Limits,
+): Selection {
+  const query = withinBranch(requested, history);
+  const end = endOf(model, history);
+  const { from = 0, to = end } = query;
+  const parts = query.part === undefined ? undefined : matchingParts(model, query.part);
+  checkIncident(overview, query);
+  if (from > end)
+    throw new UsageError(`the timeline ends at ${formatDayTime(end)}; specify an earlier time with --from`);
+  const outages = matchingOutages(model, overview, query);
+  const { incidents, omittedIncidents = 0 } = matchingIncidents(outages, query, limits);
+  const filter = eventFilter(model, { incidents, parts, from, to });
+  const until = incidents === undefined ? to : Math.min(to, lastEventTime(incidents, overview));
+  const { events, cutAt } = eventsOf(model, history, filter, until + TIME_RESOLUTION, EVENTS_MAX);
+  const byIncident = groupByIncident(events, overview);
+  return { query, history, overview, outages, events, byIncident, omittedIncidents, cutAt };
+}
+
+function withinBranch(query: Query, { branch }: History): Query {
+  const { from, to, incident } = query;
+  if (branch === undefined || from !== undefined || to !== undefined || incident !== undefined) return query;
+  return { ...query, from: branch.departures[0].time, to: branch.end };
+}
+
+function lastEventTime(numbers: ReadonlySet<number>, { incidents }: ReplayOverview): number {
+  let end = 0;
+  for (const number of numbers) end = Math.max(end, incidents[number]?.end ?? Infinity);
+  return end;
+}
+
+function matchingParts(model: Model, name: string): string[] {
+  const parts = partsNamed(model, name);
+  if (parts.length > 0) return parts;
+  const { parts: all } = timelineDictionaries(model);
+  const groups = [...new Set(all.map((part) => part.replace(/-\d+$/, "")))];
+  const near = nearest(name, [...all, ...all.map(withoutCluster)]);
+  const hint = near === undefined ? suggestion(name, groups) : `did you mean ${JSON.stringify(near)}?`;
+  throw new UsageError(`there is no component ${JSON.stringify(name)}; ${hint}`);
+}
+
+function checkIncident({ incidents }: ReplayOverview, { incident }: Query): void {
+  if (incident === undefined || incident < incidents.length) return;
+  const hint =
+    incidents.length === 0 ? "it has no incidents" : `specify a number from 0 to ${incidents.length - 1}`;
+  throw new UsageError(`there is no incident ${incident} in this replication; ${hint}`);
+}
+
+export function checkService(model: Model, service: string): void {
+  const names = model.services.map(({ name }) => name);
+  if (names.includes(service)) return;
+  throw new UsageError(`there is no service ${JSON.stringify(service)}; ${suggestion(service, names)}`);
+}
+
+function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query): ReplayedOutage[] {
+  const { service, incident, part, from = 0, to = model.horizon } = query;
+  if (service !== undefined) checkService(model, service);
+  if (part !== undefined) return [];
+  return outages.filter(
+    (outage) =>
+      (service === undefined || outage.service === service) &&
+      (incident === undefined || outage.incident === incident) &&
+      (incident !== undefined || (outage.start <= to && outage.start + outage.duration >= from)),
+  );
+}
+
+/** `incidents` is undefined if the query matches every incident. `NONE` stands for events without one. */
+function matchingIncidents(
+  outages: readonly ReplayedOutage[],
+  { incident, part, service, all }: Query,
+  limits: Limits,
+): { readonly incidents?: ReadonlySet<number>; readonly omittedIncidents?: number } {
+  if (incident !== undefined) return { incidents: new Set([incident]) };
+  if (service === undefined && (part !== undefined || all)) return {};
+  const longestFirst = grouped(
+    outages.toSorted((a, b) => b.duration - a.duration),
+    (outage) => outage.incident ?? NONE,
+  );
+  const selected = all ? longestFirst : longestFirst.slice(0, limits.incidents);
+  const numbers = selected.flatMap(([number, caused]) => [
+    number,
+    ...[...new Set(caused.flatMap(({ contributing }) => contributing))].slice(0, limits.contributing),
+  ]);
+  return { incidents: new Set(numbers), omittedIncidents: longestFirst.length - selected.length };
+}
+
+function groupByIncident(all: readonly ReplayedEvent[], { incidents }: ReplayOverview): IncidentEvents[] {
+  const startOf = ({ incident, events }: IncidentEvents): number => incident?.start ?? events[0].time;
+  return grouped(all, ({ incident }) => incident)
+    .map(([number, events]) => ({ incident: number === undefined ? undefined : incidents[number], events }))
+    .sort((a, b) => startOf(a) - startOf(b));
+}

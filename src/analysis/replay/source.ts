@@ -1,0 +1,64 @@
+/** What to replay: a scenario file and a seed, or a run's folder, which has both. */
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Model } from "../../model/model.ts";
+import { HISTORIES } from "../../runner/default-replications.ts";
+import { type RunScenario, runScenario } from "../../runner/scenario.ts";
+import { readStoredRun, type StoredRun } from "../../runner/stored-run.ts";
+import { compile } from "../../scenario/index.ts";
+import { parseVariant } from "../../scenario/load/one-variant.ts";
+import { scenarioText } from "../../scenario/readable.ts";
+import { fileName } from "../../storage/file-name.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { UsageError } from "../../usage-error.ts";
+
+export interface ReplaySource {
+  readonly scenario: RunScenario;
+  readonly model: Model;
+  readonly seed: string;
+  /** Replications that are run unless told. */
+  readonly replications: number;
+  /** The run that is replayed; undefined for a scenario file. */
+  readonly run: StoredRun | undefined;
+}
+
+/** Seed of scenario files unless told. */
+const DEFAULT_SEED = "1";
+
+/**
+ * Reads a run's folder or a scenario file. `seed` is for files, `variant` for these and for comparisons. ScenarioError or ResultsError for what cannot be read or
+ * is not right, UsageError for a seed beside a run.
+ */
+export function replaySource(path: string, seed: string | undefined, variant?: string): ReplaySource {
+  if (!isFolder(path)) return fromFile(path, seed ?? DEFAULT_SEED, variant);
+  if (variant === undefined) return fromRun(path, seed);
+  const ofComparison = join(path, fileName(variant));
+  const source = fromRun(isFolder(ofComparison) ? ofComparison : path, seed);
+  if (source.model.name === variant) return source;
+  throw new UsageError(
+    `${path} is a run of ${source.model.name}; to replay another variant, specify the scenario file ${join(path, SCENARIO_FILE)}`,
+  );
+}
+
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+function fromFile(file: string, seed: string, variant: string | undefined): ReplaySource {
+  const text = scenarioText(file);
+  const resolved = parseVariant(text, file, variant);
+  const model = compile(resolved);
+  const replications = model.legacy?.replications ?? HISTORIES;
+  return { scenario: runScenario(resolved, model), model, replications, seed, run: undefined };
+}
+
+function fromRun(folder: string, seed: string | undefined): ReplaySource {
+  const run = readStoredRun(folder);
+  if (seed !== undefined && seed !== run.seed) {
+    throw new UsageError(
+      `${folder} was run with seed ${run.seed}; to use another seed, specify the scenario file ${join(folder, SCENARIO_FILE)}`,
+    );
+  }
+  const { resolved, model } = run;
+  return { scenario: runScenario(resolved, model), model, replications: HISTORIES, seed: run.seed, run };
+}

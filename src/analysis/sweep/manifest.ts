@@ -1,0 +1,133 @@
+/** The run.json of a sweep. It has no absolute paths, and only `timing` differs between identical sweeps. */
+import { z } from "zod";
+import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { scenarioOf } from "../../runner/scenario.ts";
+import { parsePath } from "../../scenario/paths.ts";
+import { PROVENANCE } from "../../storage/provenance.ts";
+import type { SweepOutcome } from "./outcome.ts";
+import { isRange, type Parameter } from "./parameter.ts";
+import { type Choice, GOALS, STANDINGS } from "./selector.ts";
+import { sweepWarnings } from "./warnings.ts";
+
+const SCALAR = z.union([z.string(), z.number(), z.boolean(), z.null()]);
+
+const PATHS = z.object({
+  name: z.string().refine((path) => parsePath(path).length > 0),
+  paths: z.array(z.string()).readonly(),
+});
+
+const PARAMETER = z.union([
+  PATHS.extend({ values: z.array(z.union([SCALAR, z.array(SCALAR).readonly()])) }),
+  PATHS.extend({
+    low: z.string(),
+    high: z.string(),
+    whole: z.boolean(),
+    scale: z.enum(["linear", "logarithmic"]),
+  }),
+]);
+
+const SELECTION = z.object({
+  goal: z.enum(GOALS),
+  services: z.array(z.string()).min(1).readonly(),
+  /** By service. It is null if the sweep was interrupted before the pilot had determined it. */
+  indifference_s_per_year: z.array(z.number().nullable()).readonly(),
+  confidence: z.number(),
+  selected: z.int().nullable(),
+  decided: z.boolean(),
+  /** Every design in order, including those that were not simulated. */
+  points: z.array(z.object({ point: z.int(), standing: z.enum(STANDINGS), replications: z.int() })),
+});
+
+/** Accepts the run.json of every release, so a new field must be optional. */
+export const SWEEP_MANIFEST = PROVENANCE.extend({
+  version: z.number(),
+  command: z.literal("sweep"),
+  scenario: SCENARIO,
+  parameters: z.array(PARAMETER),
+  design: z.object({
+    kind: z.enum(["grid", "one-at-a-time", "latin", "morris", "sobol"]),
+    size: z.int().optional(),
+    rows: z.int(),
+    points: z.int(),
+  }),
+  services: z.array(z.string()).min(1).readonly(),
+  seed: z.string(),
+  horizon_s: z.number(),
+  warm_up_s: z.number(),
+  confidence: z.number(),
+  /** The period that the column `cost_period` covers. Releases before 0.3.0 did not store it. */
+  cost: z.object({ currency: z.string(), period_s: z.number() }).optional(),
+  replications: z.object({ per_point: z.int(), finished: z.int() }),
+  selection: SELECTION.optional(),
+  interrupted: z.boolean(),
+  /** All warnings, the most important first. Releases before 0.3.0 did not store them. */
+  diagnostics: RUN.shape.diagnostics.optional(),
+  tables: z.record(z.string(), z.int()),
+  timing: z.object({
+    workers: z.number(),
+    wall_s: z.number(),
+    events: z.number(),
+    simulated_years: z.number(),
+  }),
+});
+
+export type SweepManifest = z.infer<typeof SWEEP_MANIFEST>;
+export type StoredParameter = z.infer<typeof PARAMETER>;
+export type StoredSelection = z.infer<typeof SELECTION>;
+
+export function sweepManifest(outcome: SweepOutcome): SweepManifest {
+  const { sweep, options, points, choice, timing } = outcome;
+  const { design } = sweep;
+  const [cost] = sweep.candidates.flatMap((candidate) => candidate.cost ?? []);
+  const run: SweepManifest = {
+    ...manifestHead(options.version),
+    command: "sweep",
+    scenario: scenarioOf(sweep.scenario),
+    parameters: sweep.parameters.map(parameterJson),
+    design: { ...design.plan, rows: design.rows.length, points: points.length },
+    services: outcome.services,
+    seed: options.seed,
+    horizon_s: sweep.horizon,
+    warm_up_s: sweep.warmUp,
+    confidence: options.confidence,
+    ...(cost !== undefined && { cost: { currency: cost.currency, period_s: cost.period } }),
+    replications: {
+      per_point: options.replications,
+      finished: points.reduce((sum, { replications }) => sum + replications, 0),
+    },
+    ...(choice !== undefined && { selection: choiceJson(choice, outcome) }),
+    interrupted: outcome.interrupted,
+    tables: outcome.tables,
+    timing: {
+      workers: timing.workers,
+      wall_s: timing.wall,
+      events: timing.events,
+      simulated_years: timing.simulatedYears,
+    },
+  };
+  return { ...run, diagnostics: sweepWarnings(run, points, sweep.warnings) };
+}
+
+function parameterJson({ name, paths, values }: Parameter): StoredParameter {
+  if (!isRange(values))
+    return { name, paths, values: values.map(({ raw }) => (raw.length === 1 ? raw[0] : raw)) };
+  const { low, high, unit, isWhole, isLogarithmic } = values;
+  const scale = isLogarithmic ? "logarithmic" : "linear";
+  return { name, paths, low: `${low}${unit}`, high: `${high}${unit}`, whole: isWhole, scale };
+}
+
+function choiceJson(choice: Choice, { points }: SweepOutcome): StoredSelection {
+  return {
+    goal: choice.goal,
+    services: choice.services,
+    indifference_s_per_year: choice.indifference,
+    confidence: choice.confidence,
+    selected: choice.selected ?? null,
+    decided: choice.isDecided,
+    points: points.map(({ number, replications }) => ({
+      point: number,
+      standing: choice.standings[number],
+      replications,
+    })),
+  };
+}

@@ -1,0 +1,151 @@
+/** The table of the points of a sweep. It has columns for the parameters, so it is made for each sweep. */
+
+import { toldMetrics } from "../../metrics/definitions/metric.ts";
+import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
+import { plain } from "../../runner/manifest.ts";
+import type { Interval } from "../../statistics/interval.ts";
+import { SWEEP_FILE } from "../../storage/run-folder.ts";
+import type { CellValue } from "../../storage/write-rows.ts";
+import { boundColumns, SERVICE } from "../../tables/schemas/columns.ts";
+import type { Column, Table } from "../../tables/table.ts";
+import type { Candidate } from "./candidates.ts";
+import type { Point } from "./design.ts";
+import type { Parameter, Value } from "./parameter.ts";
+import type { PointResult } from "./point-record.ts";
+
+/** A point as it was simulated. */
+export interface SimulatedPoint extends PointResult {
+  readonly number: number;
+  /** By parameter; those of the scenario itself where the point changes nothing, undefined where it has none. */
+  readonly values: Point;
+  readonly candidate: Candidate;
+}
+
+/** Metrics that stand beside each other; the unit is at the end of a column's name where it is a time. */
+const METRICS = toldMetrics(SERVICE_METRICS, "beside").map((metric) => ({
+  ...metric,
+  column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name,
+}));
+
+/** One row per point and service. */
+export function sweepTable(parameters: readonly Parameter[], points: readonly SimulatedPoint[]): Table {
+  const currency = points.find(({ candidate }) => candidate.cost !== undefined)?.candidate.cost?.currency;
+  return {
+    name: "sweep",
+    file: SWEEP_FILE,
+    description: "One service in one design of a sweep: the parameter values and the estimates.",
+    columns: [
+      { name: "point", type: "uint32", description: "Number of the design, starting at 0." },
+      SERVICE,
+      ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
+      ...RESULT_COLUMNS,
+      {
+        name: "cost_period",
+        type: "float64",
+        nullable: true,
+        ...(currency !== undefined && { unit: currency }),
+        description: "Total cost over the scenario's cost period, excluding optional items.",
+      },
+    ],
+  };
+}
+
+function parameterColumns({ name, paths }: Parameter, index: number, unit: string | undefined): Column[] {
+  const also = paths.length > 1 ? ` (set together with ${paths.slice(1).join(", ")})` : "";
+  const written: Column = {
+    name: unit === undefined ? name : writtenName(name),
+    type: "name",
+    dictionary: `parameter ${index}`,
+    nullable: true,
+    description: `Value of ${name}${also} as written; null if the scenario does not set it.`,
+  };
+  if (unit === undefined) return [written];
+  return [
+    { name, type: "float64", unit, nullable: true, description: `Value of ${name}${also} in SI units.` },
+    written,
+  ];
+}
+
+/** The name of the column that holds a numeric parameter's values as they were written. */
+export function writtenName(name: string): string {
+  return `${name} as written`;
+}
+
+/** The SI unit that all values of a parameter have; undefined when some are names. */
+function unitOf(points: readonly SimulatedPoint[], parameter: number): string | undefined {
+  const values = points.flatMap(({ values: at }) => at[parameter] ?? []);
+  const units = new Set(
+    values.filter(({ raw: [first] }) => first !== null).map(({ quantity }) => quantity?.unit),
+  );
+  return units.size === 1 ? [...units][0] : undefined;
+}
+
+const RESULT_COLUMNS: readonly Column[] = [
+  { name: "replications", type: "uint32", description: "Number of replications simulated for this design." },
+  ...METRICS.flatMap(({ column, unit, description }): Column[] => [
+    { name: column, type: "float64", unit, nullable: true, description },
+    ...boundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
+  ]),
+  {
+    name: "confidence",
+    type: "float64",
+    description: "Confidence level of the intervals, between 0 and 1.",
+  },
+  {
+    name: "objective",
+    type: "float64",
+    unit: "1",
+    nullable: true,
+    description: "The SLO as an availability; null if the service has none.",
+  },
+  {
+    name: "verdict",
+    type: "name",
+    dictionary: "verdicts",
+    nullable: true,
+    description:
+      "SLO verdict: met if the whole CI of the availability is at or above the SLO, missed if it is below, and undecided otherwise or with too few replications.",
+  },
+];
+
+/** Rows of the points that have replications. */
+export function sweepRows(
+  parameters: readonly Parameter[],
+  points: readonly SimulatedPoint[],
+): Record<string, CellValue>[] {
+  const units = parameters.map((_, i) => unitOf(points, i));
+  return points.flatMap(({ number, values, candidate, replications, services }) =>
+    services.map(({ name: service, metrics, objective }) => ({
+      point: number,
+      service,
+      ...Object.fromEntries(parameters.flatMap(({ name }, i) => parameterCells(name, values[i], units[i]))),
+      replications,
+      ...Object.fromEntries(METRICS.flatMap(({ name, column }) => metricCells(column, metrics[name]))),
+      confidence: metrics.availability.confidence,
+      objective: objective === undefined ? null : plain(objective.availability),
+      verdict: objective?.verdict ?? null,
+      cost_period: candidate.cost?.total ?? null,
+    })),
+  );
+}
+
+function parameterCells(
+  name: string,
+  value: Value | undefined,
+  unit: string | undefined,
+): [string, CellValue][] {
+  const text = value?.text ?? null;
+  if (unit === undefined) return [[name, text]];
+  return [
+    [name, value?.quantity?.value ?? null],
+    [writtenName(name), text],
+  ];
+}
+
+function metricCells(column: string, value: Interval | undefined): [string, CellValue][] {
+  return [
+    [column, value?.estimate ?? null],
+    [`${column}_lower`, value?.lower ?? null],
+    [`${column}_upper`, value?.upper ?? null],
+  ];
+}

@@ -1,0 +1,93 @@
+/**
+ * The first year of a new cluster at Google. The talk counts events per cluster; here they are rates per part, for a
+ * cluster of 2,000 machines in 50 racks of 40 (its racks hold 40 to 80) on 3 power feeds and in 3 rows of about 670 (its
+ * power and moves concern 500 to 1,000 machines), with one cooling plant, one network and one router. An MTBF is parts /
+ * events a year: 2,000 machines / 1,000 failures = 2 y.
+ */
+
+import { assumed, fact } from "../fact.ts";
+import type { FieldData } from "./data-set.ts";
+
+const RACK_RETURN = "1h..6h";
+
+export const googleClusterYear: FieldData = {
+  name: "google-cluster-year",
+  title: "First year of a new cluster of about 2,000 machines at Google",
+  citation:
+    'J. Dean, "Designs, lessons and advice from building large distributed systems", keynote at LADIS 2009; also in "Software engineering advice from building large-scale distributed systems", Stanford 2007',
+  says: [
+    "The year has about 1,000 individual machine failures and thousands of disk failures.",
+    "About 20 rack failures each take down 40 to 80 machines for 1 to 6 hours.",
+    "About 5 racks become unstable, with 50 % packet loss on 40 to 80 machines.",
+    "About 1 power distribution failure takes down 500 to 1,000 machines for about 6 hours.",
+    "About 0.5 overheating events power down most machines in less than 5 minutes. Recovery takes 1 to 2 days.",
+    "About 1 planned rack move powers down 500 to 1,000 machines for about 6 hours.",
+    "About 1 rolling network rewiring keeps about 5 % of the machines down over 2 days.",
+    "Of about 8 network maintenances, 4 may cause random connectivity losses of about 30 minutes.",
+    "About 12 router reloads interrupt DNS and external addresses for a couple of minutes.",
+    "About 3 router failures require traffic to be diverted immediately for an hour.",
+  ],
+  leavesOut: [
+    "Disk failures are omitted because the talk gives no rate. Use disk-drive-stats for them.",
+    "The rewiring, which resembles planned maintenance, and dozens of short DNS outages are omitted.",
+    "Packet loss and intermittent connectivity are modeled as a complete network loss.",
+    "Overheating stops all machines rather than most, and the rack move comes without warning.",
+  ],
+  kinds: {
+    host: {
+      machine: {
+        mtbf: fact("2y", "1,000 machine failures per year among 2,000 machines"),
+        repair: assumed(
+          { median: "63m", p95: "22.4h" },
+          "the talk gives no repair time; the value is from lanl-2005",
+        ),
+      },
+    },
+    rack: {
+      outage: {
+        mtbf: fact("2.5y", "20 rack failures per year among 50 racks of 40 machines"),
+        repair: fact(RACK_RETURN, "recovery takes 1 to 6 hours"),
+      },
+    },
+    switch: {
+      "packet-loss": {
+        mtbf: fact("10y", "5 of 50 racks per year have packet loss, with one switch per rack"),
+        repair: assumed(RACK_RETURN, "the talk gives no repair time; the value is that of a rack failure"),
+      },
+    },
+    feed: {
+      outage: {
+        mtbf: fact("3y", "1 failure per year among 3 power feeds of about 670 machines each"),
+        repair: fact("6h", "recovery takes about 6 hours"),
+      },
+    },
+    row: {
+      move: {
+        mtbf: fact("3y", "1 move of 500 to 1,000 machines per year, among 3 rows of about 670 machines each"),
+        repair: fact("6h", "machines are powered down for about 6 hours"),
+      },
+    },
+    cooling: {
+      overheating: {
+        mtbf: fact("2y", "0.5 overheating events per year"),
+        repair: fact("24h..48h", "recovery takes 1 to 2 days"),
+      },
+    },
+    network: {
+      maintenance: {
+        mtbf: fact("0.25y", "4 of 8 maintenances per year cause connectivity losses"),
+        repair: fact("30m", "about 30 minutes of random connectivity losses"),
+      },
+    },
+    router: {
+      reload: {
+        mtbf: fact("730h", "12 router reloads per year"),
+        repair: fact("2m", "a reload takes a couple of minutes"),
+      },
+      failure: {
+        mtbf: fact("2920h", "3 router failures per year"),
+        repair: fact("1h", "traffic is diverted for an hour"),
+      },
+    },
+  },
+};

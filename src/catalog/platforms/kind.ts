@@ -1,0 +1,53 @@
+/**
+ * Kind: a Kubernetes cluster of containers on one machine, for development. Everything goes at once and comes back with
+ * the machine. Nothing migrates and nothing is restarted elsewhere, for there is no elsewhere.
+ */
+import { assumed, fact } from "../fact.ts";
+import { bareMetal } from "./bare-metal.ts";
+import type { Platform } from "./platform.ts";
+import { DEMAND, NONE, PAGED } from "./server.ts";
+
+const MACHINE = "typical developer machine";
+
+export const kind: Platform = {
+  ...bareMetal,
+  name: "kind",
+  title: "Kind: Kubernetes in containers on one machine",
+  cluster: {
+    demand: DEMAND,
+    storage: fact("local", "kind quick start: nodes are containers with disks on the machine"),
+  },
+  hosts: {
+    cpu: assumed(8, MACHINE),
+    memory: assumed("32GiB", MACHINE),
+    network: assumed("1Gbps", MACHINE),
+    start: assumed("2m", MACHINE),
+    failures: {
+      reboot: {
+        mtbf: assumed("14d", "a developer machine reboots for updates"),
+        repair: assumed("3m..10m", "a developer machine reboots for updates"),
+        by: fact("nobody", "a reboot needs no operator"),
+      },
+    },
+  },
+  instances: {
+    cpu: assumed(2, "kubeadm requires 2 CPUs on a control-plane node"),
+    memory: assumed("2GiB", "kubeadm requires 2 GB on a node"),
+    start: assumed("20s..60s", "time for a node container and its pods to start"),
+    failures: {},
+  },
+  policies: {
+    recovery: {
+      concurrencyPerHost: fact(100, "containers start concurrently"),
+      ...PAGED,
+      restartOnReturn: fact(
+        true,
+        "kind issue 3463: node containers restart once automatically, for example after a reboot (moby issue 47846)",
+      ),
+    },
+    maintenance: bareMetal.policies.maintenance,
+  },
+  recovery: { none: { ...NONE, does: "All nodes restart when the machine is back." } },
+  storage: {},
+  options: {},
+};

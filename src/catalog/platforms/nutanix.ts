@@ -1,0 +1,151 @@
+/**
+ * Nutanix AHV: a leader among the controller VMs watches every host and restarts what a lost one ran, as far as there is
+ * room unless HA reservation guarantees it; restarted VMs go back when their host does, for the sake of data locality.
+ * Disks of all hosts form one store of replication factor 2 or 3. The scheduler acts on contention, not on imbalance.
+ * Prism, its management plane, runs on every host and is needed for none of this.
+ *
+ * Nutanix publishes few numbers; sources are its own blog and community posts, and those of its engineers.
+ */
+import { assumed, fact } from "../fact.ts";
+import type { Platform } from "./platform.ts";
+import { FROM_BACKUP, HYPERVISOR, MOVE_COST, NONE, PAGED, PATCHING, PEOPLE } from "./server.ts";
+
+const VMHA = "magander.se, Acropolis virtual machine high availability part II (2017)";
+const COMMUNITY_HA = "next.nutanix.com 39759, Virtual Machine High Availability (2021)";
+const ADS = "nutanix.com tech center, AHV internals: the smart scheduler";
+const HEALING = "nutanix.com, Nutanix disk self-healing (2014)";
+const BIBLE = "nutanixbible.com, AOS data resilience and HA";
+const CHECKS = "Life Cycle Manager: pre-checks reject a cluster without full data resiliency";
+const UPGRADES = "nutanixbible.com, non-disruptive upgrades";
+const WATCHING = fact("primary", `${VMHA}: the Acropolis leader polls libvirtd on each host every second`);
+
+export const nutanix: Platform = {
+  name: "nutanix",
+  title: "Nutanix AHV",
+  ...HYPERVISOR,
+  cluster: {
+    ...HYPERVISOR.cluster,
+    storage: fact("aos", `${BIBLE}: the disks of all hosts form one datastore that every host can reach`),
+    overcommit: {
+      cpu: fact("unlimited", `${COMMUNITY_HA}: only memory is counted`),
+      memory: fact(1, `${ADS}: memory overcommit is off by default and is enabled per VM`),
+    },
+  },
+  hosts: {
+    ...HYPERVISOR.hosts,
+    reserved: {
+      cpu: assumed(8, "the controller VM and AHV use 8 vCPUs or more"),
+      memory: assumed("32GB", "the controller VM and AHV use 20 to 32 GB or more"),
+    },
+  },
+  policies: {
+    recovery: {
+      ...PAGED,
+      diskTimeout: assumed(
+        "never",
+        "I/O never times out, as in other virtio-scsi guests; no published figure found",
+      ),
+      concurrencyPerHost: assumed(10, "concurrent tasks per host; no published figure found"),
+      handling: assumed("2s..5s", "duration of the power-on task of one VM; no published figure found"),
+      restartOnReturn: assumed(true, "VMs that were not restarted on another host start with their host"),
+    },
+    placement: { strategy: fact("most-free", `${ADS}: selects the host with the least contention`) },
+    migration: {
+      enabled: fact(true, "AHV administration guide: live migration"),
+      outboundPerHost: assumed(2, "AHV migrates two VMs per host at a time; no published figure found"),
+      perHost: assumed(4, "inbound and outbound migrations combined; no published figure found"),
+      streamBandwidth: fact("unlimited", "AHV uses the available network bandwidth"),
+      downtimeTarget: fact("300ms", "QEMU, qapi/migration.json: downtime-limit"),
+      overhead: assumed("5s..10s", "migration setup and handover"),
+      whenNotConverging: assumed(
+        "throttle",
+        "AHV throttles a VM whose migration does not converge, as QEMU does",
+      ),
+    },
+    maintenance: {
+      ...PATCHING,
+      whenBlocked: fact("power-off", "AHV best practices: maintenance powers off VMs that cannot migrate"),
+      pauseWhenDegraded: fact(true, CHECKS),
+      stopsWhenBlocked: fact(true, `${UPGRADES}: the upgrade stops at the first problem`),
+    },
+  },
+  recovery: {
+    ha: {
+      does: "AHV restarts the VMs of a failed host on other hosts after about 1 min, and migrates them back when the host returns.",
+      recovery: {
+        detection: WATCHING,
+        by: fact("automatic", `${COMMUNITY_HA}: best-effort HA is enabled by default`),
+        deadAfter: fact(
+          "40s..60s",
+          `${VMHA}: a host is declared failed if the connection is not reestablished within 40 to 60 s`,
+        ),
+        primaryLostAfter: assumed(
+          "65s..95s",
+          `about 20 s to elect a leader, 40 to 60 s for detection, and restart preparation; ${VMHA} gives no total`,
+        ),
+        preparation: assumed("5s..15s", "time to place the VMs and open their disks"),
+        agentIsHeartbeat: fact(true, `${VMHA}: a host is declared failed when its libvirt does not respond`),
+        whenSilent: fact(
+          "fence",
+          "magander.se, Nutanix AHV VMHA (2019): VMs on a partitioned host are powered off and restarted on other hosts",
+        ),
+        minHealthy: fact(
+          "50%",
+          "virtualramblings.com: in a network partition, the side with quorum restarts the VMs",
+        ),
+        returnsHome: fact(
+          true,
+          "next.nutanix.com 37424, Configuring HA: VMs are migrated back for data locality",
+        ),
+      },
+    },
+    people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: WATCHING } },
+    none: NONE,
+  },
+  rebalancing: {
+    ads: {
+      does: "Acropolis Dynamic Scheduling migrates VMs off hosts with CPU contention.",
+      rebalancing: {
+        enabled: fact(true, "next.nutanix.com 39295, Acropolis dynamic scheduling: enabled by default"),
+        strategy: fact("overload", `${ADS}: acts on contention only`),
+        above: fact("85%", `${ADS}: host CPU above 85 %`),
+        interval: fact("15m", `${ADS}: every 15 min for CPU (the memory check every 2 min is not modeled)`),
+        repairsRules: fact(true, `${ADS}: enforces anti-affinity and affinity`),
+        stability: fact(
+          "15m",
+          "next.nutanix.com 39295: the scheduler assumes that the load of the last 15 min persists",
+        ),
+        migrationCpu: MOVE_COST,
+        movesPerRun: assumed(8, "one plan resolves all detected hotspots"),
+      },
+    },
+    none: { does: "VMs are not rebalanced automatically." },
+  },
+  storage: {
+    aos: {
+      does: "AOS distributes the replicated data of each virtual disk across all hosts.",
+      copies: fact(2, `${BIBLE}: replication factor 2; factor 3 requires at least five hosts`),
+      // Available in the case of a node or disk failure: Nutanix bible.
+      need: () => 1,
+      store: {
+        layout: fact("spread", `${BIBLE}: the data of each disk is distributed across all nodes`),
+        pause: assumed(
+          "1s..10s",
+          "timeout for an unresponsive replica; no published figure found (the 30 s in myvirtualcloud.net 2014 apply to VMs whose local controller VM fails)",
+        ),
+        rebuildAfter: fact("60s", `${HEALING}: recovery starts 60 s after a node failure`),
+        rebuildAfterDiskLoss: fact("0s", `${HEALING}: recovery starts immediately after a disk failure`),
+        rebuildBandwidth: assumed("300MB/s", `${HEALING}: up to a quarter of a node's tasks are rebuilds`),
+        rebuildsPerHost: assumed(10, `${HEALING}: 10 of 25 tasks per second`),
+        resync: assumed("1m..10m", "only changed data is copied"),
+        restore: FROM_BACKUP,
+        maintenance: assumed(
+          "when-whole",
+          `${CHECKS}; ${UPGRADES}: the next controller VM is upgraded when the services of the previous one are stable, which is assumed to include its data`,
+        ),
+      },
+    },
+  },
+  options: {},
+  management: { quorum: { prism: "Prism runs on every host" } },
+};

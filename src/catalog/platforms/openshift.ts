@@ -1,0 +1,66 @@
+/**
+ * OpenShift Virtualization 4.20: KubeVirt with the defaults of the HyperConverged operator. Fencing is an add-on here
+ * too (Workload Availability: node health check with self node remediation or fence agents).
+ */
+import { assumed, fact } from "../fact.ts";
+import { GRACE_PERIOD, kubevirt } from "./kubevirt.ts";
+import { option, type Platform } from "./platform.ts";
+import { MOVE_COST } from "./server.ts";
+
+const OPERATOR = "kubevirt/hyperconverged-cluster-operator, api/v1beta1/hyperconverged_types.go";
+const DESCHEDULER = "OpenShift 4.20, descheduler profile KubeVirtRelieveAndMigrate";
+
+export const openshift: Platform = {
+  ...kubevirt,
+  name: "openshift",
+  title: "Red Hat OpenShift Virtualization",
+  cluster: {
+    ...kubevirt.cluster,
+    eviction: fact("migrate", `${OPERATOR}: evictionStrategy LiveMigrate on multi-node clusters`),
+  },
+  hosts: {
+    ...kubevirt.hosts,
+    reserved: {
+      cpu: assumed(2, "system reserve and 2 cores for KubeVirt on each node that runs VMs"),
+      memory: assumed(
+        "8GB",
+        "OpenShift reserves more than upstream Kubernetes: system reserve, monitoring, networking and 360 MiB per node for KubeVirt",
+      ),
+    },
+  },
+  rebalancing: {
+    ...kubevirt.rebalancing,
+    descheduler: {
+      does: "The descheduler moves instances from hosts with above-average load to hosts with below-average load.",
+      rebalancing: {
+        enabled: fact(true, DESCHEDULER),
+        strategy: fact("deviation", `${DESCHEDULER}: acts on hosts whose load deviates from the mean`),
+        deviation: fact("10%", `${DESCHEDULER}, devDeviationThresholds Low`),
+        interval: fact("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
+        stability: assumed("1h", "a migration must pay off within this period of stable load"),
+        migrationCpu: MOVE_COST,
+        movesPerRun: fact(
+          5,
+          `${OPERATOR} parallelMigrationsPerCluster: evictions beyond this limit are queued`,
+        ),
+      },
+      settings: {
+        topologySpread: option(
+          fact(
+            false,
+            "the scheduler never violates a required rule, and violations of preferred rules are not corrected",
+          ),
+          "whether the descheduler also restores topology spread (RemovePodsViolatingTopologySpreadConstraint)",
+          (repairsRules: boolean) => ({ rebalancing: { repairsRules } }),
+        ),
+      },
+    },
+  },
+  options: {
+    ...kubevirt.options,
+    "node-monitor-grace-period": {
+      ...GRACE_PERIOD,
+      otherwise: fact("40s", "OpenShift 4.20, worker latency profile Default"),
+    },
+  },
+};

@@ -1,0 +1,36 @@
+/** The bundled scenarios that `quorate init --example` copies. */
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { parse } from "yaml";
+import { packagePath } from "../../package-path.ts";
+
+export interface Example {
+  readonly name: string;
+  readonly title: string;
+  readonly text: string;
+  readonly hasVariants: boolean;
+  /** Absolute paths of the files that the scenario reads from its own folder. */
+  readonly inputs: readonly string[];
+}
+
+/** The scenarios that the documentation walks through, which are not in scenarios/. */
+const DOCUMENTED = { gate: "examples/gate/site.yaml", tutorial: "examples/tutorial/rooms.yaml" };
+
+/** All examples, sorted by name. */
+export function examples(): Example[] {
+  const scenarios = readdirSync(packagePath("scenarios"))
+    .filter((file) => file.endsWith(".yaml"))
+    .map((file) => [basename(file, ".yaml"), `scenarios/${file}`]);
+  return [...scenarios, ...Object.entries(DOCUMENTED)]
+    .flatMap(([name, path]) => readExample(name, packagePath(path)) ?? [])
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function readExample(name: string, path: string): Example | undefined {
+  const text = readFileSync(path, "utf8");
+  // A top-level `name` marks a file in the language of 0.1.0, which ships only so that old paths keep working.
+  if (/^name:/m.test(text)) return undefined;
+  const { title = name, script, variants } = parse(text);
+  const inputs = script?.file === undefined ? [] : [join(dirname(path), script.file)];
+  return { name, title, text, hasVariants: variants !== undefined, inputs };
+}

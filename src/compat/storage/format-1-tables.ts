@@ -1,0 +1,32 @@
+/** The migration of tables from format 1 (quorate 0.1.0) to format 2. */
+
+import { type TableSource, withConstantColumn, withCopiedColumn } from "../../storage/table-source.ts";
+import { BRANCH, PART, WEIGHT } from "../../tables/schemas/columns.ts";
+import type { Column, Table } from "../../tables/table.ts";
+import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
+import { COMPONENT } from "./old-columns.ts";
+
+/**
+ * Adds what format 2 added: `part` beside `component`, weight 1 and no branch, because 0.1.0 had only plain Monte Carlo,
+ * and null for what it did not record.
+ */
+export function tableFromFormat1(source: TableSource, table: string): TableSource {
+  const hasComponent = source.columns.some(({ name }) => name === COMPONENT.name);
+  const renamed = hasComponent ? withCopiedColumn(source, PART, COMPONENT.name) : source;
+  switch (table) {
+    case OUTAGES.name:
+    case INCIDENTS.name:
+      return withConstantColumn(withConstantColumn(renamed, BRANCH), WEIGHT, 1);
+    case PARTS.name:
+      return withConstantColumn(renamed, notRecorded(PARTS, "direct_s"));
+    case DIFFERENCES.name:
+      return withConstantColumn(renamed, notRecorded(DIFFERENCES, "chance_better"));
+    default:
+      return renamed;
+  }
+}
+
+function notRecorded({ columns }: Table, name: string): Column {
+  const [column] = columns.filter((candidate) => candidate.name === name);
+  return { ...column, nullable: true };
+}

@@ -1,0 +1,56 @@
+/** How much and how often a service is down, on average. */
+
+import { scaleInterval } from "../../../statistics/interval.ts";
+import { complementInterval, ninesInterval } from "../../../statistics/nines.ts";
+import {
+  formatAvailability,
+  formatDurationInterval,
+  formatNines,
+  formatNumber,
+} from "../../../text/format/format.ts";
+import { YEAR } from "../../../text/units.ts";
+import { timesAYear } from "../estimators.ts";
+import type { ServiceMetrics } from "./source.ts";
+
+export const AVAILABILITY = {
+  availability: {
+    unit: "1",
+    label: "availability",
+    description: "Share of the observed time in which the service is available.",
+    tell: formatAvailability,
+    estimate: ({ unavailability }) => complementInterval(unavailability),
+  },
+  nines: {
+    unit: "1",
+    label: "nines of availability",
+    description: "Availability as a number of nines: 3 for 99.9 %.",
+    tell: formatNines,
+    estimate: ({ unavailability }) => ninesInterval(unavailability),
+  },
+  downtime_per_year: {
+    unit: "s/year",
+    label: "expected downtime per year",
+    description: "Expected downtime per year.",
+    tell: formatDurationInterval,
+    estimate: ({ unavailability }) => scaleInterval(unavailability, YEAR),
+  },
+  outages_per_year: {
+    unit: "1/year",
+    label: "outages per year",
+    description: "Expected number of outages per year.",
+    tell: formatNumber,
+    estimate: ({ record, ...sure }) => timesAYear(record.outageCounts.values(), record.observed, sure),
+  },
+} satisfies ServiceMetrics;
+
+export const BY_INFRASTRUCTURE = {
+  availability_infrastructure: {
+    unit: "1",
+    label: "infrastructure-only availability",
+    detail: "alone",
+    description:
+      "Availability without outages caused by software, changes or operator errors. Present if the scenario has such causes.",
+    tell: formatAvailability,
+    estimate: ({ byInfrastructure }) => byInfrastructure && complementInterval(byInfrastructure),
+  },
+} satisfies ServiceMetrics;

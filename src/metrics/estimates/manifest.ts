@@ -1,0 +1,142 @@
+/** The structure of run.json for a run and for a comparison, used both to write and to read the file. */
+import { z } from "zod";
+import { currentProvenance, type Provenance } from "../../storage/provenance.ts";
+import type { WarningCode } from "../../warnings/catalog.ts";
+import type { Warning } from "../../warnings/warning.ts";
+
+/** The `version` field of run.json and of `--json` output. It stays 1, because fields are only ever added. */
+export const JSON_VERSION = 1;
+
+/** The first fields of every run.json and of the `--json` output that repeats it. `quorate` is the package version. */
+export function manifestHead(quorate: string): { readonly version: number } & Provenance {
+  return { version: JSON_VERSION, ...currentProvenance(quorate) };
+}
+
+export const SCENARIO = z.object({
+  name: z.string(),
+  title: z.string(),
+  /** The name of the variant. Absent for the baseline. */
+  variant: z.string().optional(),
+  /** The values that were overridden outside the scenario file, keyed by path. */
+  changes: z.record(z.string(), z.unknown()).optional(),
+  /** The hexadecimal SHA-256 hash of the scenario text and the files that it references. */
+  sha256: z.string(),
+});
+
+/** A service's target precision, the pilot's estimate of the replications needed, and the result. */
+const PRECISION = z.object({
+  service: z.string(),
+  precision: z.number(),
+  replications: z.number().nullable(),
+  reached: z.number().nullable(),
+});
+
+/** The stopping rule, which determines the number of replications. */
+const METHOD = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("fixed") }),
+  z.object({
+    kind: z.literal("precision"),
+    precision: z.number(),
+    maximum: z.number(),
+    /** The limit on simulated events. Present only if the run used the default precision. */
+    events: z.number().optional(),
+    pilot_replications: z.number(),
+    decided_by: z.string().nullable(),
+    services: z.array(PRECISION),
+    unreachable: z.array(z.string()),
+  }),
+]);
+
+const COST = z.object({
+  currency: z.string(),
+  period_s: z.number(),
+  /** The total cost over the period, excluding optional items. */
+  total: z.number(),
+  total_with_optional: z.number(),
+  items: z.array(z.object({ name: z.string(), total: z.number(), optional: z.boolean() })),
+});
+
+const WARNING: z.ZodType<Warning> = z.object({
+  /** Any code is accepted, because a later release may add some. */
+  code: z.custom<WarningCode>((code) => typeof code === "string"),
+  parts: z.array(z.string()),
+  figures: z.record(z.string(), z.union([z.number(), z.string()])),
+  location: z.object({ file: z.string(), line: z.int(), column: z.int(), path: z.string() }).optional(),
+  message: z.string(),
+});
+
+export const RUN = z.object({
+  version: z.number(),
+  quorate: z.string(),
+  /** The version of the results folder's format. */
+  format: z.int(),
+  /** The version of the engine that made the results. */
+  engine: z.int(),
+  command: z.literal("run"),
+  scenario: SCENARIO,
+  seed: z.string(),
+  horizon_s: z.number().positive(),
+  warm_up_s: z.number().nonnegative(),
+  /** The confidence level of all intervals, between 0 and 1. */
+  confidence: z.number().gt(0).lt(1),
+  /** The numbers of requested and completed replications, which differ if the run was interrupted. */
+  replications: z
+    .object({ asked: z.int().nonnegative(), finished: z.int().nonnegative() })
+    .refine(({ asked, finished }) => finished <= asked),
+  method: METHOD,
+  /** Present if the run used importance sampling, and absent for plain Monte Carlo. */
+  failures: z.literal("forced").optional(),
+  /** Why the run fell back from importance sampling to plain Monte Carlo. */
+  plain_because: z.string().optional(),
+  interrupted: z.boolean(),
+  objectives: z.array(
+    z.object({
+      service: z.string(),
+      availability: z.number().optional(),
+      longest_s: z.number().optional(),
+      /** The share of years that must meet the limits. Absent for a long-run availability SLO. */
+      years: z.number().optional(),
+      verdict: z.enum(["met", "missed", "undecided"]),
+      /** Why the SLO got this verdict, in a sentence. Releases before 0.3.0 did not store it. */
+      reason: z.string().optional(),
+    }),
+  ),
+  cost: COST.optional(),
+  /** The uncertain parameters, each with its 90 % range and its median (`middle`). */
+  unknowns: z.array(z.object({ name: z.string(), range: z.string(), middle: z.string() })).optional(),
+  /** The messages of the warnings about single points of failure. */
+  shared_fates: z.array(z.string()).default([]),
+  /** The first outages of replication 0. Present only if all failures are scripted. */
+  happened: z
+    .array(
+      z.object({ service: z.string(), start_s: z.number(), duration_s: z.number(), censored: z.boolean() }),
+    )
+    .optional(),
+  /** The messages of the statistical warnings. A scripted run has them only here, as in earlier releases. */
+  warnings: z.array(z.string()),
+  /** All warnings, the most important first. */
+  diagnostics: z.array(WARNING),
+  /** The row count of each table by file name, in the order in which the tables were written. */
+  tables: z.record(z.string(), z.int().nonnegative()),
+  /** Run time and throughput. Only this field differs between identical runs. */
+  timing: z.object({
+    workers: z.number(),
+    /** The wall time in seconds, including that of the pilot (`pilot_s`). */
+    wall_s: z.number(),
+    pilot_s: z.number(),
+    events: z.number(),
+    events_per_s: z.number(),
+    simulated_years: z.number(),
+  }),
+});
+
+export const COMPARISON = z.object({
+  quorate: z.string(),
+  command: z.literal("compare"),
+  variants: z.array(z.object({ name: z.string(), title: z.string(), folder: z.string() })),
+  seed: z.string(),
+  confidence: z.number().gt(0).lt(1),
+});
+
+export type RunManifest = z.infer<typeof RUN>;
+export type ComparisonManifest = z.infer<typeof COMPARISON>;

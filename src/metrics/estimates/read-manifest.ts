@@ -1,0 +1,57 @@
+/** run.json read back and checked. */
+import { z } from "zod";
+import { manifestFromFormat1 } from "../../compat/storage/format-1-manifest.ts";
+import { checked, readJson } from "../../storage/folder/checksums.ts";
+import { runsBesideEachOther } from "../../storage/folder/runs.ts";
+import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { ResultsError } from "../../storage/results-error.ts";
+import { RUN_FILE } from "../../storage/run-folder.ts";
+import { COMPARISON, type ComparisonManifest, JSON_VERSION, RUN, type RunManifest } from "./manifest.ts";
+import { diagnosticsFromStrings } from "./stored-warnings.ts";
+
+/** Read first, as all else depends on it. */
+const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
+
+/** Releases before 0.3.0 stored warnings only as strings. */
+const STORED_RUN = RUN.extend({ diagnostics: RUN.shape.diagnostics.optional() }).transform(
+  (run): RunManifest => ({ ...run, diagnostics: run.diagnostics ?? diagnosticsFromStrings(run) }),
+);
+
+/** What a folder holds: a run, a comparison of runs, or runs beside each other that nothing was written about. */
+export type Manifest =
+  | { readonly kind: "run"; readonly run: RunManifest }
+  | { readonly kind: "comparison"; readonly comparison: ComparisonManifest }
+  | { readonly kind: "side by side"; readonly folders: readonly string[] };
+
+/** Reads it. ResultsError when the folder holds no results, those of another command, or newer ones than are known. */
+export function readManifest(folder: string): Manifest {
+  const folders = runsBesideEachOther(folder);
+  if (folders !== undefined) return { kind: "side by side", folders };
+  const file = checked(folder, RUN_FILE);
+  const { version, command, ...stored } = readJson(file, KIND);
+  if (version > JSON_VERSION) {
+    throw new ResultsError(
+      `${file} has version ${version}, but this release of quorate reads versions up to ${JSON_VERSION}; install a newer version`,
+    );
+  }
+  const provenance = readableProvenance(stored, file);
+  const migrated = z
+    .looseObject({})
+    .transform((run) => ({ ...(provenance.format === 1 ? manifestFromFormat1(run) : run), ...provenance }));
+  switch (command) {
+    case "run":
+      return {
+        kind: "run",
+        run: readJson(
+          file,
+          migrated.transform((run) => STORED_RUN.parse(run)),
+        ),
+      };
+    case "compare":
+      return { kind: "comparison", comparison: readJson(file, COMPARISON) };
+    default:
+      throw new ResultsError(
+        `${folder} holds the results of quorate ${command}; specify the folder of a run or comparison`,
+      );
+  }
+}

@@ -1,0 +1,93 @@
+/** The result of a run, read from its folder. */
+import { join } from "node:path";
+import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
+import { checked } from "../../storage/folder/checksums.ts";
+import { readRows } from "../../storage/read-rows.ts";
+import { damaged } from "../../storage/results-error.ts";
+import type { Table } from "../../tables/table.ts";
+import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
+import { DOWNTIME_COST, PAID } from "../definitions/cost.ts";
+import { familiesBy, valuesBy } from "../definitions/metric.ts";
+import { PLATFORM_METRICS } from "../definitions/platform.ts";
+import { RULE_METRICS } from "../definitions/rule.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
+import { objectiveOf } from "../definitions/service/objective.ts";
+import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
+import { thresholdsOf } from "../definitions/service/thresholds.ts";
+import { SET_METRICS } from "../definitions/service-set.ts";
+import { inferredInputs } from "./inferred-inputs.ts";
+import type { RunManifest } from "./manifest.ts";
+import { MetricLookup } from "./metric-rows.ts";
+import { type ResolvedInputs, readResolvedInputs } from "./resolved-inputs.ts";
+import type { Result, ServiceResult } from "./result.ts";
+import { setsOf } from "./sets.ts";
+
+/** A result with the inputs that it was made from. */
+export interface StoredResult {
+  readonly folder: string;
+  readonly scenario: StoredScenario;
+  readonly inputs: ResolvedInputs;
+  readonly result: Result;
+}
+
+/**
+ * Reads only what the run stored, and does not compile its scenario. `run` is the run.json of the folder. Rejects with a
+ * ResultsError for files that are missing or damaged.
+ */
+export async function readResult(folder: string, run: RunManifest): Promise<StoredResult> {
+  const scenario = readStoredScenario(folder, run.scenario.sha256);
+  const read = <T extends Table>(table: T) => readRows(checked(folder, table.file), table);
+  const rows = await read(METRICS);
+  const inputs = run.format < 3 ? inferredInputs(run, rows) : readResolvedInputs(folder);
+  const metrics = new MetricLookup(rows);
+  const importance = byService(await read(IMPORTANCE));
+  const cutSets = byService(await read(CUT_SETS));
+  const services = inputs.services.map(({ name, objective, yearly }): ServiceResult => {
+    const own = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
+    if (own.availability === undefined) {
+      throw damaged(join(folder, METRICS.file), `it has no availability for the service ${name}`);
+    }
+    const each = familiesBy(SERVICE_FAMILIES, (family) => metrics.each(name, family));
+    return {
+      name,
+      observed: run.horizon_s - run.warm_up_s,
+      objective: objectiveOf(objective, own.availability),
+      thresholds: thresholdsOf({ objective, yearly }, own.availability, each.years_keeping),
+      metrics: own,
+      each,
+      shares: familiesBy(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
+      costOfDowntime: metrics.find(name, "cost_downtime_period"),
+      importance: importance.get(name) ?? [],
+      cutSets: cutSets.get(name) ?? [],
+    };
+  });
+  const ofScenario = (metric: string) => metrics.find(run.scenario.name, metric);
+  const result = {
+    run,
+    services,
+    sets: setsOf(inputs.services).map(({ name, members }) => ({
+      name,
+      services: members.map((member) => services[member]),
+      metrics: valuesBy(SET_METRICS, (metric) => metrics.find(name, metric)),
+    })),
+    risks: RISKS.file in run.tables ? await read(RISKS) : [],
+    platform: valuesBy(PLATFORM_METRICS, ofScenario),
+    rules: inputs.rules.map(({ name, must = false }) => ({
+      name,
+      must,
+      metrics: valuesBy(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
+    })),
+    cost: valuesBy({ ...PAID, ...DOWNTIME_COST }, ofScenario),
+  };
+  return { folder, scenario, inputs, result };
+}
+
+function byService<Row extends { readonly service: string }>(rows: readonly Row[]) {
+  const found = new Map<string, Row[]>();
+  for (const row of rows) {
+    const own = found.get(row.service);
+    if (own === undefined) found.set(row.service, [row]);
+    else own.push(row);
+  }
+  return found;
+}

@@ -1,0 +1,62 @@
+/** resolved.json: the inputs of a run as they were resolved then, so that reading it does not depend on today's defaults. */
+import { z } from "zod";
+import type { Model } from "../../model/model.ts";
+import type { Service } from "../../model/services.ts";
+import type { ExplainedValue } from "../../scenario/index.ts";
+import { checked, readJson } from "../../storage/folder/checksums.ts";
+import { RESOLVED_FILE, writeJson } from "../../storage/run-folder.ts";
+
+export interface ResolvedInputs {
+  /** In the order of the scenario. */
+  readonly services: readonly Pick<Service, "name" | "objective" | "yearly" | "oneOf">[];
+  /** `must` is undefined in runs of releases that did not store it. */
+  readonly rules: readonly { readonly name: string; readonly must?: boolean }[];
+  /** Every value that was in force, with its origin. It is undefined in runs of releases that did not store them. */
+  readonly values?: readonly ExplainedValue[];
+}
+
+const SHARE = z.number().min(0).max(1);
+
+const STORED = z.object({
+  services: z.array(
+    z.object({
+      name: z.string(),
+      objective: SHARE.nullable().transform((objective) => objective ?? Number.NaN),
+      yearly: z
+        .array(z.object({ availability: SHARE.optional(), longest: z.number().optional(), years: SHARE }))
+        .optional(),
+      oneOf: z.string().optional(),
+    }),
+  ),
+  rules: z.array(z.object({ name: z.string(), must: z.boolean() })),
+  values: z.array(
+    z.object({
+      section: z.string(),
+      path: z.string(),
+      value: z.string(),
+      origin: z.enum(["set by you", "field data", "platform default", "default", "assumption"]),
+      source: z.string().optional(),
+      meaning: z.string().optional(),
+      standsFor: z.string().optional(),
+    }),
+  ),
+});
+
+export function writeResolvedInputs(folder: string, model: Model, values: readonly ExplainedValue[]): void {
+  const inputs: ResolvedInputs = {
+    services: model.services.map(({ name, objective, yearly, oneOf }) => ({
+      name,
+      objective,
+      yearly,
+      oneOf,
+    })),
+    rules: model.rules.map(({ name, must }) => ({ name, must })),
+    values,
+  };
+  writeJson(folder, RESOLVED_FILE, inputs);
+}
+
+/** Throws a ResultsError if the file is missing or damaged. */
+export function readResolvedInputs(folder: string): ResolvedInputs {
+  return readJson(checked(folder, RESOLVED_FILE), STORED);
+}

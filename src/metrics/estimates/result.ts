@@ -1,0 +1,79 @@
+/**
+ * The result of a run, from which all output is built. It is the same whether it is estimated from the
+ * replications (estimate.ts) or read from a results folder (read.ts).
+ */
+import type { Interval } from "../../statistics/interval.ts";
+import type { DOWNTIME_COST, PAID } from "../definitions/cost.ts";
+import type { ValuesOf, ValuesOfEach } from "../definitions/metric.ts";
+import type { PLATFORM_METRICS } from "../definitions/platform.ts";
+import type { RULE_METRICS } from "../definitions/rule.ts";
+import type { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
+import type { Objective } from "../definitions/service/objective.ts";
+import type { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
+import type { Threshold } from "../definitions/service/thresholds.ts";
+import type { SET_METRICS } from "../definitions/service-set.ts";
+import type { CutSet } from "./cut-sets.ts";
+import type { Importance } from "./importance.ts";
+import type { RunManifest } from "./manifest.ts";
+import type { Risk } from "./risks.ts";
+
+export interface Result extends Estimates {
+  /** The contents of run.json: the scenario, settings, SLO verdicts and warnings of the run. */
+  readonly run: RunManifest;
+}
+
+/** The estimates of a run. They are empty if no replication finished. */
+export interface Estimates {
+  /** The services, in the order of the scenario. */
+  readonly services: readonly ServiceResult[];
+  /** Sets of identical services, such as the APIs of many tenants. Each member is also in `services`. */
+  readonly sets: readonly SetResult[];
+  /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
+  readonly risks: readonly Risk[];
+  /** Platform activity, such as restarts and migrations per year. */
+  readonly platform: Partial<ValuesOf<typeof PLATFORM_METRICS>>;
+  /** The violations of each placement rule. */
+  readonly rules: readonly RuleResult[];
+  /** The cost metrics. Empty if the scenario specifies no costs. */
+  readonly cost: Partial<ValuesOf<typeof PAID & typeof DOWNTIME_COST>>;
+}
+
+/** The estimates that follow from a service's outages alone. A sweep computes only these. */
+export interface ServiceEstimates {
+  readonly name: string;
+  /** The observed time of one replication, in seconds. */
+  readonly observed: number;
+  /** The long-run availability SLO and its verdict. Undefined if the service has no such SLO. */
+  readonly objective: Objective | undefined;
+  /** All SLOs of the service, long-run and yearly, with their verdicts. */
+  readonly thresholds: readonly Threshold[];
+  /** The estimates, named as in metrics.arrow. */
+  readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
+  /** The metrics that have one value per yearly SLO or per uncertain parameter. */
+  readonly each: ValuesOfEach<typeof SERVICE_FAMILIES>;
+}
+
+export interface ServiceResult extends ServiceEstimates {
+  /** The shares of the downtime by root cause, level and recovery phase, largest first. */
+  readonly shares: ValuesOfEach<typeof DOWNTIME_SHARES>;
+  /** The expected downtime cost over the cost period. Undefined if downtime has no price. */
+  readonly costOfDowntime: Interval | undefined;
+  /** Component importance, sorted by the downtime saved if the component never failed, highest first. */
+  readonly importance: readonly Importance[];
+  /** The observed minimal cut sets, sorted by downtime, highest first. */
+  readonly cutSets: readonly CutSet[];
+}
+
+export interface SetResult {
+  readonly name: string;
+  readonly services: readonly ServiceResult[];
+  /** The metrics averaged over the services of the set. */
+  readonly metrics: ValuesOf<typeof SET_METRICS>;
+}
+
+export interface RuleResult {
+  readonly name: string;
+  /** True for a hard rule, and false for a soft rule. */
+  readonly must: boolean;
+  readonly metrics: ValuesOf<typeof RULE_METRICS>;
+}

@@ -1,0 +1,54 @@
+/** Why an SLO got its verdict. Every output takes the reason from here. */
+import { formatCount } from "../../text/format/format.ts";
+import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
+import type { Threshold } from "../definitions/service/thresholds.ts";
+import type { ServiceEstimates } from "./result.ts";
+
+export interface VerdictReason {
+  /** A few words for a table cell. */
+  readonly label: string;
+  /** A clause that completes "The SLO is met, not met or undecided because". */
+  readonly clause: string;
+}
+
+export function verdictReason(service: ServiceEstimates, threshold: Threshold): VerdictReason {
+  const { verdict, reached, years } = threshold;
+  const interval = "confidence interval";
+  if (verdict === "met") return { label: "", clause: `the whole ${interval} is at or above the target` };
+  if (verdict === "missed") return { label: "", clause: `the whole ${interval} is below the target` };
+  const { observations } = reached ?? service.metrics.availability;
+  if (observations < REPLICATIONS_TO_DECIDE_MIN) {
+    const clause = `the simulation has too few replications (${observations}); use --replications ${REPLICATIONS_TO_DECIDE_MIN} or more`;
+    return { label: undecidedLabel(observations), clause };
+  }
+  if (reached === undefined)
+    return { label: "too little data", clause: "the run has too little data on single years" };
+  if (hasParameterUncertainty(service)) {
+    const clause = `the ${interval} includes the target, mostly owing to parameter uncertainty`;
+    return { label: "uncertain parameters", clause };
+  }
+  const needed = years === undefined ? service.metrics.replications_to_decide?.estimate : undefined;
+  const advice =
+    needed !== undefined && Number.isFinite(needed)
+      ? `about ${formatCount(Number(needed.toPrecision(2)))} replications should decide it`
+      : "more replications may decide it";
+  return { label: undecidedLabel(observations), clause: `the ${interval} includes the target; ${advice}` };
+}
+
+/** The reason for an undecided verdict where only the number of replications is known. */
+export function undecidedLabel(replications: number): string {
+  return replications < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "CI includes the SLO";
+}
+
+/** By chance alone, the interval with parameter uncertainty can be this many times as wide as that without. */
+const WIDTH_RATIO_BY_CHANCE = 4;
+
+/** Returns whether parameter uncertainty widens the interval of the downtime well beyond the sampling error. */
+export function hasParameterUncertainty({ metrics, each }: ServiceEstimates): boolean {
+  const { downtime_per_year: total, downtime_per_year_luck: sampling } = metrics;
+  return (
+    sampling !== undefined &&
+    each.doubt_share.length > 0 &&
+    total.upper - total.lower > WIDTH_RATIO_BY_CHANCE * (sampling.upper - sampling.lower)
+  );
+}

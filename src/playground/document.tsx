@@ -1,0 +1,70 @@
+/** The HTML file: the site drawn once, which is seen at once and without scripts, and all that then brings it to life. */
+import { createHash } from "node:crypto";
+import { renderToString } from "preact-render-to-string";
+import { built } from "../report/built.ts";
+import { THEME } from "../report/charts/theme.ts";
+import { escaped } from "../report/svg/xml.ts";
+import { Picture } from "../report/topology/picture.tsx";
+import type { Still } from "../report/topology/still.ts";
+import type { Contents, Opening } from "./contents.ts";
+import { Services, Title, Warning } from "./services.tsx";
+
+const NOTICE = `quorate: Apache License 2.0. Comlink, (c) Google Inc.: Apache License 2.0.
+Preact and Preact Signals, (c) Jason Miller and the Preact Team, and seedrandom, (c) David Bau: MIT License.
+yaml, (c) Eemeli Aro: ISC License.
+Code derived from fdlibm, (c) Sun Microsystems, Inc.: permission to use, copy, modify, and distribute is
+freely granted, provided that this notice is preserved.`;
+
+/** `still` is of the first opening. The same bytes for the same input. */
+export function playPage(openings: readonly Opening[], still: Still, version: string): string {
+  const style = THEME + built("main.css");
+  const script = built("main.js");
+  const contents: Contents = { openings, worker: built("worker.js") };
+  // Nothing is loaded or sent, and nothing runs but these very texts, whatever a name in a scenario is.
+  const policy = `default-src 'none'; script-src ${hashOf(script)}; style-src ${hashOf(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="quorate ${escaped(version)}">
+<title>${escaped(still.plan.model.title)}</title>
+<style>${style}</style>
+</head>
+<body>
+<div id="page">${renderToString(<FirstSight still={still} warning={openings[0].warning} />)}</div>
+<!-- ${NOTICE} -->
+<script type="application/json" id="contents">${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>
+<script type="module">${script}</script>
+</body>
+</html>
+`;
+}
+
+function hashOf(text: string): string {
+  return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+}
+
+function FirstSight({ still, warning }: { readonly still: Still; readonly warning?: string }) {
+  return (
+    <>
+      <header>
+        <Title plan={still.plan} />
+        <Warning text={warning} />
+      </header>
+      <main>
+        <div class="pane">
+          <Services plan={still.plan} moment={still.moment} />
+          <div class="stage">
+            <Picture view={still} />
+          </div>
+          <div class="account">
+            <p id="starting">Starting the simulation, which requires JavaScript …</p>
+          </div>
+        </div>
+      </main>
+      <footer />
+    </>
+  );
+}

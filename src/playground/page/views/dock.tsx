@@ -1,0 +1,176 @@
+/** Time: the clock with its controls, a close-up of the failure at hand, the whole history. */
+import { computed } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { downtimeText, headingOf } from "../../../report/narrative/story.ts";
+import { CloseUp, filmOf } from "../../../report/timeline/close-up.tsx";
+import { Overview, type OverviewRow } from "../../../report/timeline/overview.tsx";
+import { counted } from "../../../report/topology/names.ts";
+import { formatDayTime } from "../../../text/format/day-time.ts";
+import { formatExpected } from "../../../text/format/format.ts";
+import { toOutage } from "../keys.ts";
+import { clock, session } from "../state/session.ts";
+import { nameOf } from "./choosers.tsx";
+
+const SPEEDS = [0.5, 1, 3, 10, 30];
+
+const now = computed(() => formatDayTime(clock.time.value));
+const pace = computed(() => {
+  if (clock.isWaiting.value || session.wanted.value !== undefined) return "simulating …";
+  return clock.rate.value > 0
+    ? `(${formatExpected(Number(clock.rate.value.toPrecision(2)))}× real time)`
+    : "";
+});
+
+export function Dock() {
+  const isPlaying = clock.isPlaying.value;
+  return (
+    <footer>
+      <div class="controls">
+        <p class="clock" role="timer">
+          {now}
+        </p>
+        <p class="buttons">
+          <Control label="Previous outage" icon="M2 3h2v10H2zM14 3v10L5 8z" act={() => toOutage(-1)} />
+          <Control
+            label="Previous event"
+            icon="M10 3l1.4 1.4L7.8 8l3.6 3.6L10 13 5 8z"
+            act={() => clock.step(-1)}
+          />
+          <Control
+            label={isPlaying ? "Pause" : "Play"}
+            icon={isPlaying ? "M3 2h4v12H3zM9 2h4v12H9z" : "M4 2l10 6-10 6z"}
+            act={() => clock.toggle()}
+          />
+          <Control
+            label="Next event"
+            icon="M6 3L4.6 4.4 8.2 8l-3.6 3.6L6 13l5-5z"
+            act={() => clock.step(1)}
+          />
+          <Control label="Next outage" icon="M12 3h2v10h-2zM2 3v10l9-5z" act={() => toOutage(1)} />
+        </p>
+        <p class="pace">
+          <select
+            aria-label="Playback speed"
+            title="Playback speed"
+            value={clock.speed.value}
+            onChange={({ currentTarget }) => {
+              clock.speed.value = Number(currentTarget.value);
+            }}
+          >
+            {SPEEDS.map((speed) => (
+              <option key={speed} value={speed}>
+                {speed}×
+              </option>
+            ))}
+          </select>{" "}
+          <span class="quiet">{pace}</span>
+        </p>
+      </div>
+      <AtHand />
+      <Whole />
+    </footer>
+  );
+}
+
+function Control({
+  label,
+  icon,
+  act,
+}: {
+  readonly label: string;
+  readonly icon: string;
+  readonly act: () => void;
+}) {
+  return (
+    <button type="button" aria-label={label} title={label} onClick={act}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d={icon} />
+      </svg>
+    </button>
+  );
+}
+
+function AtHand() {
+  const sites = session.sites.value;
+  const chapters = clock.chapters.value;
+  const courses = chapters.flatMap((chapter, i) =>
+    chapter === undefined ? [] : { ...chapter, name: sites.length > 1 ? nameOf(sites[i]) : undefined },
+  );
+  // Recording goes on, and mostly adds nothing to it.
+  return useMemo(() => {
+    if (courses.length === 0)
+      return <p class="at-hand quiet">No failure yet. Playback slows down when one occurs.</p>;
+    const film = filmOf(courses);
+    return (
+      <div class="at-hand strip">
+        <CloseUp
+          film={film}
+          courses={courses}
+          lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
+        />
+        <Playhead
+          label={`Position in the current failure (${headingOf(courses[0])})`}
+          shareOf={(time) => film.positionOf(time) / film.length}
+          go={(share) => clock.scrub(film.timeAt(share * film.length))}
+        />
+      </div>
+    );
+  }, [chapters[0], chapters[1], String(courses.map(({ events }) => events.length))]);
+}
+
+function Whole() {
+  const sites = session.sites.value;
+  const [horizon, until] = [clock.horizon.value, clock.until.value];
+  const stories = sites.map(({ recorded }) => recorded.value.story);
+  const { chapters } = stories[0];
+  const rows: OverviewRow[] = [
+    ...sites.map((site, i) => ({
+      name: `outages on ${nameOf(site)}`,
+      kind: "down" as const,
+      spans: stories[i].outages,
+    })),
+    { name: "failures", kind: "failed", spans: chapters.map(({ start }) => ({ from: start, to: start })) },
+  ];
+  const downtimes = sites.map(
+    (site, i) => `${sites.length > 1 ? `${nameOf(site)}: ` : ""}${downtimeText(stories[i].outages, until)}`,
+  );
+  return (
+    <div class="whole">
+      <p title={downtimes.join("\n")}>
+        <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
+        {counted(chapters.length, "failure")}; {downtimes.join("; ")}
+      </p>
+      <div class="strip">
+        <Overview rows={rows} horizon={horizon} until={until} />
+        <Playhead
+          label="Position in the full timeline"
+          shareOf={(time) => time / horizon}
+          go={(share) => clock.seek(share * horizon)}
+        />
+      </div>
+    </div>
+  );
+}
+
+interface PlayheadProps {
+  readonly label: string;
+  /** Between times, s, and shares of the width. */
+  readonly shareOf: (time: number) => number;
+  readonly go: (share: number) => void;
+}
+
+/** A slider that lies over a strip. */
+function Playhead({ label, shareOf, go }: PlayheadProps) {
+  return (
+    <input
+      type="range"
+      min={0}
+      max={1}
+      step={0.001}
+      aria-label={label}
+      aria-valuetext={now.value}
+      value={shareOf(clock.time.value).toFixed(3)}
+      onInput={({ currentTarget }) => go(currentTarget.valueAsNumber)}
+    />
+  );
+}

@@ -1,0 +1,108 @@
+/** The live page: choices on top, a pane for each site, time below. */
+import { useComputed, useSignal } from "@preact/signals";
+import { servicesDown } from "../../../report/narrative/troubles.ts";
+import { formatDuration } from "../../../text/format/format.ts";
+import { Services, Title, Warning } from "../../services.tsx";
+import { clock, session } from "../state/session.ts";
+import type { Site } from "../state/site.ts";
+import { Account } from "./account.tsx";
+import { ShortAnswer } from "./answer.tsx";
+import { Changes } from "./changes.tsx";
+import { Choosers, nameOf } from "./choosers.tsx";
+import { Dock } from "./dock.tsx";
+import { Stage } from "./stage.tsx";
+
+export function Page() {
+  const sites = session.sites.value;
+  const isChanging = useSignal(false);
+  return (
+    <>
+      <header>
+        <Title plan={sites[0].plan} />
+        <Choosers />
+        <button
+          type="button"
+          aria-expanded={isChanging.value}
+          onClick={() => {
+            isChanging.value = !isChanging.value;
+          }}
+        >
+          Edit scenario
+        </button>
+        <Problem />
+        <Warning text={session.choices.value.opening.warning} />
+      </header>
+      <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.wanted.value !== undefined}>
+        {isChanging.value && <Changes />}
+        {sites.map((site) => (
+          <Pane key={site} site={site} />
+        ))}
+      </main>
+      <Dock />
+    </>
+  );
+}
+
+function Problem() {
+  const { problem } = session;
+  if (problem.value === "") return null;
+  return (
+    <div class="problem" role="alert">
+      <pre>{problem.value}</pre>
+      <button
+        type="button"
+        onClick={() => {
+          problem.value = "";
+        }}
+      >
+        Dismiss
+      </button>
+    </div>
+  );
+}
+
+function Pane({ site }: { readonly site: Site }) {
+  const pointed = useSignal<number | undefined>(undefined);
+  const { plan, begun } = site;
+  const moment = site.moment.value;
+  const down = servicesDown(plan, moment);
+  const live = {
+    since: (service: number) => <Since site={site} service={service} />,
+    answer: (service: number) => <ShortAnswer site={site} service={service} />,
+    pointed: pointed.value,
+    point: (service: number | undefined) => {
+      pointed.value = service;
+    },
+  };
+  return (
+    <section class="pane" aria-label={nameOf(site)}>
+      {session.sites.value.length > 1 && (
+        <h2>
+          {nameOf(site)}{" "}
+          {Object.keys(session.choices.value.changes).length > 0 && <small>with your edits </small>}
+          {begun.leftOut.length > 0 && (
+            <small>with this platform's defaults for {begun.leftOut.join(", ")}</small>
+          )}
+        </h2>
+      )}
+      <Services plan={plan} moment={moment} live={live} />
+      <p class="unseen" role="status">
+        {nameOf(site)}: {down === "" ? "all services are up" : `services down: ${down}`}
+      </p>
+      <Stage site={site} pointed={pointed.value} />
+      <Account site={site} />
+    </section>
+  );
+}
+
+function Since({ site, service }: { readonly site: Site; readonly service: number }) {
+  const { name } = site.plan.model.services[service];
+  const text = useComputed(() => {
+    const time = clock.time.value;
+    const outage = site.recorded.value.story.outages.findLast(
+      ({ part, from }) => part === name && from <= time,
+    );
+    return outage === undefined || time - outage.from < 1 ? "" : formatDuration(time - outage.from);
+  });
+  return <span>{text}</span>;
+}

@@ -1,0 +1,94 @@
+/** The top of the page, at first sight and live: what the site is, whether each service is up, and how far from down. */
+import type { ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
+import { isInService, type Moment } from "../model/moment.ts";
+import { marginOf, needsOf } from "../report/topology/margin.ts";
+import { counted } from "../report/topology/names.ts";
+import type { SitePlan } from "../report/topology/plan.ts";
+import { formatCount } from "../text/format/format.ts";
+
+export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
+  return (
+    <hgroup>
+      <h1>{model.title}</h1>
+      <p>
+        {counted(site.all.length, "host")}, {counted(model.instances.length, "instance")}
+      </p>
+    </hgroup>
+  );
+}
+
+export function Warning({ text }: { readonly text: string | undefined }) {
+  return text === undefined ? null : (
+    <p class="engine-warning" role="note">
+      {text}
+    </p>
+  );
+}
+
+interface ServicesProps {
+  readonly plan: SitePlan;
+  readonly moment: Moment;
+  readonly live?: {
+    /** What is said after "down", and below. */
+    readonly since: (service: number) => ComponentChildren;
+    readonly answer: (service: number) => ComponentChildren;
+    readonly pointed: number | undefined;
+    readonly point: (service: number | undefined) => void;
+  };
+}
+
+/** More are one line each. */
+const TILES_MAX = 4;
+
+export function Services({ plan, moment, live }: ServicesProps) {
+  const { model, parts, letters } = plan;
+  const isShort = model.services.length > TILES_MAX;
+  const needs = useMemo(
+    () => model.services.map((_, service) => (isShort ? [] : needsOf(plan, service))),
+    [plan],
+  );
+  return (
+    <div class={isShort ? "services many" : "services"}>
+      {model.services.map(({ name }, service) => {
+        const isUp = isInService(moment, parts.firstService + service);
+        const isPointed = live?.pointed === service;
+        return (
+          <button
+            key={name}
+            type="button"
+            class={isUp ? "service" : "service down"}
+            title={`Highlight the dependencies of ${name}`}
+            aria-pressed={isPointed}
+            onClick={() => live?.point(isPointed ? undefined : service)}
+          >
+            <span class="state">
+              <i class="letter lasts">{letters[service]}</i> <b>{name}</b>{" "}
+              <strong>{isUp ? "up" : <>down {live?.since(service)}</>}</strong>
+            </span>
+            <Margin margin={marginOf(needs[service], moment)} />
+            {!isShort && <span class="long-run">{live?.answer(service)}</span>}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+/** A bar of what is there, with a mark where it is no longer enough. */
+function Margin({ margin }: { readonly margin: ReturnType<typeof marginOf> }) {
+  if (margin === undefined) return null;
+  const { have, need, parts, what } = margin;
+  return (
+    <span class="margin">
+      <svg viewBox={`0 0 ${parts.length} 10`} preserveAspectRatio="none" aria-hidden="true">
+        <rect y="2" height="6" width={parts.length} opacity="0.25" />
+        <rect y="2" height="6" width={have} />
+        <path d={`M${need - 0.5} 0v10`} />
+      </svg>
+      <span>
+        {what}: {formatCount(have)} of {formatCount(parts.length)} up, {formatCount(need)} required
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,61 @@
+/** A whole history, in even time: when services were down, and when something failed. */
+import { DAY } from "../../text/units.ts";
+import type { Span } from "../narrative/story.ts";
+
+export interface OverviewRow {
+  readonly name: string;
+  readonly kind: "down" | "failed";
+  readonly spans: readonly Pick<Span, "from" | "to">[];
+}
+
+/** Steps across the width; the shortest span has three. */
+const STEPS = 1000;
+
+/** `horizon` in s; nothing is known after `until`, s. */
+export function Overview({
+  rows,
+  horizon,
+  until,
+}: {
+  readonly rows: readonly OverviewRow[];
+  readonly horizon: number;
+  readonly until: number;
+}) {
+  const at = (time: number) => Math.round((STEPS * Math.min(time, until)) / horizon);
+  const marks = ({ spans }: OverviewRow) =>
+    new Set(
+      spans.map(({ from, to }) => `M${Math.min(at(from), STEPS - 3)} 1h${Math.max(3, at(to) - at(from))}`),
+    );
+  return (
+    <div class="overview">
+      {rows.map((row) => (
+        <div key={row.name} class="row" title={row.name}>
+          <span>{row.name}</span>
+          <svg viewBox={`0 0 ${STEPS} 2`} preserveAspectRatio="none" aria-hidden="true">
+            <path class="known" d={`M0 1H${at(until)}`} />
+            <path class={row.kind} d={[...marks(row)].join("")} />
+          </svg>
+        </div>
+      ))}
+      <div class="axis">
+        {ticksOf(horizon).map(({ time, label }) => (
+          <span key={time} style={`left:${((100 * time) / horizon).toFixed(2)}%`}>
+            {label}
+          </span>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Round numbers of days, or of hours in a short history: eight at most. */
+function ticksOf(horizon: number): { time: number; label: string }[] {
+  const [unit, name] = horizon < 4 * DAY ? [3600, "hour"] : [DAY, "day"];
+  const least = Math.max(1, horizon / unit / 8);
+  const decade = 10 ** Math.floor(Math.log10(least));
+  const step = decade * ([1, 2, 5].find((factor) => factor * decade >= least) ?? 10);
+  return Array.from({ length: Math.ceil((0.92 * horizon) / unit / step) }, (_, i) => ({
+    time: i * step * unit,
+    label: `${name} ${i * step}`,
+  }));
+}

@@ -1,0 +1,172 @@
+/** The picture of a site at a moment: places as boxes, what hosts need as bars, hosts with their instances. picture.css lays it out. */
+
+import type { VNode } from "preact";
+import { isInService } from "../../model/moment.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import type { Bar } from "./bars.ts";
+import type { Box } from "./boxes.ts";
+import { type Guests, guestsOf, Host } from "./host.tsx";
+import { counted } from "./names.ts";
+import { LETTERS_MAX, Part, type View } from "./part.tsx";
+import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
+
+export function Picture({ view }: { readonly view: View }) {
+  const { plan, live } = view;
+  return (
+    <div class={`picture ${plan.scale}${live?.needed ? " pointed" : ""}`}>
+      <Inside view={view} guests={guestsOf(view)} box={plan.site} />
+      <Legend plan={plan} />
+    </div>
+  );
+}
+
+interface BoxProps {
+  readonly view: View;
+  readonly guests: Guests;
+  readonly box: Box;
+}
+
+function Inside({ view, guests, box }: BoxProps) {
+  const bars = (all: readonly Bar[]) => all.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
+  const loose = box.bars.filter(({ hosts }) => hosts.length === 0);
+  return (
+    <>
+      {bars(box.bars.filter(({ isBelow }) => !isBelow))}
+      {box.boxes.length > 0 && (
+        <div class="boxes">
+          {box.boxes.map((inner) => (
+            <Place key={inner} view={view} guests={guests} box={inner} />
+          ))}
+        </div>
+      )}
+      {box.hosts.length > 0 && (
+        <div class="hosts">
+          {box.hosts.map((host) => (
+            <Host key={host} view={view} guests={guests} host={host} />
+          ))}
+        </div>
+      )}
+      {bars(box.bars.filter(({ isBelow, hosts }) => isBelow && hosts.length > 0).reverse())}
+      {loose.length > 0 && <div class="loose">{bars(loose)}</div>}
+    </>
+  );
+}
+
+function Place({ view, guests, box }: BoxProps) {
+  const { plan, moment, live } = view;
+  const part = plan.parts.firstDomain + box.domain;
+  const isDark = box.domain >= 0 && !isInService(moment, part);
+  const isOpen = !isFoldable(plan, box) || (live?.unfolded.has(box) ?? false);
+  return (
+    <div class={`box${isDark ? " dark" : ""}${isOpen ? " open" : ""}`}>
+      {box.domain >= 0 ? (
+        <Part view={view} part={part} kind="head">
+          <Kind plan={plan} domain={box.domain} />
+        </Part>
+      ) : (
+        <b class="bundle">
+          {nameList(
+            box.hosts.map((host) => plan.names[host]),
+            1,
+          )}
+        </b>
+      )}
+      {isFoldable(plan, box) && <Fold view={view} guests={guests} box={box} />}
+      {isOpen && <Inside view={view} guests={guests} box={box} />}
+    </div>
+  );
+}
+
+/** What is said of a box instead of drawing its hosts. */
+function Fold({ view: { moment, live }, guests, box }: BoxProps) {
+  const isOut = (part: number) => !isInService(moment, part);
+  const out = box.hosts.filter(isOut).length;
+  const isFelt = box.hosts.some((host) => guests[host].some(isOut));
+  const looks = `fold${isFelt ? " felt" : out > 0 ? " short" : ""}`;
+  const words =
+    out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : counted(box.hosts.length, "host");
+  if (live === undefined) return <div class={looks}>{words}</div>;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      class={looks}
+      aria-expanded={live.unfolded.has(box)}
+      onClick={() => live.toggle(box)}
+    >
+      {words}
+    </button>
+  );
+}
+
+function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Bar }) {
+  const { plan } = view;
+  const { domains, need, isRedundant, hosts } = bar;
+  return (
+    <div class={isRedundant ? "bars redundant" : "bars"}>
+      <div>
+        {domains.map((domain) => {
+          const place = plan.parentOfDomain[domain];
+          return (
+            <Part key={domain} view={view} part={plan.parts.firstDomain + domain} kind="bar">
+              <Kind plan={plan} domain={domain} />
+              {place >= 0 && place !== box.domain && (
+                <small>depends on {plan.model.domains[place].name}</small>
+              )}
+              {hosts.length > 0 && hosts.length < box.all.length && (
+                <small>
+                  serves {hosts.length} of {box.all.length} hosts
+                </small>
+              )}
+            </Part>
+          );
+        })}
+      </div>
+      {need < domains.length && <small>redundant {`(${need}\u00a0of\u00a0${domains.length})`}</small>}
+    </div>
+  );
+}
+
+/** Unless its name says it. */
+function Kind({ plan, domain }: { readonly plan: SitePlan; readonly domain: number }) {
+  const { name, level } = plan.model.domains[domain];
+  return name.includes(level) ? null : <small>{level}</small>;
+}
+
+function Legend({ plan }: { readonly plan: SitePlan }): VNode {
+  const { model, parts, roles, letters } = plan;
+  const hasInstances = model.instances.length > 0;
+  const isInstance = (part: number): boolean => part >= parts.firstInstance && part < parts.firstDomain;
+  const hasRequiredInstance = [...roles].some(([part, role]) => role === "single" && isInstance(part));
+  const hasNestedHosts = model.hosts.some(({ nestedIn }) => nestedIn !== undefined);
+  const hasServices = letters.length > 0;
+  const entries: [isShown: boolean, classes: string, sign: string, meaning: string][] = [
+    [hasInstances, "cell", "", "instance (VM or pod)"],
+    [hasInstances, "cell lost", "", "down"],
+    [hasInstances, "cell starting", "", "starting"],
+    [hasInstances, "cell stalled", "", "unreachable or without storage"],
+    [hasNestedHosts, "cell nest", "", "nested host, such as a Kubernetes node VM"],
+    [model.quorums.length > 0, "cell voter", "", "quorum member"],
+    [hasRequiredInstance, "cell single", "", "required instance (no redundancy)"],
+    [hasServices, "letter", letters[0], "blast radius: a failure here interrupts this service"],
+    [hasServices, "letter lasts", letters[0], "single point of failure: the service is still down 1 h later"],
+    [letters.length > LETTERS_MAX, "letter more", "+2", "more services affected"],
+  ];
+  return (
+    <p class="legend">
+      {entries.map(
+        ([isShown, classes, sign, meaning]) =>
+          isShown && (
+            <span key={classes}>
+              <i class={classes}>{sign}</i> {meaning}
+            </span>
+          ),
+      )}
+      {abbreviationsOf(plan).map(({ label, name }) => (
+        <span key={name}>
+          <b>{label}</b> = {name}
+        </span>
+      ))}
+    </p>
+  );
+}

@@ -1,0 +1,48 @@
+/** Changes: planned work on hosts, instances, domains or services, one after the other, and what it can bring about. */
+import { fact } from "../../catalog/fact.ts";
+import { withFieldData } from "./field-data.ts";
+import { hours } from "./hours.ts";
+import { duration, interval, percentage } from "./quantities.ts";
+import { name, names } from "./reference.ts";
+import { time } from "./time.ts";
+import { count, map, named, optional, required, setting, type ValueOf, word } from "./type.ts";
+
+const flaw = map({
+  chance: setting(percentage, "change failure rate: probability that a rollout is bad"),
+  after: setting(
+    time,
+    "delay from receiving a bad change to failing",
+    fact("0s", "the failure is immediate"),
+  ),
+  noticed: setting(
+    time,
+    "time to detect a bad change and stop the rollout (MTTD)",
+    fact("0s", "detection is immediate"),
+  ),
+  repair: setting(time, "rollback time once responders start work; for hosts, the repair time of each"),
+  by: optional(name, "team that rolls back, or `nobody`; by default the first team"),
+});
+
+export const change = map({
+  to: required(
+    names,
+    "target clusters, hosts, instances, domains or services; a list defines rollout stages",
+  ),
+  every: required(interval, "interval between rollouts"),
+  first: optional(duration, "start of the first rollout; by default half of `every`"),
+  hours: optional(hours, "maintenance window in which work can start"),
+  atOnce: setting(
+    count(),
+    "number of targets changed concurrently (maxUnavailable)",
+    fact(1, "one target at a time"),
+  ),
+  pause: optional(duration, "bake time between stages"),
+  takes: optional(time, "downtime per target, excluding a host's drain and an instance's startup"),
+  blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
+  failures: optional(
+    withFieldData(named(flaw, "a map of failure modes by name"), "change"),
+    "bad changes, which can fail every target that they reach",
+  ),
+});
+
+export type Change = ValueOf<typeof change>;

@@ -1,0 +1,157 @@
+/** Instances of a cluster: groups alike, where they may be, and what can be said for all of them at the cluster. */
+import { type Facts, fact, lay } from "../../catalog/fact.ts";
+import type { Choices, Platform } from "../../catalog/platforms/platform.ts";
+import type { DemandProfile } from "../../model/instances.ts";
+import { HOUR } from "../../text/units.ts";
+import { isMap } from "../paths.ts";
+import { choiceOf, storageOn } from "./choices.ts";
+import { failuresOf } from "./failures.ts";
+import { Wrong } from "./given.ts";
+import { instancePlaces } from "./places.ts";
+import { bandwidth, capacity, durationOrNever, parseQuantity, size } from "./quantities.ts";
+import { time } from "./time.ts";
+import {
+  count,
+  either,
+  flag,
+  map,
+  number,
+  optional,
+  required,
+  setting,
+  type Type,
+  text,
+  type ValueOf,
+  value,
+  word,
+} from "./type.ts";
+
+export const PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as const;
+
+/** Early afternoon; load changes slowly from hour to hour, and less regularly than by the hour of the day. */
+const PEAK = 14 * HOUR;
+const CORRELATION = 0.9;
+const NOISE = 0.2;
+
+/** `20%..40%` of its vCPUs by night and by day, or `30%` always. */
+export const demand: Type<DemandProfile> = value(
+  "a CPU utilization: 20%..40% from night to day, or a constant 30%",
+  { type: "string", examples: ["20%..40%", "30%"] },
+  profileOf,
+);
+
+function profileOf(written: unknown): DemandProfile {
+  const parts = String(written).split("..");
+  if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
+    const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
+    // Any other problem of the range is reported first.
+    profileOf(withUnits);
+    throw new Wrong(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
+  }
+  const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
+  if (night > day)
+    throw new Wrong("the nighttime utilization comes first and must not exceed the daytime one: 20%..40%");
+  const rounded = (number: number) => Number(number.toPrecision(12));
+  const mean = rounded((night + day) / 2);
+  const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
+  return { mean, daily, peak: PEAK, noise: night === day ? 0 : NOISE, correlation: CORRELATION };
+}
+
+const place: Type<string> = value(
+  "a failure domain: host, rack, room",
+  { type: "string", examples: ["host", "rack", "room"] },
+  (written) => {
+    if (typeof written === "string") return written;
+    throw new Wrong(
+      "expected one failure domain; use `apart: host` for required anti-affinity and `spread: room` for preferred anti-affinity",
+    );
+  },
+);
+
+const spread = either(
+  { ...text, read: (given) => ({ over: text.read(given), skew: undefined, strict: undefined }) },
+  map({
+    over: required(text, "failure domain to spread across: `host`, `rack`, `room`, ..."),
+    skew: optional(
+      count(),
+      "maximum difference in instance count between domains (maxSkew); by default each instance gets a separate domain, or the skew is 1 if there are too few",
+    ),
+    strict: optional(flag, "makes the spread a hard constraint"),
+  }),
+  (written) => !isMap(written),
+);
+
+/** What can be said for all instances at the cluster, and for one group. */
+export const EVICTIONS = ["migrate", "migrate-if-possible", "restart"] as const;
+
+const settingsOn = ({ storage, recovery }: Platform) =>
+  map({
+    count: setting(
+      count(),
+      "number of identical instances, named worker-1, worker-2, ...",
+      fact(1, "a single instance"),
+    ),
+    cpu: setting(number(0.001, 100_000), "vCPUs per instance"),
+    memory: setting(size, "memory per instance"),
+    reserved: optional(capacity, "CPU and memory reservation per instance"),
+    in: optional(
+      instancePlaces,
+      "VM-host affinity: the permitted hosts or domains; with counts, the initial placement: `in: {esx-01: 2, esx-02: 1}`",
+    ),
+    apart: optional(place, "required anti-affinity: at most one instance per `host`, `rack`, `room`, ..."),
+    spread: optional(
+      spread,
+      "preferred anti-affinity (topology spread): `spread: rack`, or `spread: {over: rack, skew: 1, strict: true}`",
+    ),
+    per: optional(text, "creates `count` instances for each service of this name"),
+    priority: setting(
+      word(...PRIORITIES),
+      "restart priority, from `highest` to `lowest`",
+      fact("medium", "all instances have the same priority"),
+    ),
+    start: setting(time, "startup time from power-on until ready"),
+    failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
+    disk: setting(size, "volume size", fact("100GB", "system disk of a Kubernetes node")),
+    dirtyRate: setting(
+      bandwidth,
+      "memory dirty rate during live migration",
+      fact("50MB/s", "a light write load"),
+    ),
+    storage: optional(storageOn(storage), "overrides the cluster's `storage`"),
+    recovery: optional(
+      choiceOf(withoutPlatform(recovery)),
+      "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
+    ),
+    diskTimeout: optional(durationOrNever, "overrides the cluster's `diskTimeout`"),
+    eviction: optional(word(...EVICTIONS), "overrides the cluster's `eviction`"),
+    migration: optional(word("none"), "`none` disables live migration"),
+    demand: optional(demand, "overrides the cluster's `demand`"),
+    pool: optional(text, "resource pool"),
+    pinned: setting(flag, "CPU pinning: dedicated cores in one NUMA node", fact(false, "vCPUs share cores")),
+    hugePages: setting(
+      flag,
+      "backs memory with huge pages from one NUMA node",
+      fact(false, "memory uses regular pages"),
+    ),
+    generation: setting(
+      count(1, 1000),
+      "minimum CPU generation of the host",
+      fact(1, "runs on any CPU generation"),
+    ),
+  });
+
+export type Instances = ValueOf<ReturnType<typeof settingsOn>>;
+
+/** A host is fenced for all or for none, so one group cannot have another product than its cluster. */
+function withoutPlatform({ none, people }: Choices): Choices {
+  return { none, ...(people && { people }) };
+}
+
+export function instancesOn(platform: Platform): Type<Instances> {
+  const settings = settingsOn(platform);
+  return {
+    ...settings,
+    read: (given) =>
+      settings.read(given.with(lay(platform.instances, (given.facts as Facts) ?? {}), "platform default")),
+  };
+}

@@ -1,0 +1,278 @@
+/**
+ * What the engine's policies can be. No scenario writes them: a platform states them as facts, and what a scenario chooses or
+ * tunes changes some. Where neither says anything, nothing happens and takes no time. Their meanings are what `quorate explain`
+ * and `quorate platforms` say.
+ */
+import { type Fact, type Facts, type FactValue, fact } from "../../catalog/fact.ts";
+import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
+import { mapValues } from "../paths.ts";
+import { duration, durationOrNever, percentage, quantity, size } from "./quantities.ts";
+import { time } from "./time.ts";
+import { count, flag, list, map, number, type Setting, setting, type Type, word } from "./type.ts";
+
+const unlimited = quantity("bandwidth", { infinite: "unlimited" });
+
+type PolicySettings = {
+  readonly [P in keyof EnginePolicies]: {
+    readonly [K in keyof EnginePolicies[P]]-?: Setting<EnginePolicies[P][K]>;
+  };
+};
+
+/** `neutral` holds unless a platform says otherwise. It has no source: nobody needs to be told that nothing happens. */
+function policy<T>(type: Type<T>, neutral: FactValue, meaning: string): Setting<T> {
+  return setting(type, meaning, fact(neutral, ""));
+}
+
+const takes = (meaning: string) => policy(time, "0s", meaning);
+const lasts = (meaning: string) => policy(duration, "0s", meaning);
+const does = (meaning: string) => policy(flag, false, meaning);
+const limit = (meaning: string) => policy(durationOrNever, "never", meaning);
+/** The first word is neutral. */
+const which = <const W extends string>(words: readonly W[], meaning: string) =>
+  policy(word(...words), words[0], meaning);
+
+export const POLICY_SETTINGS: PolicySettings = {
+  recovery: {
+    detection: which(
+      ["none", "primary", "management"],
+      "what detects a host failure: a primary host, the management plane, or nothing",
+    ),
+    by: which(
+      ["nobody", "automatic", "operator"],
+      "what restarts the instances of a failed host: the platform, an operator, or only the host's return",
+    ),
+    deadAfter: takes("time from a host failure until the host is declared dead"),
+    primaryLostAfter: takes("time from a failure of the primary host until its successor restarts instances"),
+    managementGrace: lasts(
+      "longest management plane outage after which failure detection does not start over",
+    ),
+    managementBackAfter: takes(
+      "time from the return of the management plane until it has the current state of hosts",
+    ),
+    whenSilent: which(
+      ["leave", "fence", "evict"],
+      "action for a running but unreachable host: leave it, fence it, or evict its instances",
+    ),
+    tolerates: lasts("additional delay before an unreachable host is evicted, compared with a dead host"),
+    agentIsHeartbeat: does("a host whose agent has failed is treated as unreachable"),
+    fencing: takes("fencing time: from declaring a host dead until it is confirmed to be off"),
+    selfFenceAfter: limit(
+      "self-fencing timeout of a host that is unreachable or has lost the management plane",
+    ),
+    minHealthy: policy(
+      percentage,
+      "0%",
+      "minimum percentage of healthy hosts for any host to be declared dead",
+    ),
+    preparation: takes("time from declaring a host dead to the first instance power-on"),
+    isolationResponse: which(
+      ["leave", "power-off", "shut-down"],
+      "isolation response: what an isolated host does with its instances",
+    ),
+    isolatedAfter: takes(
+      "time from losing the management network until a secondary host declares itself isolated",
+    ),
+    primaryIsolatedAfter: takes(
+      "time from losing the management network until the primary host declares itself isolated",
+    ),
+    isolationDelay: takes("delay from isolation to the isolation response"),
+    shutDown: takes("guest shutdown time"),
+    concurrencyPerHost: policy(count(), 10_000, "maximum concurrent power-ons per host"),
+    concurrencyPerLostHost: policy(
+      count(),
+      100_000,
+      "maximum number of a failed host's instances that are recovered concurrently",
+    ),
+    handling: takes("processing time per instance before its power-on"),
+    attempts: policy(
+      list(duration),
+      [],
+      "times of the start retries while storage is unavailable; if empty, the start waits for storage",
+    ),
+    retryEvery: policy(
+      time,
+      "never",
+      "interval between further start retries; never means that an operator must act",
+    ),
+    diskTimeout: limit("guest I/O timeout; after a longer storage stall, the guest needs a reset"),
+    resumedWithin: lasts("maximum time for a guest to resume after its storage returns"),
+    resetsAfter: policy(
+      time,
+      "never",
+      "time from a guest crash until the platform resets it; never means a manual reset",
+    ),
+    monitorsGuests: does("the platform resets hung guests; otherwise an operator does"),
+    reset: takes("time for an operator to reset one hung guest; guests are reset sequentially"),
+    operator: policy(
+      time,
+      "never",
+      "operator response time, from a declared host failure or the last failed retry to power-on",
+    ),
+    whenNoRoom: which(
+      ["wait", "operator"],
+      "action if no host has capacity for an instance: wait, or leave it to an operator",
+    ),
+    respectSeparation: policy(
+      flag,
+      true,
+      "an instance stays down if restarting it would violate required anti-affinity",
+    ),
+    needsManagement: does("restarts require the management plane"),
+    restartOnReturn: policy(
+      flag,
+      true,
+      "a recovered host restarts the instances that are still assigned to it",
+    ),
+    restartsShutDown: policy(
+      flag,
+      true,
+      "gracefully shut-down instances restart automatically; otherwise an operator starts them",
+    ),
+    storageLoss: which(
+      ["wait", "restart"],
+      "action if a host loses its storage (APD): instances wait, or restart on another host",
+    ),
+    storageLossAfter: takes("time from storage loss to the restart on another host"),
+    returnsHome: does("failback: instances migrate back when their original host recovers"),
+  },
+  admission: {
+    policy: which(
+      ["none", "percentage", "slots", "dedicated"],
+      "admission control policy for reserving failover capacity",
+    ),
+    hosts: policy(count(0), 0, "host failures to tolerate"),
+    slotCpu: policy(number(0), 0, "minimum CPU slot size in cores, for instances without a reservation"),
+    slotMemory: policy(size, "0B", "minimum memory slot size, for instances without a reservation"),
+  },
+  placement: {
+    strategy: which(
+      ["most-free", "weighers"],
+      "host selection: the most free capacity, or Nova-style weighers for memory, CPU and soft rules",
+    ),
+  },
+  migration: {
+    enabled: does("live migration is enabled"),
+    perHost: policy(count(), 1000, "maximum concurrent migrations to or from one host"),
+    outboundPerHost: policy(count(), 1000, "maximum concurrent migrations from one host"),
+    perNetwork: policy(count(), 1000, "maximum concurrent migrations on one host's network"),
+    perCluster: policy(count(), 1000, "maximum concurrent migrations in the cluster"),
+    streamBandwidth: policy(unlimited, "unlimited", "maximum bandwidth per migration"),
+    downtimeTarget: lasts("target pause at switchover"),
+    switchoverLimit: limit(
+      "switchover pause at which a migration fails and the instance stays on the source host",
+    ),
+    overhead: takes("setup and teardown time per migration"),
+    whenNotConverging: which(
+      ["abort", "slow-guest", "throttle", "go-on"],
+      "action if the dirty rate exceeds the bandwidth: abort, slow the guest, throttle it in steps, or continue",
+    ),
+    timeoutPerByte: policy(
+      quantity("timePerSize", { infinite: "never" }),
+      "never",
+      "migration timeout per unit of memory",
+    ),
+    timeoutLeastMemory: policy(size, "0B", "minimum memory size used to compute the migration timeout"),
+    timeoutAction: which(
+      ["abort", "post-copy", "pause"],
+      "action at the migration timeout: abort, switch to post-copy, or pause the guest until the copy completes",
+    ),
+  },
+  rebalancing: {
+    enabled: does("the cluster migrates instances automatically to balance load and fix rule violations"),
+    strategy: which(
+      ["deviation", "drs", "overload", "low-utilization"],
+      "balancing goal: low load deviation, a DRS threshold, no overloaded host, or no underutilized host",
+    ),
+    threshold: policy(
+      count(1, 5),
+      1,
+      "DRS migration threshold, from 1 (rule violations and evacuation only) to 5 (any improvement)",
+    ),
+    deviation: policy(
+      percentage,
+      "100%",
+      "standard deviation of host loads above which the deviation strategy migrates instances",
+    ),
+    above: policy(
+      quantity("percentage"),
+      "100%",
+      "host load above which the overload and low-utilization strategies move instances away",
+    ),
+    below: policy(
+      percentage,
+      "0%",
+      "host load below which the low-utilization strategy uses a host as a target",
+    ),
+    repairsRules: does("rebalancing migrates instances that violate placement rules"),
+    interval: policy(duration, "1h", "interval between rebalancing passes"),
+    stability: policy(
+      duration,
+      "1h",
+      "period for which load is assumed constant in the cost-benefit check of a migration",
+    ),
+    migrationCpu: policy(
+      number(0),
+      0,
+      "CPU cores that a migration uses on the source and target hosts combined",
+    ),
+    movesPerRun: policy(count(), 1, "maximum migrations per rebalancing pass"),
+  },
+  maintenance: {
+    work: takes("maintenance time of a drained host, including patching, reboot and rejoining"),
+    whenBlocked: which(
+      ["power-off", "wait"],
+      "action if an instance cannot be migrated during a drain: power it off, or wait",
+    ),
+    retryAfter: policy(duration, "1h", "delay before a blocked drain is retried"),
+    retries: policy(count(0), 0, "number of drain retries before the rollout skips the host"),
+    pauseWhenDegraded: does("no new drain starts while a host or an instance is down"),
+    stopsWhenBlocked: does("a blocked drain stops a sequential rollout; otherwise the host is skipped"),
+  },
+  proactive: {
+    mode: which(
+      ["off", "quarantine", "mixed", "maintenance"],
+      "proactive HA action for a host with a failure warning",
+    ),
+    delay: takes("delay from a failure warning to the proactive HA action"),
+  },
+  store: {
+    replicas: policy(count(1, 100), 1, "number of data replicas, each in a different failure domain"),
+    witnesses: policy(count(0, 100), 0, "number of witnesses, which vote but hold no data"),
+    need: policy(
+      count(1, 100),
+      1,
+      "number of replicas and witnesses that must be reachable, including one current replica",
+    ),
+    layout: which(
+      ["volumes", "spread"],
+      "data layout: each volume is on a few hosts, or striped across all hosts",
+    ),
+    pause: takes("I/O stall of the affected volumes when a replica or witness is lost"),
+    rebuildAfter: limit("repair delay: time before a lost replica or witness is rebuilt elsewhere"),
+    rebuildAfterDiskLoss: limit("repair delay if the host's disks are destroyed"),
+    rebuildAfterWork: policy(durationOrNever, "0s", "minimum repair delay if the host is in maintenance"),
+    rebuildBandwidth: policy(unlimited, "unlimited", "maximum total rebuild bandwidth per host"),
+    rebuildsPerHost: policy(count(), 1, "maximum concurrent rebuilds per host"),
+    resync: takes("time to resynchronize a replica that has returned"),
+    restore: takes("time to restore a volume from backup after all replicas are lost"),
+    maintenance: which(
+      ["anytime", "while-available", "when-whole"],
+      "when a host can enter maintenance: at any time, only if all volumes stay available, or one at a time once all replicas are in sync",
+    ),
+  },
+};
+
+/** Each policy as a type. */
+export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(settings)) as unknown as {
+  readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
+};
+
+/** Values of policies, each a fact with this source. */
+export function withSource(
+  values: Readonly<Record<string, object | undefined>>,
+  from: Omit<Fact, "value">,
+): Facts {
+  return mapValues(values, (fields = {}) =>
+    mapValues(fields as Readonly<Record<string, FactValue>>, (value) => ({ ...from, value })),
+  );
+}

@@ -1,0 +1,127 @@
+/** The scenario language, from its top: everything that can be written, with its meaning and its default. */
+import { fact } from "../../catalog/fact.ts";
+import { YEAR } from "../../text/units.ts";
+import { change } from "./changes.ts";
+import { cluster, clusterSchema } from "./clusters.ts";
+import { domain } from "./domains.ts";
+import { Wrong } from "./given.ts";
+import { hours } from "./hours.ts";
+import { money } from "./money.ts";
+import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
+import { script } from "./script.ts";
+import { service } from "./services.ts";
+import { TIME_SCHEMA, time } from "./time.ts";
+import {
+  counted,
+  map,
+  named,
+  number,
+  optional,
+  required,
+  setting,
+  text,
+  type ValueOf,
+  value,
+  word,
+} from "./type.ts";
+
+/** s; a moment at its end is still told from one a millisecond later. */
+const HORIZON_MAX = 10_000 * YEAR;
+
+const people = map({
+  count: setting(
+    number(1, 100_000),
+    "team size: the number of concurrent repairs",
+    fact(1, "one repair at a time"),
+  ),
+  hours: optional(hours, "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always"),
+  response: optional(
+    time,
+    "time from an alert until a responder starts work (MTTA); by default repair times include it, and manual restarts use the platform's assumed delay",
+  ),
+  onCall: optional(time, "on-call response time outside `hours`; by default work waits for working hours"),
+  alarms: optional(
+    text,
+    "alerting service; while it is down, the team learns of failures from users, much later",
+  ),
+  cost: optional(money(), "cost per team member"),
+});
+
+const anything = value("a map of paths to new values", { type: "object" }, (written) => written);
+
+/** The file is read before the scenario is: what is left of the key was set by a variant, or from outside. */
+const included = value("a file name", { type: "string" }, (): undefined => {
+  throw new Wrong(
+    '"include" cannot be changed by a variant or an override; compare two scenario files instead',
+  );
+});
+
+export const scenario = map({
+  include: optional(included, "scenario file that this file extends"),
+  title: optional(text, "title shown in reports"),
+  horizon: setting(
+    quantity("duration", { isPositive: true, most: HORIZON_MAX, usualUnit: "y", isChosen: true }),
+    "simulated time per replication",
+    fact("1y", "availability is usually stated per year"),
+  ),
+  warmUp: setting(
+    quantity("duration", { isChosen: true }),
+    "warm-up period that is excluded from the results",
+    fact("0s", "the whole horizon is measured"),
+  ),
+  only: optional(
+    word("script", "infrastructure"),
+    "`script` disables random failures; `infrastructure` disables software failures, bad changes and operator errors",
+  ),
+  people: optional(
+    named(counted(people), "a map of teams by name, such as {engineers: {count: 2}}"),
+    "responder (on-call) teams",
+  ),
+  domains: optional(
+    named(counted(domain), "a map of domains by name, such as {rack: {count: 4}}"),
+    "failure domains and shared components",
+  ),
+  clusters: required(
+    named(cluster, "a map of clusters by name, such as {prod: {platform: vsphere, hosts: {esx: 8}}}"),
+    "clusters of hosts and their instances",
+  ),
+  changes: optional(
+    named(change, "a map of changes by name, such as {patches: {to: prod, every: 30d}}"),
+    "planned maintenance and rollouts",
+  ),
+  services: optional(
+    named(counted(service), "a map of services by name, such as {shop: {needs: 80% of worker}}"),
+    "services whose availability is reported",
+  ),
+  script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
+  variants: optional(
+    named(anything),
+    "alternatives to the baseline, each a map of paths to new values; null removes a key",
+  ),
+});
+
+/** A scenario that was read: SI units, every default filled in. */
+export type Scenario = ValueOf<typeof scenario>;
+
+const CLUSTER_NEEDS = ["platform", "hosts"];
+
+/** The language as JSON Schema (draft 2020-12), for editors. */
+export function jsonSchema(): Record<string, unknown> {
+  const { properties, required, ...schema } = scenario.schema as {
+    properties: Record<string, object>;
+    required: string[];
+  };
+  const clusters = { ...properties.clusters, additionalProperties: clusterSchema() };
+  return {
+    $schema: "https://json-schema.org/draft/2020-12/schema",
+    title: "quorate scenario",
+    description:
+      "Infrastructure, failure modes and services for quorate to simulate. Quantities need a unit.",
+    ...schema,
+    properties: { ...properties, clusters },
+    // What is needed may stand in the file that is included.
+    if: { required: ["include"] },
+    else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
+    $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },
+  };
+}

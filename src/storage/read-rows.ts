@@ -1,0 +1,23 @@
+import type { ColumnArray, RowOf, Table } from "../tables/table.ts";
+import { readTable } from "./read-table.ts";
+import { damaged } from "./results-error.ts";
+
+/**
+ * Reads a small table as the objects it was written from (see write-rows.ts). For what has rows by the million use
+ * `readTable`. Rejects with a ResultsError as that does, and for a name that is not there.
+ */
+export async function readRows<T extends Table>(path: string, table: T): Promise<RowOf<T>[]> {
+  const { rows, columns, names } = await readTable<Table>(path, table);
+  return Array.from({ length: rows }, (_, row) => {
+    const cells = table.columns.map(({ name, type, nullable, missing = Number.NaN }) => {
+      const value = (columns[name] as ColumnArray)[row];
+      if (type === "name" && names[name]?.[value] === undefined && !(nullable && value === -1))
+        throw damaged(path, `column "${name}" has an invalid value`);
+      if (type === "name") return [name, names[name][value] ?? null];
+      if (type === "bool") return [name, value === 1];
+      const isMissing = Number.isNaN(value) || (type === "int32" && nullable === true && value === -1);
+      return [name, isMissing ? missing : value];
+    });
+    return Object.fromEntries(cells) as RowOf<T>;
+  });
+}

@@ -1,0 +1,50 @@
+/** Opens a stored table of any format as a table of the current format. The file itself is never changed. */
+import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
+import { OUTAGES } from "../tables/tables.ts";
+import { ArrowTableFile } from "./arrow-table-file.ts";
+import { PROVENANCE, readableProvenance, STORED_FORMAT } from "./provenance.ts";
+import { damaged } from "./results-error.ts";
+import { type TableSource, withMetadata } from "./table-source.ts";
+import { withDowntimePerYear } from "./yearly-downtime-column.ts";
+
+/** What a migration may need to know about the run that a table belongs to. */
+export interface RunSize {
+  /** The observed time of all replications together, in seconds. */
+  readonly observed: number;
+}
+
+/** Turns a table into one of the next format. `table` is its name, such as "outages". */
+type Migration = (source: TableSource, table: string, run: RunSize | undefined) => TableSource;
+
+/** By the format that each one reads. A migration only appends columns, so every stored value stays visible. */
+const MIGRATIONS: Readonly<Record<number, Migration>> = {
+  1: tableFromFormat1,
+  2: (source, table, run) =>
+    table === OUTAGES.name && run !== undefined ? withDowntimePerYear(source, run.observed) : source,
+};
+
+/**
+ * Opens the table at `path`. Without `run`, columns that depend on the size of the run are not added to an older table.
+ * Rejects with a ResultsError for a file that is missing, damaged or of a newer format.
+ */
+export async function openTable(path: string, run?: RunSize): Promise<TableSource> {
+  const file = await ArrowTableFile.open(path);
+  try {
+    const table = file.schema.metadata.get("table") ?? "";
+    const stored = formatOf(file);
+    let source: TableSource = file;
+    for (let format = stored; format < STORED_FORMAT; format++)
+      source = MIGRATIONS[format](source, table, run);
+    return stored === STORED_FORMAT ? source : withMetadata(source, { migrated_from_format: String(stored) });
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+}
+
+function formatOf({ path, schema: { metadata } }: TableSource): number {
+  const format = metadata.has("format") ? Number(metadata.get("format")) : undefined;
+  const stored = PROVENANCE.safeParse({ quorate: metadata.get("version") ?? "", format });
+  if (!stored.success) throw damaged(path, "its metadata has no valid format number");
+  return readableProvenance(stored.data, path).format;
+}

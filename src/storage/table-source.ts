@@ -1,0 +1,120 @@
+/** An Arrow table that is read one record batch at a time, and views of it with more columns. */
+import { type Data, makeData, RecordBatch, Schema, Struct, type Vector } from "apache-arrow";
+import {
+  blankOf,
+  type Column,
+  type ColumnArray,
+  type ColumnType,
+  createColumnArray,
+} from "../tables/table.ts";
+import { arrowColumn } from "./arrow-column.ts";
+import { damaged } from "./results-error.ts";
+import { fieldOf } from "./table-schema.ts";
+
+/** A column as its file describes it, whether or not this version of quorate knows the table. */
+export interface FileColumn {
+  readonly name: string;
+  readonly type: ColumnType;
+  readonly nullable: boolean;
+  readonly description: string | undefined;
+  readonly unit: string | undefined;
+}
+
+export interface TableSource {
+  readonly path: string;
+  readonly schema: Schema;
+  readonly columns: readonly FileColumn[];
+  /** Yields the record batches in order. Rejects with a ResultsError where the file is damaged. */
+  batches(): AsyncGenerator<RecordBatch>;
+  close(): Promise<void>;
+}
+
+/** Returns the position of a column in the source. Throws a ResultsError if there is none of that name and type. */
+export function positionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
+  const position = source.columns.findIndex((column) => column.name === name && types.includes(column.type));
+  if (position < 0) throw damaged(source.path, `it has no column "${name}" of type ${types[0]}`);
+  return position;
+}
+
+/** Appends a numeric column whose values `compute` derives from each record batch. NaN and -1 stand for null, as in `Column`. */
+export function withComputedColumn(
+  source: TableSource,
+  column: Column,
+  compute: (batch: RecordBatch) => ColumnArray,
+): TableSource {
+  return withColumn(source, column, (batch, type) => arrowColumn(column, type, compute(batch), undefined));
+}
+
+/** Appends a numeric column with the same value in every row, by default null. */
+export function withConstantColumn(
+  source: TableSource,
+  column: Column,
+  value = blankOf(column),
+): TableSource {
+  return withComputedColumn(source, column, ({ numRows }) =>
+    createColumnArray(column.type, numRows).fill(value),
+  );
+}
+
+/** Appends a column with the values of the existing column `from`, which has the same type. */
+export function withCopiedColumn(source: TableSource, column: Column, from: string): TableSource {
+  const position = positionOf(source, from, column.type);
+  return withColumn(source, column, ({ data }, type) => {
+    const original: Data = data.children[position];
+    const copy = original.clone(type);
+    copy.dictionary = original.dictionary as Vector | undefined;
+    return copy;
+  });
+}
+
+/** Adds entries to the metadata of the table, or replaces them. */
+export function withMetadata(source: TableSource, entries: Readonly<Record<string, string>>): TableSource {
+  const metadata = new Map([...source.schema.metadata, ...Object.entries(entries)]);
+  return viewOf(
+    source,
+    new Schema(source.schema.fields, metadata),
+    source.columns,
+    ({ data }) => data.children,
+  );
+}
+
+function withColumn(
+  source: TableSource,
+  column: Column,
+  dataOf: (batch: RecordBatch, type: Data["type"]) => Data,
+): TableSource {
+  const { fields, metadata } = source.schema;
+  const field = fieldOf(column, fields.length);
+  const { name, type, nullable = false, description, unit } = column;
+  const units = [...source.columns, column].flatMap((each) => (each.unit ? [[each.name, each.unit]] : []));
+  return viewOf(
+    source,
+    new Schema(
+      [...fields, field],
+      new Map([...metadata, ["units", JSON.stringify(Object.fromEntries(units))]]),
+    ),
+    [...source.columns, { name, type, nullable, description, unit }],
+    (batch) => [...batch.data.children, dataOf(batch, field.type)],
+  );
+}
+
+function viewOf(
+  source: TableSource,
+  schema: Schema,
+  columns: readonly FileColumn[],
+  childrenOf: (batch: RecordBatch) => Data[],
+): TableSource {
+  const type = new Struct(schema.fields);
+  return {
+    path: source.path,
+    schema,
+    columns,
+    async *batches() {
+      for await (const batch of source.batches()) {
+        const data = makeData({ type, length: batch.numRows, nullCount: 0, children: childrenOf(batch) });
+        yield new RecordBatch(schema, data);
+      }
+    },
+    close: () => source.close(),
+  };
+}

@@ -1,0 +1,19 @@
+/** The column `downtime_per_year_s` of outages.arrow, which can be computed only when the size of the run is known. */
+
+import { DOWNTIME_PER_YEAR } from "../tables/schemas/outages.ts";
+import { YEAR } from "../text/units.ts";
+import { positionOf, type TableSource, withComputedColumn } from "./table-source.ts";
+
+/** Appends the column. `observed` is the observed time of all replications of the run together, in seconds. */
+export function withDowntimePerYear(outages: TableSource, observed: number): TableSource {
+  const weight = positionOf(outages, "weight", "float64");
+  const duration = positionOf(outages, "duration_s", "float64");
+  const years = observed / YEAR;
+  return withComputedColumn(outages, DOWNTIME_PER_YEAR, ({ data: { children }, numRows }) => {
+    const weights: Float64Array = children[weight].values;
+    const durations: Float64Array = children[duration].values;
+    const values = new Float64Array(numRows);
+    for (let row = 0; row < numRows; row++) values[row] = (weights[row] * durations[row]) / years;
+    return values;
+  });
+}

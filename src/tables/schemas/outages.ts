@@ -1,0 +1,93 @@
+/** One row per outage. */
+import { type Column, defineTable } from "../table.ts";
+import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
+
+/** What a service waits for in each recovery phase; see src/engine/attribution/phases.ts. */
+const PHASE_MEANINGS = {
+  election: "a leader election",
+  migration: "a live migration's switchover",
+  boot: "hosts or instances to boot",
+  restart: "queued restarts after detection",
+  capacity: "free capacity",
+  operator: "a responder",
+  detection: "failure detection",
+  management: "the management plane",
+  storage: "volumes",
+  maintenance: "maintenance to end",
+  restore: "a quorum member's disk replacement or a restore from backup",
+  repair: "a repair",
+} as const;
+
+function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Phase) {
+  return {
+    name: `${phase}_s`,
+    type: "float64",
+    unit: "s",
+    description: `Time spent waiting for ${PHASE_MEANINGS[phase]}.`,
+  } as const satisfies Column;
+}
+
+/** This column is appended to outages.arrow when the run is complete, because it depends on the number of replications. */
+export const DOWNTIME_PER_YEAR = {
+  name: "downtime_per_year_s",
+  type: "float64",
+  unit: "s/year",
+  description:
+    "Contribution to the expected downtime per year: `weight` × `duration_s` / observed years of the run. Its sum per service is the metric `downtime_per_year`.",
+} as const satisfies Column;
+
+export const OUTAGES = defineTable({
+  name: "outages",
+  file: "outages.arrow",
+  description: "One outage of a service, with the incident that caused it.",
+  columns: [
+    VARIANT,
+    REPLICATION,
+    BRANCH,
+    WEIGHT,
+    OUTAGE,
+    SERVICE,
+    {
+      name: "start_s",
+      type: "float64",
+      unit: "s",
+      description: "Start time.",
+    },
+    {
+      name: "duration_s",
+      type: "float64",
+      unit: "s",
+      description: "Duration, up to the horizon if censored.",
+    },
+    {
+      name: "incident",
+      type: "int32",
+      nullable: true,
+      description: "Incident that caused the outage; null if none did.",
+    },
+    CAUSE,
+    PART,
+    {
+      name: "censored",
+      type: "bool",
+      description: "True if the outage was still ongoing at the horizon.",
+    },
+    {
+      name: "contributing",
+      type: "uint32",
+      description: "Number of incidents that jointly caused the outage.",
+    },
+    phaseColumn("election"),
+    phaseColumn("migration"),
+    phaseColumn("boot"),
+    phaseColumn("restart"),
+    phaseColumn("capacity"),
+    phaseColumn("operator"),
+    phaseColumn("detection"),
+    phaseColumn("management"),
+    phaseColumn("storage"),
+    phaseColumn("maintenance"),
+    phaseColumn("restore"),
+    phaseColumn("repair"),
+  ],
+});

@@ -1,0 +1,43 @@
+/** Formats the figures that compare a service with its SLO. */
+
+import type { YearObjective } from "../../model/services.ts";
+import { type Interval, scaleInterval } from "../../statistics/interval.ts";
+import {
+  type Formatted,
+  formatCount,
+  formatDuration,
+  formatDurationInterval,
+  formatExactPercent,
+  formatNumber,
+} from "./format.ts";
+
+/** Formats a percentile of annual downtime, given in seconds: `4 h 10 min`, or `no outage`. */
+export function formatYearDowntime(downtime: Interval): Formatted {
+  if (downtime.estimate > 0) return formatDurationInterval(downtime);
+  const { interval } = formatDurationInterval(downtime);
+  return { estimate: "no outage", interval: downtime.upper === 0 ? "" : interval };
+}
+
+/** Formats the remaining share of a budget, which is negative if exceeded: `72 %` and `65 … 78 %`, `−12 %`. */
+export function formatShareLeft(share: Interval): Formatted {
+  const { estimate, interval } = formatNumber(scaleInterval(share, 100));
+  const percent = (text: string) => (text === "" ? "" : `${text.replaceAll("-", "−")} %`);
+  return { estimate: percent(estimate), interval: percent(interval) };
+}
+
+/** Formats the number of replications needed for a verdict. A single replication gives an empty string. */
+export function formatReplicationsToDecide({ estimate, observations }: Interval): string {
+  if (Number.isFinite(estimate)) return `about ${formatCount(Number(estimate.toPrecision(2)))}`;
+  return observations > 1 ? "too close to decide" : "";
+}
+
+/**
+ * Formats the limits of an annual SLO: `99.9 % and no outage over 1 h`. The text is stored in the names of
+ * the `years_keeping/` metrics, so it must not change.
+ */
+export function formatKept({ availability, longest }: Omit<YearObjective, "years">): string {
+  return [
+    ...(availability === undefined ? [] : [formatExactPercent(availability)]),
+    ...(longest === undefined ? [] : [`no outage over ${formatDuration(longest)}`]),
+  ].join(" and ");
+}

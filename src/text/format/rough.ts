@@ -1,0 +1,107 @@
+/** Formats quantities in a single unit, with no more digits than their interval supports. */
+import { DAY, HOUR } from "../units.ts";
+import type { Estimate, Formatted } from "./estimate.ts";
+
+/** A number of at least 0 in its unit, with what is written after it. */
+export type Scale = (value: number) => readonly [number: number, unit: string];
+
+export const TIME: Scale = (seconds) => {
+  if (seconds < 99.5) return [seconds, " s"];
+  if (seconds < 99.5 * 60) return [seconds / 60, " min"];
+  return seconds < 3 * DAY ? [seconds / HOUR, " h"] : [seconds / DAY, " d"];
+};
+
+export const PLAIN: Scale = (value) => [value, ""];
+
+export const PERCENT: Scale = (share) => [100 * share, " %"];
+
+export function money(currency: string): Scale {
+  return (amount) => {
+    if (amount < 999.5) return [amount, ` ${currency}`];
+    return amount < 9_999_500 ? [amount / 1e3, ` k${currency}`] : [amount / 1e6, ` M${currency}`];
+  };
+}
+
+/** `4.1 h`, `−282 kEUR`: digits before the point are all told. */
+export function rough(value: number, scale: Scale, digits = 2): string {
+  const [number, unit] = scale(Math.abs(value));
+  const whole = String(Math.round(number)).length;
+  const text = number.toLocaleString("en-US", {
+    maximumSignificantDigits: Math.min(4, Math.max(digits, whole)),
+  });
+  return `${value < 0 ? "−" : ""}${text}${unit}`;
+}
+
+/**
+ * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds carry units only if the
+ * estimate's does not suit them. The interval is empty unless both bounds exist. `plus` precedes positive values.
+ */
+export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus = ""): Formatted {
+  const halfWidth = (upper - lower) / 2;
+  const sign = (value: number): string => (value > 0 ? plus : "");
+  if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
+    return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
+  const common = commonScale({ estimate, lower, upper }, scale);
+  const text = (value: number, most: number): string =>
+    sign(value) + supported(value, halfWidth, common ?? scale, most);
+  const most = text(lower, 2) === text(upper, 2) ? 3 : 2;
+  const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, most));
+  const bounds = common ? [low, high].map((bound) => bound.split(" ")[0]) : [low, high];
+  return { estimate: middle, interval: low === high ? "" : bounds.join(" … ") };
+}
+
+/** Returns a scale with the unit of the estimate, unless a bound would be very small or large in that unit. */
+function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale | undefined {
+  const [number, unit] = scale(Math.abs(estimate));
+  const size = number === 0 ? 1 : Math.abs(estimate) / number;
+  const fits = (bound: number): boolean =>
+    bound === 0 || scale(bound)[1] === unit || (bound >= 0.1 * size && bound < 1000 * size);
+  return fits(Math.abs(lower)) && fits(Math.abs(upper)) ? (value) => [value / size, unit] : undefined;
+}
+
+/** Formats an estimate without its interval: with two digits, or one if the interval supports no more. */
+export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale): string {
+  const halfWidth = (upper - lower) / 2;
+  return halfWidth > 0 ? supported(estimate, halfWidth, scale, 2) : rough(estimate, scale);
+}
+
+/**
+ * Rounds a value to the leading digit of the interval's half-width. If that leaves a single digit, a second one
+ * is kept while the half-width is less than 3 units of the first. Decimals beyond `most` digits are dropped.
+ */
+function supported(value: number, halfWidth: number, scale: Scale, most: number): string {
+  const [number, unit] = scale(Math.abs(value));
+  if (number === 0) return `0${unit}`;
+  const error = (halfWidth * number) / Math.abs(value);
+  const first = Math.floor(Math.log10(number));
+  const least = error < 3 * 10 ** first ? 2 : 1;
+  const digits = Math.min(
+    Math.max(most, first + 1),
+    Math.max(least, first - Math.floor(Math.log10(error)) + 1),
+  );
+  const text = number.toLocaleString("en-US", {
+    minimumSignificantDigits: digits,
+    maximumSignificantDigits: digits,
+  });
+  return `${value < 0 ? "−" : ""}${text}${unit}`;
+}
+
+/** `3 to 40 min`, `50 s to 4 min` */
+export function fromTo({ lower, upper }: Estimate, scale: Scale): string {
+  const [low, high] = [rough(lower, scale), rough(upper, scale)];
+  if (low === high) return low;
+  return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? low.split(" ")[0] : low} to ${high}`;
+}
+
+/** Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. A wide interval of `width` leaves one digit. */
+export function roughChance(chance: number, width = 0): string {
+  if (chance < 0.0001) return "< 0.01 %";
+  if (chance > 0.99) return "> 99 %";
+  const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
+  return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;
+}
+
+/** `4.1 h (3.9 … 4.2)` */
+export function inBrackets({ estimate, interval }: Formatted): string {
+  return interval === "" ? estimate : `${estimate} (${interval})`;
+}

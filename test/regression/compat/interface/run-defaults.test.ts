@@ -1,0 +1,160 @@
+/** How commands treat a scenario file of 0.1.0: the note, the default method and size, and the results folder. */
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import type { LoadedScenario } from "../../../../src/api/scenario.ts";
+import { type RunArguments, runOptionsOf } from "../../../../src/cli/options/run.ts";
+import { loadScenario } from "../../../../src/index.ts";
+import { quorate } from "../../../end-to-end/quorate.ts";
+import { fixture, useFixtures } from "./release.ts";
+
+const inFolder = useFixtures("0.1.0");
+
+const call = (line: string) => quorate(line.split(" "), inFolder());
+
+async function json(line: string) {
+  const { stdout, stderr } = await call(`${line} -q --json --no-report`);
+  expect(stderr.includes("quorate convert")).toBe(!line.startsWith("resume"));
+  return JSON.parse(stdout);
+}
+
+function request(folder: string) {
+  return JSON.parse(readFileSync(inFolder(folder, "request.json"), "utf8"));
+}
+
+function writeChanged(name: string, from: string, to: string): void {
+  writeFileSync(inFolder(name), readFileSync(inFolder("site.yaml"), "utf8").replace(from, to));
+}
+
+function writeCurrent(name: string): void {
+  cpSync(fixture("0.2.0", "site.yaml"), inFolder(name));
+}
+
+describe("the note", () => {
+  const NOTE =
+    'note: site.yaml is in the scenario language of 0.1.0; "quorate convert site.yaml" prints an updated version.\n';
+
+  it.each([
+    "compare site.yaml --variant faster -n 1 -q --no-report",
+    "replay site.yaml -k 0 -q",
+    "validate site.yaml ./site.yaml",
+    "explain site.yaml",
+    "draw site.yaml -o -",
+    "play site.yaml -o page.html",
+  ])("is printed once, on standard error, by %s", async (line) => {
+    const { code, stdout, stderr } = await call(line);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: NOTE });
+    expect(stdout).not.toContain("quorate convert");
+  });
+
+  it("is not printed for a current file, or by convert", async () => {
+    writeCurrent("current.yaml");
+    expect((await call("validate current.yaml site.yaml")).stderr).toBe(NOTE);
+    expect((await call("convert site.yaml")).stderr).not.toContain(NOTE);
+  });
+});
+
+describe("the method and the size", () => {
+  const old = loadScenario(fixture("0.1.0", "site.yaml"));
+  const current = loadScenario(fixture("0.2.0", "site.yaml"));
+  const stated = old.with({ "services.all.precision": "4%" });
+  const defaults = (given: object, ...scenarios: LoadedScenario[]) => {
+    const models = scenarios.map((scenario) => scenario.compiled().model);
+    const { method, replications } = runOptionsOf(given as RunArguments, models);
+    return [method, replications];
+  };
+
+  it("are plain and the largest of the files, unless options say otherwise", () => {
+    expect(defaults({}, old)).toEqual(["plain", 6]);
+    expect(defaults({}, old, old.with({ replications: 9 }))).toEqual(["plain", 9]);
+    expect(defaults({}, old.with({ replications: null }))).toEqual(["plain", 200]);
+    expect(defaults({ method: "forced", replications: 2 }, stated)).toEqual(["forced", 2]);
+    expect(defaults({ precision: 0.5 }, stated)).toEqual(["plain", { precision: 0.5, maximum: 20_000 }]);
+  });
+
+  it("are the current ones in a comparison with a current file", () => {
+    expect(defaults({}, stated, current)).toEqual([undefined, undefined]);
+  });
+
+  it.each(["compare site.yaml", "sweep site.yaml --set domains.rack.failures.outage.mttr=1h,2h"])(
+    "reach the request of %s",
+    async (line) => {
+      expect(request((await json(line)).folder)).toMatchObject({ method: "plain", replications: 6 });
+    },
+  );
+
+  it("are each file's own in run", async () => {
+    const { runs } = await json("run site.yaml scripted.yaml");
+    expect(runs.map(({ folder }) => request(folder))).toMatchObject([
+      { method: "plain", replications: 6 },
+      { method: "plain", replications: 4 },
+    ]);
+  });
+
+  it("hold for parts, which resume joins", async () => {
+    for (const part of ["1/2", "2/2"])
+      expect((await call(`run site.yaml --part ${part} -o parts -q`)).code).toBe(0);
+    const joined = await json("resume parts");
+    expect(joined.replications.finished).toBe(6);
+  });
+});
+
+describe("a precision", () => {
+  const asked = ({ method }) => method.services.map(({ service, precision }) => [service, precision]);
+  const writeStated = () => writeChanged("stated.yaml", "  all:\n", "  all:\n    precision: 4%\n");
+
+  it("on the command line applies to the services with an objective, or to all if none has one", async () => {
+    writeStated();
+    expect(asked(await json("run stated.yaml -p 50%"))).toEqual([["two", 0.5]]);
+    writeChanged("none.yaml", "    objective: 99.999%\n", "");
+    expect(asked(await json("run none.yaml -p 50%"))).toEqual([
+      ["two", 0.5],
+      ["all", 0.5],
+    ]);
+  });
+
+  it("of a service decides the size", async () => {
+    writeStated();
+    const run = await json("run stated.yaml -o out");
+    expect(asked(run)).toEqual([["all", 0.04]]);
+    const { lower, estimate, upper } = run.metrics.find(
+      ({ subject, metric }) => subject === "all" && metric === "downtime_per_year",
+    );
+    expect((upper - lower) / 2 / estimate).toBeLessThanOrEqual(0.04);
+    expect((upper - lower) / 2 / estimate).toBeGreaterThan(0.02);
+  });
+
+  it("of a service is limited by --max-replications, also in resume; the flag is refused where no precision applies", async () => {
+    writeStated();
+    const limited = await json("run stated.yaml --max-replications 40 -o out");
+    expect(limited).toMatchObject({ replications: { finished: 40 }, method: { unreachable: ["all"] } });
+    expect((await json("resume out")).method).toEqual(limited.method);
+    for (const line of ["run site.yaml", "run stated.yaml -n 3"]) {
+      const { code, stderr } = await call(`${line} --max-replications 40`);
+      expect(code).toBe(2);
+      expect(stderr).toContain("--max-replications requires --precision");
+    }
+  });
+});
+
+describe("the default results folder", () => {
+  const folderOf = async (file: string) =>
+    JSON.parse((await call(`run ${file} -n 1 --method plain -q --json --no-report`)).stdout).folder;
+
+  it("is shared by files of 0.1.0 with the same name, and stays that of a file once it is converted", async () => {
+    cpSync(inFolder("site.yaml"), inFolder("trio.yaml"));
+    expect([await folderOf("site.yaml"), await folderOf("trio.yaml")]).toEqual([
+      "results/trio-1",
+      "results/trio-1",
+    ]);
+    writeCurrent("trio.yaml");
+    expect(await folderOf("trio.yaml")).toBe("results/trio-1");
+  });
+
+  it("is not taken from a current file", async () => {
+    writeCurrent("trio.yaml");
+    expect([await folderOf("trio.yaml"), await folderOf("site.yaml")]).toEqual([
+      "results/trio-1",
+      "results/trio-1.2",
+    ]);
+  });
+});

@@ -1,0 +1,40 @@
+/** The result folders that each release wrote; see fixtures/README.md. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { tableFromIPC } from "apache-arrow";
+import { REPOSITORY } from "../../../end-to-end/quorate.ts";
+
+export const RELEASES = [
+  { release: "0.1.0", format: 1, engine: 0 },
+  { release: "0.2.0", format: 2, engine: 1 },
+];
+
+export function unpack(release: string, folder: string): void {
+  execFileSync("tar", [
+    "-xzf",
+    join(REPOSITORY, `test/regression/compat/storage/fixtures/${release}.tar.gz`),
+    "-C",
+    folder,
+  ]);
+}
+
+/** Reads a table with apache-arrow alone, without quorate's migrations. */
+export const tableIn = (path: string) => tableFromIPC(readFileSync(path));
+export const rowsIn = (path: string) =>
+  tableIn(path)
+    .toArray()
+    .map((row) => row.toJSON());
+export const jsonIn = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+
+type Row = ReturnType<typeof rowsIn>[number];
+
+/** The sum of `downtime_per_year_s` of a service's outages, and the metric that it must equal. */
+export function downtimes(outages: readonly Row[], metrics: readonly Row[]) {
+  return metrics
+    .filter(({ metric }) => metric === "downtime_per_year")
+    .map(({ subject, estimate }) => ({
+      sum: outages.reduce((sum, row) => sum + (row.service === subject ? row.downtime_per_year_s : 0), 0),
+      metric: estimate as number,
+    }));
+}

@@ -1,0 +1,67 @@
+/** Stored answers: hashes of results by table and column name, and the rule that ties them to the engine version. */
+import { createHash } from "node:crypto";
+
+/** Values by group and name, such as the hash of the column `duration_s` in the group `outages`. */
+export type Digest = Record<string, Record<string, string>>;
+
+export interface Answers {
+  readonly engine: number;
+  /** The hash of what the scenario says. Editing a scenario changes its answers without changing the engine. */
+  readonly input: string;
+  readonly digest: Digest;
+}
+
+export function hashOf(value: unknown): string {
+  const exact = (_: string, item: unknown) =>
+    typeof item === "number" && !Number.isFinite(item) ? String(item) : item;
+  return createHash("sha256").update(JSON.stringify(value, exact)).digest("hex").slice(0, 8);
+}
+
+/** Lists the stored values that are different or missing now. Values that were added since do not count. */
+export function changedValues(stored: Digest, now: Digest): string[] {
+  return Object.entries(stored).flatMap(([group, values]) =>
+    Object.entries(values)
+      .filter(([name, value]) => now[group]?.[name] !== value)
+      .map(([name, value]) => `${group}.${name} was ${value}, and is ${now[group]?.[name] ?? "missing"}`),
+  );
+}
+
+/** Returns what is wrong, if anything. With `isUpdate`, answers may be replaced only for a new engine version or a new input. */
+export function problemWith(
+  stored: Answers | undefined,
+  now: Answers,
+  isUpdate: boolean,
+): string | undefined {
+  if (stored !== undefined && now.engine < stored.engine) return "ENGINE_VERSION must never decrease.";
+  if (stored === undefined || stored.engine !== now.engine || stored.input !== now.input)
+    return isUpdate
+      ? undefined
+      : "No answers are stored for this scenario and engine version. Set UPDATE_ANSWERS=1.";
+  const changed = changedValues(stored.digest, now.digest);
+  if (changed.length === 0) return undefined;
+  return [
+    "The results changed, and ENGINE_VERSION did not. If the change is intended, raise it in src/storage/provenance.ts,",
+    "set UPDATE_ANSWERS=1, and give the reason in CHANGELOG.md.",
+    ...changed.slice(0, 10),
+  ].join("\n");
+}
+
+export function answersText({ engine, input, digest }: Answers): string {
+  const groups = Object.entries(digest).map(([group, values]) =>
+    `${group}: ${Object.entries(values)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(" ")}`.trimEnd(),
+  );
+  return `${[`engine ${engine}, input ${input}`, ...groups].join("\n")}\n`;
+}
+
+export function parseAnswers(text: string): Answers {
+  const [head, ...lines] = text.trimEnd().split("\n");
+  const [, engine, input] = /^engine (\d+), input (\w+)$/.exec(head) ?? [];
+  if (engine === undefined) throw new Error(`"${head}" does not name an engine version and an input`);
+  const groups = lines.map((line) => {
+    const [group, ...pairs] = line.split(" ");
+    return [group.slice(0, -1), Object.fromEntries(pairs.map((pair) => pair.split("=")))];
+  });
+  return { engine: Number(engine), input, digest: Object.fromEntries(groups) };
+}

@@ -1,0 +1,95 @@
+/**
+ * The results of the scenarios are stored to the last bit with the engine version that made them. Other tests check that they
+ * are right; this one fails when they change and ENGINE_VERSION does not, even with UPDATE_ANSWERS=1.
+ */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { describe, expect, it } from "vitest";
+import { runExperiment } from "../../../src/runner/run.ts";
+import { runScenario } from "../../../src/runner/scenario.ts";
+import { compile, parseScenario, parseVariants, type Resolved } from "../../../src/scenario/index.ts";
+import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
+import { useTemporaryFolder } from "../../support/temporary-folder.ts";
+import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
+import { answersText, type Digest, hashOf, parseAnswers, problemWith } from "./answers.ts";
+import { digestOf, digestOfFolder, withFailures } from "./history-digest.ts";
+
+const inFolder = useTemporaryFolder();
+const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;
+
+function expectStored(name: string, { written, files }: Resolved, digest: Digest): void {
+  const file = `test/regression/stored-answers/${name}.txt`;
+  const stored = existsSync(file) ? parseAnswers(readFileSync(file, "utf8")) : undefined;
+  const { title: _, ...settings } = written;
+  const now = { engine: ENGINE_VERSION, input: hashOf([settings, files]), digest };
+  expect(problemWith(stored, now, IS_UPDATE)).toBeUndefined();
+  if (!IS_UPDATE) return;
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, answersText(now));
+}
+
+/** Every scenario in the current language and every variant of one, called `scenario-variant`. */
+const scenarios = CURRENT_SCENARIOS.flatMap((file) => {
+  const path = `scenarios/${file}`;
+  return parseVariants(readFileSync(path, "utf8"), path).map((resolved) => {
+    const { variant } = resolved;
+    return [`${file.replace(".yaml", "")}${variant === undefined ? "" : `-${variant}`}`, resolved] as const;
+  });
+});
+
+describe("plain Monte Carlo gives the stored answers", () => {
+  it.each(scenarios)("%s", (name, resolved) => {
+    expectStored(`scenarios/${name}`, resolved, digestOf({ ...compile(resolved), name }, 3));
+  });
+});
+
+describe("frequent failures give the stored answers on every platform", () => {
+  it.each(scenarios.filter(([name]) => name.startsWith("same-workload")))("%s", (name, resolved) => {
+    expectStored(
+      `much-fails/${name}`,
+      resolved,
+      digestOf(withFailures({ ...compile(resolved), name }, 30), 2),
+    );
+  });
+});
+
+const SAMPLED = {
+  vsphere: `horizon: 60d
+domains: {rack: {count: 2}, array: {}}
+clusters: {prod: {platform: vsphere, storage: array, hosts: {esx: {count: 4, in: rack}}, instances: {vm: {count: 3, apart: host}}}}
+services: {api: {quorum: {etcd: vm}}}
+`,
+  longhorn: `horizon: 60d
+clusters: {edge: {platform: harvester, hosts: {node: {count: 3, cpu: 16, memory: 128GiB}}, instances: {vm: {count: 3, apart: host}}}}
+changes: {patches: {to: edge, every: 30d}}
+services: {api: {quorum: {etcd: vm}}}
+`,
+  ranges: `clusters: {site: {platform: plain, hosts: {host: {count: 2, failures: {failure: {mtbf: {unknown: 5y..20y}, mttr: 36h}}}}}}
+services: {pair: {needs: 1 of host}}
+`,
+  "scripted-effect": `horizon: 10d
+domains: {site: {count: 2}, array: {count: 2, in: site}}
+clusters: {prod: {platform: plain, hosts: {esx: {count: 4, in: site, needs: 1 of array}}}}
+services: {app: {needs: 1 of esx}}
+script: [{at: 1h, fail: site-1, effect: destroyed, for: 4h}]
+`,
+};
+
+describe("importance sampling gives the stored answers", () => {
+  it.each(Object.entries(SAMPLED))("%s", async (name, text) => {
+    const resolved = parseScenario(text, `${name}.yaml`);
+    const model = compile(resolved);
+    const { result } = await runExperiment(runScenario(resolved, model), model, {
+      seed: "stored",
+      replications: 10,
+      method: "forced",
+      confidence: 0.95,
+      workers: 1,
+      migrations: false,
+      version: "0.0.0",
+      folder: inFolder("run"),
+    });
+    expect(result.run.failures).toBe("forced");
+    expectStored(`importance-sampling/${name}`, resolved, digestOfFolder(inFolder("run")));
+  });
+});

@@ -1,0 +1,60 @@
+/**
+ * The answer at the head of each scenario is what `quorate run` says of it, to the last digit.
+ * `UPDATE_ANSWERS=1 npm run prove -- answers` writes them anew; read the words above them again too.
+ */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import { loadScenario, run } from "../../src/index.ts";
+import type { ServiceEstimates } from "../../src/metrics/estimates/result.ts";
+import { calledIn, isShown, withAnswers } from "../regression/scenarios/answers.ts";
+
+const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;
+
+/** The estimates for the services of a scenario, or of one of its variants. */
+async function servicesOf(path: string, variant: string | undefined): Promise<ServiceEstimates[]> {
+  const written = loadScenario(path);
+  const scenario = variant === undefined ? written : written.variant(variant);
+  const { model } = scenario.compiled();
+  // Other tests have the other cores; the answer is the same on any number.
+  const { services } = await run(scenario, IS_UPDATE ? {} : { workers: 1 });
+  const shown = services.filter(({ name }) => isShown(model, name));
+  return shown.map((service) => ({ ...service, name: calledIn(variant, service.name) }));
+}
+
+/** The entries of a file's answer that belong to one variant, or to the scenario as written. */
+function entriesOf(text: string, variant: string | undefined): string[] {
+  const answer = text.slice(text.search(/^# Answer/m));
+  const entries = [...answer.matchAll(/^# {3}(?:(\S+)\/)?[^\s/]+: available.*(?:\n# {5}.*)?/gm)];
+  return entries.filter(([, prefix]) => prefix === variant).map(([entry]) => entry);
+}
+
+const PATHS = readdirSync("scenarios")
+  .filter((file) => file.endsWith(".yaml"))
+  .map((file) => `scenarios/${file}`)
+  // Files in the language of 0.1.0 have a top-level name and no current answer.
+  .filter((path) => !/^name:/m.test(readFileSync(path, "utf8")));
+
+const variantsOf = (path: string) => [
+  undefined,
+  ...Object.keys(parse(readFileSync(path, "utf8")).variants ?? {}),
+];
+
+if (IS_UPDATE) {
+  it.each(PATHS)("%s", async (path) => {
+    const services: ServiceEstimates[] = [];
+    for (const variant of variantsOf(path)) services.push(...(await servicesOf(path, variant)));
+    writeFileSync(path, withAnswers(readFileSync(path, "utf8"), services));
+  });
+} else {
+  // Each variant is a test of its own, so that one test fits into a sample.
+  const cases = PATHS.flatMap((path) =>
+    variantsOf(path).map((variant) => [variant === undefined ? path : `${path}, ${variant}`, path, variant]),
+  );
+  it.each(cases)("%s", async (_, path, variant) => {
+    const text = readFileSync(path, "utf8");
+    const found = entriesOf(withAnswers(text, await servicesOf(path, variant)), variant);
+    expect(found.length).toBeGreaterThan(0);
+    expect(entriesOf(text, variant)).toEqual(found);
+  });
+}

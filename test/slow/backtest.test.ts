@@ -1,0 +1,62 @@
+/** How often backtests raise an alarm: on years of the model itself, and on years of doubled rates. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { FALSE_ALARMS } from "../../src/analysis/backtest/backtest.ts";
+import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { found } from "../support/found.ts";
+import { A_YEAR, alarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
+
+test("docs/guides/calibrate.md shows what is printed", async () => {
+  const file = `${REPOSITORY}/docs/guides/calibrate.md`;
+  const page = readFileSync(file, "utf8");
+  const [block, command] = /\$ quorate (backtest .*)\n[\s\S]*?```/.exec(page) ?? ["", ""];
+  const { code, stdout } = await quorate([...command.split(" "), "-q"], REPOSITORY);
+  expect(code).toBe(99);
+  const updated = page.replace(block, () => `$ quorate ${command}\n${stdout}\`\`\``);
+  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(file, updated);
+  else expect(page, "UPDATE_ANSWERS=1 updates the page").toBe(updated);
+});
+
+/** Racks, switches, restarts, a quorum, software, and people who go home; rates of hosts and software times `factor`. */
+const vsphere = (factor: number) =>
+  modelOf(`people: {staff: {hours: Mon..Fri 08:00..18:00, response: 5m, onCall: 1h}}
+domains: {rack: {count: 3, needs: switch}, switch: {count: 3, in: rack}}
+clusters:
+  prod:
+    platform: vsphere
+    rebalancing: none
+    hosts:
+      esx: {count: 24, cpu: 32, memory: 512GiB, in: rack, failures: {crash: {mtbf: ${16 / factor} months}, hardware: {afr: ${8 * factor}%}}}
+    instances: {control-plane: {count: 3, cpu: 8, memory: 16GB, apart: rack}}
+services:
+  api: {quorum: {etcd: control-plane}, failures: ${factor}x software-default}
+`);
+
+const plain = (years: number) => modelOf(plainSite(`${years}y`));
+const doubted = modelOf(plainSite("{unknown: 0.5y..2y}"));
+const YEARS = 2000;
+
+// Logs that share their histories hang together a little; few do, so that the standard error is hardly more than of independent ones.
+test.each([
+  ["20 hosts", () => alarms(plain(1), plain(1), YEARS, A_YEAR, 5)],
+  ["20 hosts, the period not told", () => alarms(plain(1), plain(1), YEARS, {})],
+  [
+    "20 hosts, a rate that is not known",
+    () => alarms(doubted, doubted, YEARS, { ...A_YEAR, histories: 1000 }, 50),
+  ],
+  ["vSphere", () => alarms(vsphere(1), vsphere(1), YEARS, { ...A_YEAR, histories: 1000 }, 100)],
+])("alarms on the model's own years are as rare as promised: %s", (_, count) => {
+  const share = count() / YEARS;
+  found(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
+  expect(share).toBeLessThan(FALSE_ALARMS + 3 * Math.sqrt((FALSE_ALARMS * (1 - FALSE_ALARMS)) / YEARS));
+  expect(share).toBeGreaterThan(FALSE_ALARMS / 2);
+});
+
+test.each([
+  ["20 hosts", () => alarms(plain(1), plain(0.5), 500, { ...A_YEAR, histories: 4000 }, 100)],
+  ["vSphere", () => alarms(vsphere(1), vsphere(2), 500, { ...A_YEAR, histories: 4000 }, 250)],
+])("on years of doubled rates they are the rule: %s", (_, count) => {
+  const share = count() / 500;
+  found(`alarms on ${(100 * share).toFixed(0)} % of 500 years`);
+  expect(share).toBeGreaterThan(0.7);
+});

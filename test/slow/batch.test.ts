@@ -1,0 +1,117 @@
+/** What docs/guides/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { hostname, userInfo } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
+import { resultIn, SITE } from "../end-to-end/endurance/folders.ts";
+import { PROGRAM, quorate, REPOSITORY, rowsWritten, writeScenario } from "../end-to-end/quorate.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasProgram } from "../support/tools.ts";
+
+const inFolder = useTemporaryFolder();
+const REPLICATIONS = "240";
+const DOCUMENT = readFileSync(`${REPOSITORY}/docs/guides/batch.md`, "utf8");
+const blockOf = (language: string) =>
+  DOCUMENT.split(`\`\`\`${language}\n`)[1].split("```")[0].replace("4000", REPLICATIONS);
+const PATH = `${process.env.PATH}:/usr/sbin`;
+const hasSlurm = ["slurmctld", "slurmd", "sbatch", "munged"].every((name) => hasProgram(name, PATH));
+
+const environment = () => ({
+  ...process.env,
+  PATH: `${inFolder("bin")}:${PATH}`,
+  SLURM_CONF: inFolder("slurm.conf"),
+});
+const shell = async (line: string) =>
+  (await promisify(execFile)("bash", ["-c", line], { cwd: inFolder(), env: environment() })).stdout;
+
+beforeEach(() => {
+  mkdirSync(inFolder("bin"));
+  writeFileSync(inFolder("bin", "quorate"), `#!/bin/sh\nexec "${process.execPath}" "${PROGRAM}" "$@"\n`, {
+    mode: 0o755,
+  });
+  writeScenario(inFolder("site.yaml"), SITE);
+});
+
+async function expectOneRun(): Promise<void> {
+  await quorate(["run", "site.yaml", "-n", REPLICATIONS, "-o", "whole", "-q"], inFolder());
+  expect(resultIn(inFolder("run"))).toEqual(resultIn(inFolder("whole")));
+}
+
+async function until(isSo: () => Promise<boolean>): Promise<void> {
+  while (!(await isSo().catch(() => false))) await sleep(200);
+}
+
+/** A cluster of this machine, with a key, ports and files of its own. */
+async function startSlurm(): Promise<void> {
+  const [host, user, here] = [hostname().split(".")[0], userInfo().username, inFolder()];
+  const port = 20_000 + 2 * (process.pid % 5000);
+  writeFileSync(inFolder("key"), randomBytes(64), { mode: 0o600 });
+  const settings =
+    `ClusterName=test SlurmctldHost=${host}(127.0.0.1) SlurmctldPort=${port} SlurmdPort=${port + 1}
+    SlurmUser=${user} SlurmdUser=${user} AuthInfo=socket=${here}/munge,cred_expire=5 StateSaveLocation=${here}/state
+    SlurmdSpoolDir=${here}/spool SlurmctldPidFile=${here}/ctld.pid SlurmdPidFile=${here}/d.pid ProctrackType=proctrack/linuxproc
+    SelectType=select/cons_tres SelectTypeParameters=CR_CPU SlurmdParameters=config_overrides KillWait=0 ReturnToService=2
+    SchedulerParameters=sched_interval=1,batch_sched_delay=0`.split(/\s+/);
+  const nodes = [`NodeName=${host} NodeAddr=127.0.0.1 CPUs=2`, `PartitionName=all Nodes=${host} Default=YES`];
+  writeFileSync(inFolder("slurm.conf"), `${[...settings, ...nodes].join("\n")}\n`);
+  const daemons: ChildProcess[] = [];
+  onTestFinished(() => {
+    for (const daemon of daemons) daemon.kill("SIGKILL");
+  });
+  const daemon = (name: string, ...args: string[]) =>
+    daemons.push(spawn(name, args, { env: environment(), stdio: "ignore" }));
+  const own = ["key", "pid", "seed"].map((file) => `--${file}-file=${here}/${file}`);
+  daemon("munged", "--foreground", "--force", `--socket=${here}/munge`, ...own);
+  await until(async () => existsSync(inFolder("munge")));
+  daemon("slurmctld", "-D");
+  daemon("slurmd", "-D");
+  await until(async () => (await shell("sinfo -h -o %t")).trim() === "idle");
+}
+
+test.runIf(hasSlurm)(
+  "Slurm: an array of eight parts, one of them killed and requeued",
+  async () => {
+    await startSlurm();
+    await shell(blockOf("bash"));
+    await rowsWritten(inFolder("run"));
+    // Between two tasks none runs.
+    let task = "";
+    await until(async () => {
+      [task] = (await shell("squeue -h -t running -o %i --sort=-i")).split("\n");
+      return task !== "" && (await shell(`scontrol requeue ${task}`)) === "";
+    });
+    await until(async () => (await shell("squeue -h")) === "");
+    expect(await shell(`scontrol show job ${task}`)).toMatch(/JobState=COMPLETED.*Restarts=1/s);
+    expect((await shell("cat slurm-*_*.out")).match(/Shard \d of 8 is complete/g)).toHaveLength(8);
+    expect(readFileSync(inFolder("answer.txt"), "utf8")).toContain("99 %: met");
+    await expectOneRun();
+  },
+  600_000,
+);
+
+test("Kubernetes: the Job is one by the published API, and its pods make the parts", async () => {
+  const job = parse(blockOf("yaml"));
+  symlinkSync(`${REPOSITORY}/node_modules`, inFolder("node_modules"));
+  const check = (value: unknown) => {
+    const text = `import type { Job } from "kubernetes-types/batch/v1.d.ts";\nexport const job: Job = ${JSON.stringify(value)};`;
+    writeFileSync(inFolder("job.ts"), text);
+    return shell("node_modules/.bin/tsc --noEmit --strict --module nodenext job.ts");
+  };
+  await check(job);
+  await expect(check({ ...job, spec: { ...job.spec, completionsMode: "Indexed" } })).rejects.toThrow();
+  const [{ command, args }] = job.spec.template.spec.containers;
+  for (let index = 0; index < job.spec.completions; index++) {
+    const env = { ...environment(), JOB_COMPLETION_INDEX: `${index}` };
+    const { stdout } = await promisify(execFile)(command[0], [...command.slice(1), ...args], {
+      cwd: inFolder(),
+      env,
+    });
+    expect(stdout).toContain(`Shard ${index + 1} of ${job.spec.completions} is complete`);
+  }
+  await shell("quorate resume run");
+  await expectOneRun();
+});

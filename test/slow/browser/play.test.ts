@@ -1,0 +1,228 @@
+/** The page of `quorate play`, used in real browsers and compared with the command line. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { ReplayedEvent } from "../../../src/analysis/replay/replay.ts";
+import { loadScenario, run } from "../../../src/index.ts";
+import { Story } from "../../../src/report/narrative/story.ts";
+import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
+import { inBrackets } from "../../../src/text/format/rough.ts";
+import { quorate } from "../../end-to-end/quorate.ts";
+import { found } from "../../support/found.ts";
+import { useTemporaryFolder } from "../../support/temporary-folder.ts";
+import { BROWSERS, browserIsMissing, startBrowser } from "./browsers.ts";
+import { NAMES, scenario } from "./hostile.ts";
+import { AXE_SOURCE, axeViolations, HANDLERS, WIDTHS } from "./in-page.ts";
+import { DESK, PHONE, player, scenarioFile } from "./player.ts";
+
+const inFolder = useTemporaryFolder();
+const REFERENCE = scenarioFile("opencenter-vsphere");
+
+/** From now on `heard` has the events of services that threads send: all digits, of which the page shows few. */
+const LISTEN = `{
+  window.heard = [];
+  const post = MessagePort.prototype.postMessage;
+  MessagePort.prototype.postMessage = function (...message) {
+    this.onmessage = ({ data }) => heard.push(...(data.value?.events?.filter?.(({ event }) => event.startsWith("service")) ?? []));
+    post.apply(this, message);
+  };
+} 0`;
+
+/** `saved` is promised the text of the next download. */
+const KEEP_SAVED = `window.saved = new Promise((resolve) => {
+  URL.createObjectURL = (blob) => (resolve(blob.text()), "#");
+  HTMLAnchorElement.prototype.click = () => {};
+}); 0`;
+
+describe.each(BROWSERS)("in %s", (name) => {
+  if (browserIsMissing(name)) return void test.skip("there is none");
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await startBrowser(name);
+  });
+  afterAll(() => browser.close());
+  const open = (file: string, options?: Parameters<typeof player>[3]) =>
+    player(browser, inFolder(), [file, "-k", "0"], options);
+
+  test.each(["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])(
+    "%s: play, break a rack, read the outcome, and have the same from the script on the command line",
+    async (site) => {
+      const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
+      await press("Play");
+      await sees(".clock", /day [1-9]/);
+      await press("Pause");
+      await page.getByLabel("Position in the full timeline").fill("0.01");
+      await sees(".whole", "Full timeline");
+      await select("Playback speed", "10×");
+      await choose("rack-1");
+      await sees(".forecast", / down for \d/);
+      const foreseen = await page.locator(".forecast li").allTextContents();
+      await page.evaluate(LISTEN);
+      await press("Inject failure");
+      await sees(".outcome", "down");
+      await watches();
+      const [longest] = (await textOf(".outcome")).split(", ");
+      expect(foreseen).toContain(longest);
+      await sees(".whole", "Full timeline");
+      await press("Export as script");
+      const script = page.getByLabel("Script", { exact: true });
+      await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
+      await press("Copy");
+      await sees("dialog [role=status]", /Copied|Selected/);
+      writeFileSync(
+        inFolder("played.yaml"),
+        readFileSync(scenarioFile(site), "utf8") + (await script.inputValue()),
+      );
+      const command = (await textOf("dialog pre")).split(" ").slice(1);
+      const { stdout } = await quorate([...command, "--from", "3.65d", "--json"], inFolder());
+      const told: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
+      const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
+      expect(
+        new Story(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
+      ).toEqual(told.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
+      found(`${told.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
+    },
+  );
+
+  test("vCenter is broken and mended, two hosts at once, one is maintained; all is undone", async () => {
+    const { page, press, choose, sees, select, watches } = await open(REFERENCE);
+    await select("Timeline", "injected failures only");
+    await select("Playback speed", "10×");
+    await page.locator('.cell[title="vcenter-1"]').click();
+    await press("until repaired");
+    await press("Inject failure");
+    await watches();
+    await page.getByLabel("Position in the full timeline").fill("0.002");
+    await sees(".service.down", "management-plane");
+    await press("Repair prod/vcenter-1");
+    await sees(".outcome", `management-plane down for ${formatDuration(0.002 * 365 * 86_400)}`);
+    await watches();
+    await choose("host-01");
+    await page.getByLabel("Failure duration").fill("5 GB");
+    await sees(".forecast", /duration|time/);
+    await page.getByLabel("Failure duration").fill("90m");
+    await press("Inject and stay paused");
+    await choose("host-02");
+    await press("Inject failure");
+    await sees("article", /Injected failure of prod\/host-01, host-02.*\+1 h 30 min/);
+    await watches();
+    await choose("host-07");
+    await press("Start maintenance");
+    await sees("article", /finish(es)? migrating.*returns from maintenance/);
+    for (let i = 0; i < 5; i++) await page.keyboard.press("u");
+    await sees(".whole", "Full timeline: 0 failures; no outages");
+  });
+
+  test("the same rack costs vSphere minutes, and KubeVirt without fencing hours", async () => {
+    const { press, choose, sees, select } = await open(REFERENCE);
+    await select("Compare with", "platform kubevirt");
+    await choose("rack-1");
+    await sees(".forecast", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
+    await press("Inject failure");
+    await sees(".close-up", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
+  });
+
+  test("a change gives the answer of a run of the changed scenario; a wrong one is told and changes nothing", async () => {
+    const { page, press, sees, textOf } = await open(REFERENCE);
+    await press("Edit scenario");
+    const type = async (text: string) => {
+      await page.getByLabel("array outage: MTBF").selectText();
+      await page.keyboard.type(text);
+      await page.keyboard.press("Tab");
+    };
+    await type("5 GB");
+    await sees(".problem", /opencenter-vsphere.yaml:\d+:\d+/);
+    await type("5y");
+    writeFileSync(
+      inFolder("changed.yaml"),
+      readFileSync(REFERENCE, "utf8").replace("array: {}", "array: {failures: {outage: {mtbf: 5y}}}"),
+    );
+    const { services } = await run(loadScenario(inFolder("changed.yaml")));
+    await sees(".progress", /edited: \d+ replications, same result as quorate run/);
+    const expected = services.map(
+      ({ metrics }) => `availability ${inBrackets(formatAvailability(metrics.availability))}`,
+    );
+    expect(await textOf(".long-run")).toBe(expected.join("\n"));
+  });
+
+  test("the design is saved without what was broken; text replaces fields; a quiet history has no script", async () => {
+    const text = `${readFileSync(REFERENCE, "utf8")}script: [{at: 1h, fail: array, for: 1h}]\n`;
+    writeFileSync(inFolder("scripted.yaml"), text);
+    const { page, press, choose, sees, select, settles } = await open("scripted.yaml");
+    await select("Timeline", "injected failures only");
+    await sees(".whole", "Full timeline: 0 failures; no outages");
+    await choose("rack-1");
+    await press("Inject and stay paused");
+    await press("Edit scenario");
+    await page.getByLabel("control-plane: anti-affinity by").selectOption("rack");
+    await settles();
+    await page.getByText("Edit as YAML").click();
+    await page.getByLabel("Scenario YAML").fill(text.replace("at: 1h", "at: 2h"));
+    await press("Apply YAML and reset the fields");
+    await settles();
+    await page.evaluate(KEEP_SAVED);
+    await page
+      .locator(".changes")
+      .getByRole("button", { name: /^Download/ })
+      .click();
+    const saved = await page.evaluate<string>("saved");
+    expect(saved).toContain("{at: 2h, fail: array");
+    expect(saved).not.toMatch(/rack-1|only:|apart: rack/);
+  });
+
+  test("with keys alone", async () => {
+    const { page, sees } = await open(REFERENCE);
+    const keys = async (...all: string[]) => {
+      for (const key of all) await page.keyboard.press(key);
+    };
+    await page.locator(".service").last().focus();
+    await keys("Tab", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter");
+    await sees("dialog h2", "rack-2");
+    await keys("Escape");
+    await sees(":focus", /^rack-2/);
+    await keys("Enter", "Tab", "Tab", "Tab", "Tab", "Enter");
+    await sees("article", /Injected failure of rack-2.*declared dead/);
+    await keys("k", "p");
+    await sees(".clock", "day 0 00:00:00.0");
+    await sees(".pane > [role=status]", "services down: worker-capacity, management-plane");
+  });
+
+  test("names with markup are text, and the policy lets no other script run", async () => {
+    writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
+    const { page, press, sees, textOf } = await open("hostile.yaml");
+    await press("Edit scenario");
+    await sees(".whole", "Full timeline");
+    await press("Next outage");
+    for (const text of Object.values(NAMES)) expect(await textOf("#page")).toContain(text);
+    expect(await page.locator("#page :is(script, img)").count()).toBe(0);
+    expect(await page.evaluate(HANDLERS)).toEqual([]);
+    expect(await page.locator("meta[http-equiv]").getAttribute("content")).toMatch(
+      /^default-src 'none'(?!.*unsafe)/,
+    );
+  });
+
+  test.each([
+    ["desk, light", "opencenter-vsphere", { ...DESK, colorScheme: "light" }],
+    ["desk, dark", "two-hundred-servers-openstack", { ...DESK, colorScheme: "dark" }],
+    ["phone, dark", "nested-three-deep", { ...PHONE, colorScheme: "dark" }],
+  ] as const)("%s, %s: axe finds nothing, and nothing scrolls sideways", async (_, site, options) => {
+    const { page, press, choose, sees, select } = await open(scenarioFile(site), options);
+    await page.evaluate(`${AXE_SOURCE}; 0`);
+    const expectClean = async () => {
+      // Colours take a moment to change.
+      await page.waitForTimeout(700);
+      expect(await page.evaluate(axeViolations())).toEqual([]);
+      const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
+      expect(content).toBeLessThanOrEqual(window);
+    };
+    await choose("rack-1");
+    await sees(".forecast", "down");
+    await expectClean();
+    await press("Inject and stay paused");
+    await sees(".service.down", "down");
+    await expectClean();
+    await select("Compare with", "platform kubevirt");
+    await press("Edit scenario");
+    await expectClean();
+  });
+});

@@ -1,0 +1,73 @@
+/** docs/playground.html, and the pictures of the documents, which are made from it. UPDATE_DOCS=1 writes them anew. */
+import { copyFileSync, readFileSync } from "node:fs";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { REPOSITORY } from "../../end-to-end/quorate.ts";
+import { useTemporaryFolder } from "../../support/temporary-folder.ts";
+import { browserIsMissing, startBrowser } from "./browsers.ts";
+import { DESK, player, scenarioFile } from "./player.ts";
+
+const SITES = [
+  "opencenter-vsphere",
+  "openstack-reference",
+  "same-workload",
+  "harvester-three-nodes",
+  "domains-two-and-witness",
+  "nested-three-deep",
+  "two-hundred-servers-openstack",
+];
+const DOCS = `${REPOSITORY}/docs`;
+const UPDATES = process.env.UPDATE_DOCS !== undefined;
+
+const inFolder = useTemporaryFolder();
+
+describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await startBrowser("chromium");
+  });
+  afterAll(() => browser.close());
+  const open = (reducedMotion?: "reduce") =>
+    player(browser, inFolder(), SITES.map(scenarioFile), { ...DESK, reducedMotion });
+
+  test.each([undefined, "reduce"] as const)(
+    "instances fly unless less motion is wanted: %s",
+    async (motion) => {
+      const { page, choose, press, sees } = await open(motion);
+      await page.evaluate("window.flights = 0; Element.prototype.animate = () => flights++; 0");
+      await choose("rack-1");
+      await press("Inject failure");
+      await sees("article", "instances come back up");
+      expect(await page.evaluate("flights > 0")).toBe(motion === undefined);
+    },
+  );
+
+  test("is what the program writes now, and each of its sites opens", async () => {
+    const { select, sees } = await open();
+    for (const site of SITES.toReversed()) {
+      await select("Scenario", site);
+      await sees("h1", /^title: "?(.*?)"?$/m.exec(readFileSync(scenarioFile(site), "utf8"))![1]);
+    }
+    if (UPDATES) copyFileSync(inFolder("site.html"), `${DOCS}/playground.html`);
+    const isSame = readFileSync(inFolder("site.html")).equals(readFileSync(`${DOCS}/playground.html`));
+    expect(isSame, "UPDATE_DOCS=1 regenerates it").toBe(true);
+  });
+
+  test.runIf(UPDATES)("gives the pictures", async () => {
+    const { page, choose, press, select, sees, textOf } = await open("reduce");
+    const picture = async (name: string, until: RegExp) => {
+      while (!until.test(await textOf(".now"))) await press("Next event");
+      await sees(".long-run", /^(availability [^a-z]+)+$/);
+      await page.waitForTimeout(3000);
+      await page.screenshot({ path: `${DOCS}/images/${name}.png` });
+    };
+    await select("Timeline", "replication 0");
+    await choose("rack-1");
+    await press("Inject and stay paused");
+    await sees(".service.down", "down");
+    await picture("play", /Starting: \d\d/);
+    await select("Compare with", "platform kubevirt");
+    await sees(".whole", "Full timeline");
+    await picture("play-beside", /5 hosts\n.*Waiting for an operator/);
+  });
+});

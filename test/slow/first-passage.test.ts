@@ -1,0 +1,52 @@
+import { describe, expect, test } from "vitest";
+import { firstOutages, simulate } from "../support/simulate.ts";
+import { expectMean } from "../validation/closed-forms/expect-exact.ts";
+import {
+  meanTimeToLoss,
+  meanTimeToLossTwoOfThree,
+  probabilityOfLossBy,
+} from "../validation/oracles/first-passage.ts";
+
+const HOUR = 3600;
+
+function shop(n: number, crews: number, horizonHours: number): string {
+  return `
+horizon: ${horizonHours}h
+people: {team: {count: ${crews}}}
+clusters:
+  shop:
+    platform: plain
+    hosts: {host: {count: ${n}, failures: {breakdown: {mtbf: 50h, mttr: 10h}}}}
+services:
+  majority: {quorum: {voters: shop}}
+`;
+}
+
+/** Elections take no time. */
+const AT_ONCE = { policies: { quorum: { electionTimeout: "0s", settle: "0s", voteWindow: "0s" } } };
+
+function units(n: number, need: number, crews: number) {
+  return { n, need, crews, failureRate: 1 / (50 * HOUR), repairRate: 1 / (10 * HOUR) };
+}
+
+describe("first loss of a majority, from all up", () => {
+  test("2 of 3: mean (5 l + m) / (6 l^2)", () => {
+    const exact = meanTimeToLossTwoOfThree(1 / (50 * HOUR), 1 / (10 * HOUR));
+    // 125 h; the horizon cuts the mean by exp(-16) or so.
+    const result = simulate(shop(3, 3, 2000), 4000, AT_ONCE);
+    expectMean(firstOutages(result), exact);
+  });
+
+  test("3 of 5 with one repairer: mean by the linear system", () => {
+    const result = simulate(shop(5, 1, 2000), 4000, AT_ONCE);
+    expectMean(firstOutages(result), meanTimeToLoss(units(5, 3, 1)));
+  });
+
+  test("2 of 3: probability of a loss within 100 h", () => {
+    const exact = probabilityOfLossBy(units(3, 2, 3), 100 * HOUR);
+    const result = simulate(shop(3, 3, 100), 10_000, AT_ONCE);
+    const lost = firstOutages(result).map((start) => (start < 100 * HOUR ? 1 : 0));
+    expect(exact).toBeGreaterThan(0.3);
+    expectMean(lost, exact);
+  });
+});

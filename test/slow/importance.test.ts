@@ -1,0 +1,42 @@
+/** The downtime that a perfect part would save, against simulating the same histories without its failures. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Simulation } from "../../src/engine/simulation.ts";
+import { ExperimentRecord, recordedModel } from "../../src/metrics/accumulators/record.ts";
+import { importanceFor } from "../../src/metrics/estimates/importance.ts";
+import { compile, parseScenario } from "../../src/scenario/index.ts";
+
+const FILE = "scenarios/opencenter-vsphere.yaml";
+const REPLICATIONS = 60;
+const YEAR = 8760 * 3600;
+
+/** People draw their times call by call, so with one call less they would be sooner or later for each fault of software after it. */
+function simulated(overrides: Record<string, unknown> = {}): ExperimentRecord {
+  const model = compile(
+    parseScenario(readFileSync(FILE, "utf8"), FILE, { only: "infrastructure", ...overrides }),
+  );
+  const record = new ExperimentRecord(recordedModel(model));
+  const simulation = new Simulation(model);
+  for (let replication = 0; replication < REPLICATIONS; replication++) {
+    simulation.run("importance", replication);
+    record.add(simulation.take());
+  }
+  return record;
+}
+
+function downtimePerYear(record: ExperimentRecord, service: number): number {
+  const shares = record.services[service].downtimeShares.values();
+  return (shares.reduce((sum, share) => sum + share, 0) / shares.length) * YEAR;
+}
+
+test("a storage array: both ways agree to a second a year, common random numbers leaving everything else alone", () => {
+  const asItIs = simulated();
+  const without = simulated({ "domains.array.failures": "none" });
+  for (const service of asItIs.services.keys()) {
+    const array = importanceFor(service, asItIs, 0.95).find(({ part }) => part === "array");
+    const saved = array?.saved_s_per_year ?? 0;
+    const difference = downtimePerYear(asItIs, service) - downtimePerYear(without, service);
+    expect(saved).toBeGreaterThan(60);
+    expect(Math.abs(saved - difference)).toBeLessThan(1);
+  }
+});

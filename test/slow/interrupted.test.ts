@@ -1,0 +1,132 @@
+/** Ctrl-C, wherever there is something to keep; of a single run end-to-end/run.test.ts has it. */
+import type { ChildProcess } from "node:child_process";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { tableFromIPC } from "apache-arrow";
+import { expect, test } from "vitest";
+import {
+  finished,
+  REPOSITORY,
+  rowsWritten,
+  start,
+  twoOfThree,
+  writeScenario,
+} from "../end-to-end/quorate.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+const runFile = (folder: string) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
+
+/** Until the command has told its progress like this. */
+function told(child: ChildProcess, progress: RegExp): Promise<void> {
+  return new Promise((resolve) => {
+    child.stderr?.on("data", (text) => {
+      if (progress.test(String(text))) resolve();
+    });
+  });
+}
+
+test.each([["run"], ["compare"], ["sweep", "--set", "clusters.prod.hosts.host.count=12,13"]])(
+  "%s writes nothing when it is stopped while it learns",
+  async (command, ...options) => {
+    const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
+    const child = start([command, file, "-o", "out", "--workers", "1", ...options], inFolder());
+    const end = finished(child);
+    await told(child, /to tune importance sampling/);
+    child.kill("SIGINT");
+    const { code, stdout } = await end;
+    expect(code).toBe(130);
+    expect(stdout).toContain("Interrupted before any replication finished. out is unchanged.");
+    expect(readdirSync(inFolder("out"))).toEqual([]);
+  },
+);
+
+test("a second Ctrl-C quits at once", async () => {
+  const child = start(
+    ["run", writeScenario(inFolder("small.yaml")), "-n", "100000000", "-o", inFolder("cut")],
+    inFolder(),
+  );
+  const end = finished(child);
+  await rowsWritten(inFolder("cut"));
+  const again = setInterval(() => child.kill("SIGINT"), 100);
+  expect((await end).code).toBe(130);
+  clearInterval(again);
+});
+
+test("of several scenarios what is finished is kept, the rest is named", async () => {
+  const [quick, slow, never] = ["quick", "slow", "never"].map((name) =>
+    writeScenario(inFolder(`${name}.yaml`)),
+  );
+  const args = ["run", quick, slow, never, "-n", "8000", "--method", "plain", "-o", inFolder("cut")];
+  const child = start(args, inFolder());
+  const end = finished(child);
+  await rowsWritten(inFolder("cut", "slow"));
+  child.kill("SIGINT");
+  const { code, stdout } = await end;
+  expect(code).toBe(130);
+  expect(stdout).toMatch(/^two-of-three\n +quick .*\n +slow /m);
+  expect(stdout).toMatch(/! In slow: The run was interrupted after [\d,]+ of 8,000 replications\./);
+  expect(stdout).toContain("! never was interrupted before it started.");
+  expect(runFile("cut/quick")).toMatchObject({ interrupted: false });
+  expect(runFile("cut/slow")).toMatchObject({ interrupted: true });
+  expect(existsSync(inFolder("cut", "never", "run.json"))).toBe(false);
+});
+
+test("a comparison keeps what is finished", async () => {
+  const child = start(
+    [
+      "compare",
+      writeScenario(
+        inFolder("small.yaml"),
+        `${twoOfThree()}variants: {five: {clusters.site.hosts.host.count: 5}}\n`,
+      ),
+      "--out",
+      "out",
+      "-n",
+      "200000",
+      "--no-report",
+    ],
+    inFolder(),
+  );
+  const end = finished(child);
+  await rowsWritten(inFolder("out"));
+  child.kill("SIGINT");
+  const { code, stdout } = await end;
+  expect(code).toBe(130);
+  expect(stdout).toMatch(/interrupted/i);
+  const { interrupted, variants } = runFile("out");
+  expect(interrupted).toBe(true);
+  expect(variants[0].replications).toBeGreaterThan(0);
+  expect(existsSync(inFolder("out", "five"))).toBe(false);
+});
+
+test("a sweep keeps what is finished", async () => {
+  const file = writeScenario(inFolder("small.yaml"));
+  const args = [
+    "sweep",
+    file,
+    "-o",
+    inFolder("out"),
+    "--set",
+    "clusters.site.hosts.host.failures.failure.mttr=1h,2h,3h",
+    "-n",
+    "30000",
+    "--method",
+    "plain",
+  ];
+  const child = start(args, inFolder());
+  const end = finished(child);
+  await told(child, / of 90,000 replications/);
+  child.kill("SIGINT");
+  const { code, stdout, stderr } = await end;
+  expect(code).toBe(130);
+  expect(stderr).toContain("Completed work is kept");
+  expect(stdout).toMatch(/Of \d designs? simulated so far, \d meets? every SLO/);
+  expect(stdout).toMatch(
+    /! The sweep was interrupted with \d of 3 designs complete and \d partly simulated\./,
+  );
+  expect(runFile("out")).toMatchObject({ interrupted: true, replications: { per_point: 30_000 } });
+  const [first] = tableFromIPC(readFileSync(inFolder("out", "sweep.arrow"))).toArray();
+  expect(Number(first.replications)).toBeGreaterThan(0);
+  expect(statSync(inFolder("out", "sensitivity.arrow")).size).toBeGreaterThan(0);
+  expect(readdirSync(inFolder("out")).filter((name) => name.endsWith(".tmp"))).toEqual([]);
+});

@@ -1,0 +1,190 @@
+/**
+ * The example notebooks: valid, short, and true. The TypeScript one runs as a module everywhere and in Deno's kernel where
+ * that is installed; the Python one is compiled, and executed where Jupyter, pandas and matplotlib are. QUORATE_PYTHON says
+ * which Python has them (../tools.ts).
+ */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type ReadTable, readTable } from "../../../src/storage/read-table.ts";
+import type { Table } from "../../../src/tables/table.ts";
+import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
+import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
+import { hasPython, PYTHON } from "../../support/tools.ts";
+import { executed, hasKernel } from "./jupyter.ts";
+import { codeCells, pathOf, readNotebook, type Shown, shownIn, writeShown } from "./notebook.ts";
+import { compileCells, runCells } from "./typescript-module.ts";
+
+const IN_TYPESCRIPT = "voters-typescript.ipynb";
+const IN_PYTHON = "voters-python.ipynb";
+const SERVICE = "three-members";
+/** Cells with a figure. */
+const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
+const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks regenerates it";
+
+const hasDeno = hasKernel("deno");
+const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib");
+const folder = mkdtempSync(join(tmpdir(), "quorate-notebooks-"));
+const comparison = join(folder, "comparison");
+let shown: Map<string, Shown[]>;
+
+/** The command that a notebook tells to begin with, without the program and its `--out`. */
+function commandOf(name: string): string[] {
+  const [title] = readNotebook(pathOf(name)).cells;
+  const [, command] =
+    /```sh\nnode dist\/src\/cli\/main\.js (.*) --out results\/voters\n```/s.exec(title.source) ?? [];
+  if (command === undefined) throw new Error(`${name} does not say how to make its folder`);
+  return command.split(/[\s\\]+/);
+}
+
+const markdownOf = (all: readonly Shown[]) => all.flatMap((one) => one["text/markdown"] ?? []);
+const figuresOf = (all: readonly Shown[]) => all.flatMap((one) => one["image/svg+xml"] ?? []);
+
+beforeAll(async () => {
+  const { code, stderr } = await quorate(
+    [...commandOf(IN_TYPESCRIPT), "--out", comparison, "-q"],
+    REPOSITORY,
+  );
+  expect(stderr).toBe("");
+  expect(code).toBe(0);
+  const module = join(folder, "module");
+  expect((await compileCells(readNotebook(pathOf(IN_TYPESCRIPT)), module)).stdout, "type errors").toBe("");
+  shown = await runCells(module, comparison);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe.each([IN_TYPESCRIPT, IN_PYTHON])("%s", (name) => {
+  it("is a notebook as Jupyter wants it, small enough to be looked at on a web page", () => {
+    const { cells } = readNotebook(pathOf(name));
+    expect(new Set(cells.map(({ id }) => id)).size).toBe(cells.length);
+    expect(statSync(pathOf(name)).size).toBeLessThan(500_000);
+  });
+
+  it("says how to make the folder it reads, with the command that is run here", () => {
+    expect(commandOf(name)).toEqual(commandOf(IN_TYPESCRIPT));
+  });
+});
+
+describe("the TypeScript notebook", () => {
+  it("shows, run as one module, what was committed", () => {
+    const all = [...shown.values()].flat();
+    if (process.env.UPDATE_ANSWERS !== undefined) writeShown(pathOf(IN_TYPESCRIPT), shown);
+    else expect(all, UPDATE).toEqual(shownIn(readNotebook(pathOf(IN_TYPESCRIPT))));
+  });
+
+  it.each(FIGURES)("shows %s as docs/guides/analyze.md does", (cell) => {
+    const [figure, ...others] = figuresOf(shown.get(cell) ?? []);
+    const image = join(REPOSITORY, "docs", "images", `voters-${cell}.svg`);
+    expect(others).toEqual([]);
+    if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(image, `${figure}\n`);
+    else expect(`${figure}\n`, UPDATE).toBe(readFileSync(image, "utf8"));
+  });
+
+  // An output gets lost between this kernel and nbconvert now and then: in 5 of 48 executions on a busy machine.
+  it.runIf(hasDeno)("shows the same in Deno's kernel", { retry: 3 }, async () => {
+    const inKernel = await executed(IN_TYPESCRIPT, comparison, join(folder, "deno"));
+    expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
+  });
+});
+
+describe("the Python notebook", () => {
+  it.runIf(hasPython())("has cells that compile", () => {
+    const program = "import ast, json, sys\nfor cell in json.load(sys.stdin): ast.parse(cell)";
+    const cells = codeCells(readNotebook(pathOf(IN_PYTHON))).map(({ source }) => source);
+    execFileSync(PYTHON, ["-c", program], { input: JSON.stringify(cells) });
+  });
+
+  it.runIf(hasJupyter)("tells, executed, the same numbers as the TypeScript notebook", async () => {
+    const hasReader = hasPython("pyarrow");
+    const tables = ["differences", "metrics", "outages", "replications"].join(",");
+    if (!hasReader)
+      await quorate(["export", comparison, "--format", "csv", "--tables", tables, "-q"], folder);
+    console.log(
+      `${IN_PYTHON}: executed, tables read ${hasReader ? "with pyarrow" : "as CSV, there is no pyarrow"}`,
+    );
+    const inKernel = shownIn(await executed(IN_PYTHON, comparison, join(folder, "python")));
+    expect(markdownOf(inKernel)).toEqual(markdownOf([...shown.values()].flat()));
+    expect(figuresOf(inKernel).length).toBe(FIGURES.length);
+  });
+});
+
+/** Cells of a Markdown table by row, the heading left out. */
+function rowsOf(table: string): string[][] {
+  const lines = table.split("\n").slice(2);
+  return lines.map((line) =>
+    line
+      .split("|")
+      .slice(1, -1)
+      .map((text) => text.trim()),
+  );
+}
+
+/** "−6.4 min" in s. */
+function secondsOf(text: string): number {
+  const [value, unit] = text.replace("−", "-").split(" ");
+  return Number(value) * { s: 1, min: 60, h: 3600, d: 86_400 }[unit as "s" | "min" | "h" | "d"];
+}
+
+/** Two digits are off by 5 % at most. */
+function expectRounded(seconds: number, exact: number): void {
+  expect(Math.abs(seconds - exact)).toBeLessThan(0.05 * Math.abs(exact));
+}
+
+/** Number of the row in which columns of names have these values. */
+function rowWhere<T extends Table>(
+  { rows, columns, names }: ReadTable<T>,
+  wanted: Record<string, string>,
+): number {
+  const codes = columns as Record<string, ArrayLike<number>>;
+  const matches = (row: number) =>
+    Object.entries(wanted).every(([column, value]) => names[column][codes[column][row]] === value);
+  return Array.from({ length: rows }, (_, row) => row).find(matches) ?? -1;
+}
+
+describe("what the notebooks tell is what the tables of the comparison say", () => {
+  it("of differences, with their intervals and verdicts", async () => {
+    const differences = await readTable(join(comparison, "differences.arrow"), DIFFERENCES);
+    const rows = rowsOf(markdownOf(shown.get("differences-table") ?? [])[0]);
+    expect(rows.length).toBe(3);
+    const told = markdownOf(shown.get("conclusion") ?? [])[0];
+    for (const [variant, than, difference, interval, ...counts] of rows) {
+      const row = rowWhere(differences, { service: SERVICE, metric: "downtime_per_year", variant, than });
+      const { estimate, lower, upper, replications, verdict } = differences.columns;
+      expectRounded(secondsOf(difference), estimate[row]);
+      const [low, high] = interval.split(" … ");
+      expectRounded(secondsOf(`${low} ${high.split(" ")[1]}`), lower[row]);
+      expectRounded(secondsOf(high), upper[row]);
+      const [less, more, same] = counts.map(Number);
+      expect(less + more + same).toBe(replications[row]);
+      const words =
+        differences.names.verdict[verdict[row]] === "undecided"
+          ? `There is no significant difference between **${variant}** and ${than}`
+          : `**${variant}** has ${difference.replace("−", "")} ${estimate[row] < 0 ? "less" : "more"} downtime per year than ${than}`;
+      expect(told).toContain(words);
+    }
+  });
+
+  it("of outages and their causes", async () => {
+    const rows = rowsOf(markdownOf(shown.get("survival-table") ?? [])[0]);
+    const told = markdownOf(shown.get("conclusion") ?? [])[0];
+    for (const [variant, , rate, median, longest] of rows) {
+      const metrics = await readTable(join(comparison, variant, "metrics.arrow"), METRICS);
+      const estimateOf = (metric: string) =>
+        metrics.columns.estimate[rowWhere(metrics, { subject: SERVICE, metric })];
+      expectRounded(Number(rate), 1000 * estimateOf("outages_per_year"));
+      expectRounded(secondsOf(median), estimateOf("outage_duration_median"));
+      expectRounded(secondsOf(longest), estimateOf("outage_duration_p95"));
+      const [, cause, share, seconds] =
+        new RegExp(
+          `The main root cause for \\*\\*${variant}\\*\\* is (.*): (\\d+) % of its downtime, (.*) per year`,
+        ).exec(told) ?? [];
+      expect(Number(share) / 100).toBeCloseTo(estimateOf(`downtime_share/${cause}`), 2);
+      expectRounded(
+        secondsOf(seconds),
+        estimateOf(`downtime_share/${cause}`) * estimateOf("downtime_per_year"),
+      );
+    }
+  });
+});

@@ -1,0 +1,70 @@
+/**
+ * Chooses the slow tests that CI runs for a commit. The commit hash gives a number, the turn, and the turn gives the sample:
+ *
+ * - every test of the ALWAYS files,
+ * - one in `period` tests of each ordinary file,
+ * - a single test of one of the LONG files, so that no sample has two tests that take minutes.
+ */
+import { execFileSync } from "node:child_process";
+
+/** Installation must work at every commit. The notebooks spend most of their time before their first test. */
+const ALWAYS = ["test/slow/package.test.ts", "test/slow/notebooks/"];
+
+/** Files whose tests take up to a few minutes each, with the number of turns that each gets in a round. */
+const TURNS = {
+  answers: 6,
+  backtest: 1,
+  batch: 1,
+  branches: 1,
+  fuzz: 2,
+  "going-on": 1,
+  importance: 1,
+  importing: 1,
+  "package-long": 4,
+  "plain-and-branches": 1,
+  sweeping: 1,
+  tutorial: 1,
+};
+
+/** No sample has these files, because one of their tests alone could take CI past 20 minutes. */
+export const TOO_LONG: readonly string[] = ["test/slow/intervals.test.ts", "test/slow/memory.test.ts"];
+
+/** The long file of each turn in a round. */
+export const LONG: readonly string[] = Object.entries(TURNS).flatMap(([name, turns]) =>
+  Array.from({ length: turns }, () => `test/slow/${name}.test.ts`),
+);
+
+export interface Sample {
+  /** One in this many tests of an ordinary file runs. */
+  readonly period: number;
+  readonly turn: number;
+}
+
+/** The sample that the variables SAMPLE and SAMPLE_TURN ask for, or undefined for all tests. By default, the turn is that of HEAD. */
+export function sampleOf(env: NodeJS.ProcessEnv, commit: () => string = head): Sample | undefined {
+  if (env.SAMPLE === undefined) return undefined;
+  if (!/^[1-9]\d*$/.test(env.SAMPLE)) throw new Error("SAMPLE must be a positive integer, such as 12");
+  const period = Number(env.SAMPLE);
+  if (env.SAMPLE_TURN === undefined) return { period, turn: Number.parseInt(commit().slice(0, 7), 16) };
+  if (!/^\d+$/.test(env.SAMPLE_TURN)) throw new Error("SAMPLE_TURN must be an integer, 0 or more");
+  return { period, turn: Number(env.SAMPLE_TURN) };
+}
+
+function head(): string {
+  return execFileSync("git", ["rev-parse", "HEAD"], { encoding: "utf8" });
+}
+
+export function longFileOf({ turn }: Sample): string {
+  return LONG[turn % LONG.length];
+}
+
+/** Whether the sample has the test at `index` among the `count` tests of a file. */
+export function isSampled(sample: Sample, file: string, index: number, count: number): boolean {
+  const { period, turn } = sample;
+  if (ALWAYS.some((path) => file.startsWith(path))) return true;
+  if (LONG.includes(file))
+    return file === longFileOf(sample) && index === Math.floor(turn / LONG.length) % count;
+  // Without an offset, the tests of all short files would fall on the first few turns.
+  const offset = [...file].reduce((sum, character) => sum + character.charCodeAt(0), 0);
+  return (index + offset) % period === turn % period;
+}

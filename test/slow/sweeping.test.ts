@@ -1,0 +1,41 @@
+/**
+ * Runs the commands of docs/guides/sweep.md and compares their output with the guide, up to the line with the
+ * timing. A block that begins with "..." shows only the sensitivity table. UPDATE_ANSWERS=1 rewrites them.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+const PATH = `${REPOSITORY}/docs/guides/sweep.md`;
+const BLOCK = /```console\n\$ quorate ((?:.*\\\n)*.*)\n([\s\S]*?)```\n/g;
+const isUpdate = process.env.UPDATE_ANSWERS !== undefined;
+
+/** Splits a multi-line command into its arguments, some of which are in single quotes. */
+function wordsOf(command: string): string[] {
+  const words = command.replaceAll("\\\n", " ").matchAll(/'([^']*)'|(\S+)/g);
+  return [...words].map(([, quoted, plain]) => quoted ?? plain);
+}
+
+test("docs/guides/sweep.md shows the real output of its commands", async () => {
+  const text = readFileSync(PATH, "utf8");
+  writeFileSync(inFolder("edge-site.yaml"), /```yaml\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
+  const blocks = [...text.matchAll(BLOCK)];
+  expect(blocks).toHaveLength(3);
+  let shown = text;
+  for (const [block, command, before] of blocks) {
+    const { stdout, stderr } = await quorate([...wordsOf(command), "--quiet"], inFolder());
+    expect(stderr).toBe("");
+    const paragraphs = stdout.slice(0, stdout.indexOf("\n\nSimulated ")).split("\n\n");
+    const isSensitivity = (paragraph: string): boolean => paragraph.startsWith("Sensitivity of ");
+    const end = paragraphs.findIndex(isSensitivity);
+    // The heading is left out, and so is the sensitivity in the blocks that are about the designs.
+    const part = before.startsWith("...\n")
+      ? `...\n${paragraphs[end]}`
+      : paragraphs.slice(1, end < 0 ? undefined : end).join("\n\n");
+    shown = shown.replace(block, () => `\`\`\`console\n$ quorate ${command}\n${part}\n\`\`\`\n`);
+  }
+  if (isUpdate) writeFileSync(PATH, shown);
+  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+});

@@ -1,0 +1,96 @@
+/**
+ * `npm run prove`: the tests beside this file and the notebooks, which take minutes, and once more those that compare with exact
+ * values or count how often something holds, with ten times as many random cases. `SAMPLE=12` runs a sample (rotation.ts).
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+import tests from "../../vitest.config.ts";
+import { LONG, longFileOf, sampleOf, TOO_LONG } from "./rotation.ts";
+
+const FOLDERS = [
+  "slow",
+  "end-to-end/endurance",
+  "unit/analysis/compare",
+  "unit/analysis/live",
+  "unit/engine/mechanisms/storage",
+  "unit/report/topology",
+  "unit/scenario",
+  "unit/statistics",
+  "validation/closed-forms",
+  "validation/properties",
+  "validation/rare-events",
+];
+
+const sample = sampleOf(process.env);
+
+/** The files that take longest start first, so that the others fill the remaining cores. */
+const FIRST = [sample ? longFileOf(sample) : "test/slow/answers.test.ts", "test/slow/package.test.ts"];
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isFirst = ({ moduleId }: TestSpecification) => FIRST.some((file) => moduleId.endsWith(file));
+    const others = await super.sort(files.filter((file) => !isFirst(file)));
+    return [...files.filter(isFirst), ...others];
+  }
+}
+
+/** These measure time, so each needs the machine for itself. A sample leaves them out, because it runs on shared machines. */
+const FRAMES = "test/slow/browser/frames.test.ts";
+const SPEED = "test/slow/speed.test.ts";
+
+const filesIn = (folders: string[]) => folders.map((folder) => `test/${folder}/**/*.test.ts`);
+
+/** The files with a test that `npm test` leaves out (../cases.ts). */
+function filesWithProvedTests(): string[] {
+  return readdirSync("test", { recursive: true, encoding: "utf8" })
+    .map((file) => `test/${file}`)
+    .filter((file) => file.endsWith(".test.ts") && readFileSync(file, "utf8").includes("provedTest"));
+}
+
+/** Files that are run when those of a lower `groupOrder` are done. */
+function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
+  return {
+    test: {
+      ...tests.test,
+      globalSetup: [],
+      name,
+      include,
+      exclude,
+      // Each file goes to whichever core is free.
+      isolate: true,
+      sequence: { groupOrder },
+      setupFiles: ["test/slow/sample.ts"],
+      testTimeout: 1_800_000,
+      hookTimeout: 1_800_000,
+      provide: { thoroughness: sample ? 1 : 10, isProving: true, sample },
+    },
+  };
+}
+
+function projects() {
+  if (sample === undefined) {
+    return [
+      project("right", 1, [...filesIn(FOLDERS), ...filesWithProvedTests()], [SPEED, FRAMES]),
+      project("fast", 2, [SPEED], []),
+      project("smooth", 3, [FRAMES], []),
+    ];
+  }
+  const long = longFileOf(sample);
+  console.log(
+    `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
+  );
+  const include = [...filesIn(["slow"]), ...filesWithProvedTests()];
+  return [
+    project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...LONG.filter((file) => file !== long)]),
+  ];
+}
+
+export default defineConfig({
+  test: {
+    globalSetup: tests.test?.globalSetup,
+    projects: projects(),
+    sequence: { sequencer: LongestFirst },
+    reporters: ["default", "test/slow/findings.ts"],
+  },
+});

@@ -1,0 +1,62 @@
+/** The choice of the slow tests that CI runs for a commit. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { expect, test } from "vitest";
+import { isSampled, LONG, sampleOf } from "../slow/rotation.ts";
+
+const range = (count: number) => Array.from({ length: count }, (_, i) => i);
+const sampled = (turn: number, file: string, count: number) =>
+  range(count).filter((index) => isSampled({ period: 12, turn }, file, index, count));
+const LONG_FILES = [...new Set(LONG)];
+
+test.each([1, 5, 12, 71])(
+  "twelve turns run each of the %i tests of an ordinary file exactly once",
+  (count) => {
+    const turns = range(12).map((turn) => sampled(1000 + turn, "test/slow/volumes.test.ts", count));
+    expect(turns.flat().sort((a, b) => a - b)).toEqual(range(count));
+    expect(Math.max(...turns.map(({ length }) => length))).toBe(Math.ceil(count / 12));
+  },
+);
+
+test("each turn runs exactly one long test", () => {
+  const counts = range(200).map((turn) => LONG_FILES.flatMap((file) => sampled(turn, file, 7)).length);
+  expect(new Set(counts)).toEqual(new Set([1]));
+});
+
+test.each([1, 2, 17, 68])("each of the %i tests of each long file gets a turn", (count) => {
+  for (const file of LONG_FILES) {
+    const run = new Set(range(LONG.length * count).flatMap((turn) => sampled(turn, file, count)));
+    expect(run.size, file).toBe(count);
+  }
+});
+
+test.each(["test/slow/package.test.ts", "test/slow/notebooks/notebooks.test.ts"])(
+  "every turn runs all of %s",
+  (file) => {
+    expect(existsSync(file)).toBe(true);
+    for (const turn of range(24)) expect(sampled(turn, file, 3)).toEqual([0, 1, 2]);
+  },
+);
+
+test("the long files exist", () => {
+  expect(LONG_FILES.filter((file) => !existsSync(file))).toEqual([]);
+});
+
+test("the turn follows from the commit, and commits reach all twelfths", () => {
+  expect(sampleOf({ SAMPLE: "12" }, () => "00000ffabcdef\n")).toEqual({ period: 12, turn: 255 });
+  const hashes = range(100).map((i) => createHash("sha1").update(`${i}`).digest("hex"));
+  const twelfths = hashes.map((hash) => sampleOf({ SAMPLE: "12" }, () => hash).turn % 12);
+  expect(new Set(twelfths).size).toBe(12);
+});
+
+test("SAMPLE_TURN repeats a sample at any commit, and without SAMPLE all tests run", () => {
+  expect(sampleOf({ SAMPLE: "12", SAMPLE_TURN: "7" }, () => "abcdef0")).toEqual({ period: 12, turn: 7 });
+  expect(sampleOf({})).toBeUndefined();
+});
+
+test.each([{ SAMPLE: "" }, { SAMPLE: "0" }, { SAMPLE: "12", SAMPLE_TURN: "abc" }])(
+  "%j is refused, because it would skip every test",
+  (env) => {
+    expect(() => sampleOf(env)).toThrow("must be");
+  },
+);

@@ -1,0 +1,191 @@
+/** What is watched and meddled with is what a plain simulation with a script comes to, however one goes about in it. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import {
+  type Act,
+  instantAfter,
+  sameUntil,
+  scriptOf,
+  secondsOf,
+  withAct,
+} from "../../../../src/analysis/live/acts.ts";
+import { Recorder } from "../../../../src/analysis/live/recorder.ts";
+import { Tape } from "../../../../src/analysis/live/tape.ts";
+import { overviewOf } from "../../../../src/analysis/replay/replay.ts";
+import { Simulation } from "../../../../src/engine/simulation.ts";
+import type { Model } from "../../../../src/model/model.ts";
+import { Story } from "../../../../src/report/narrative/story.ts";
+import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
+import { modelOf } from "../../../behaviour/timelines/story.ts";
+import { cases, provedTest } from "../../../support/cases.ts";
+import { found } from "../../../support/found.ts";
+import { simulationOf, withAllCauses } from "../../../validation/properties/scenarios.ts";
+
+const HISTORY = { seed: "test", replication: 1 };
+
+const wishes = fc.array(
+  fc.record({
+    kind: fc.constantFrom("hosts", "domains", "instances"),
+    which: fc.nat(1000),
+    second: fc.oneof(fc.nat(100), fc.nat(300_000)),
+    lasts: fc.constantFrom(10_000, 600_000, 14_400_000, undefined),
+    how: fc.constantFrom("fail", "mend", "maintain"),
+  }),
+  { minLength: 2, maxLength: 4 },
+);
+type Wishes = typeof wishes extends fc.Arbitrary<infer T> ? T : never;
+
+/** Does one after the other as a person would: looks ahead, tries something else, takes that back. */
+function play(model: Model, all: Wishes) {
+  const recorder = new Recorder(model, HISTORY);
+  const tape = new Tape(recorder.opening.moment);
+  let { events } = recorder.opening;
+  let acts: Act[] = [];
+  let until = 0;
+  const change = (next: Act[]) => {
+    until = Math.min(until, sameUntil(acts, next));
+    acts = next;
+    recorder.setActs(acts);
+    tape.cutAfter(until);
+    events = events.filter(({ time }) => time <= until);
+    for (const patience of [0, Infinity]) {
+      const stretch = recorder.record(until, patience);
+      tape.append(stretch.changes);
+      events = events.concat(stretch.events);
+      until = stretch.until;
+      recorder.lookAhead(until / 3, acts, 3600);
+    }
+  };
+  for (const { kind, which, second, lasts, how } of all) {
+    const part = model[kind][which % model[kind].length]?.name;
+    if (part === undefined || acts.some((act) => act.part === part)) continue;
+    const canBeEmptied =
+      kind === "hosts" &&
+      model.clusters[model.hosts[which % model.hosts.length].cluster].instances.length > 0;
+    const verb = how === "maintain" && canBeEmptied ? "maintain" : "fail";
+    const [before, act] = [acts, { verb, part, lasts, at: instantAfter(second, acts) } as const];
+    change([...before, { verb: "fail", part: model.hosts[0].name, at: act.at + 5000 }]);
+    change([...before, act]);
+    if (how === "mend")
+      change([
+        ...before,
+        { ...act, mendedAfter: instantAfter(second + (lasts ?? 1e7) / 2000, acts) - act.at },
+      ]);
+  }
+  change(acts);
+  return { acts, tape, story: new Story(events) };
+}
+
+/** Returns how many outages were compared. */
+function expectAsScripted(modelWith: (script: unknown[]) => Model, all: Wishes): number {
+  const model = modelWith([]);
+  const { acts, tape, story } = play(model, all);
+  const scripted = modelWith(scriptOf(acts, model.horizon));
+  const watched = story.outages
+    .filter(({ from, to }) => Math.min(to, model.horizon) > from)
+    .map(({ part, from, to }) => `${part} ${from} ${Math.min(to, model.horizon) - from}`);
+  const { outages } = overviewOf(scripted, HISTORY);
+  expect(watched.sort()).toEqual(
+    outages
+      .filter(({ duration }) => duration > 0)
+      .map(({ service, start, duration }) => `${service} ${start} ${duration}`)
+      .sort(),
+  );
+  const simulation = new Simulation(scripted, { conditions: true });
+  simulation.begin(HISTORY.seed, HISTORY.replication);
+  for (const time of new Set(story.events.map((event) => event.time))) {
+    simulation.advance(time);
+    const [own, plain] = [tape.at(time), simulation.moment()];
+    if (`${own.conditions} ${own.hosts}` !== `${plain.conditions} ${plain.hosts}`)
+      expect(own, `at ${time}`).toEqual(plain);
+  }
+  return outages.length;
+}
+
+provedTest(
+  "random sites have the outages of the script, to the last bit, and its state at every event",
+  () => {
+    let outages = 0;
+    fc.assert(
+      fc.property(withAllCauses, wishes, (site, all) => {
+        fc.pre(simulationOf(site) !== undefined);
+        outages += expectAsScripted(
+          (script) => modelOf({ ...site, horizon: "10d", warmUp: "0s", script }),
+          all,
+        );
+      }),
+      { seed: 16, numRuns: cases(15), endOnFailure: true },
+    );
+    expect(outages).toBeGreaterThan(50);
+    found(`${outages} outages with parts broken by hand are those of the same script`);
+  },
+);
+
+const SITES = [
+  ["opencenter-vsphere", undefined],
+  ["nested-three-deep", undefined],
+  ...loadScenario("scenarios/same-workload.yaml").variants.map((variant) => ["same-workload", variant]),
+];
+
+test.each(SITES)("so has %s %s", (name, variant) => {
+  const { text } = loadScenario(`scenarios/${name}.yaml`).source;
+  const modelWith = (script: unknown[]) =>
+    compile(parseScenario(text, "t.yaml", { horizon: "20d", script }, {}, variant));
+  fc.assert(
+    fc.property(wishes, (all) => void expectAsScripted(modelWith, all)),
+    { seed: 16, numRuns: cases(1), endOnFailure: true },
+  );
+});
+
+test("what is seen ahead is what then happens, if nothing else fails", () => {
+  const { text } = loadScenario("scenarios/opencenter-vsphere.yaml").source;
+  const model = compile(parseScenario(text, "t.yaml", { only: "script", horizon: "5d" }));
+  const recorder = new Recorder(model, HISTORY);
+  for (const part of ["rack-1", "tor-2", "array", "prod/vcenter-1"]) {
+    const act = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
+    recorder.setActs([]);
+    const [ahead] = recorder.lookAhead(secondsOf(act.at), [act], 4 * 86_400);
+    recorder.setActs([act]);
+    const { outages } = new Story(recorder.record(0, Infinity).events);
+    expect(ahead.length).toBeGreaterThan(0);
+    model.services.forEach(({ name }, index) => {
+      const down = outages.reduce((sum, one) => sum + (one.part === name ? one.to - one.from : 0), 0);
+      expect(ahead.find(({ service }) => service === index)?.down ?? 0).toBeCloseTo(down, 5);
+    });
+  }
+});
+
+test("chance is held back while one looks ahead", () => {
+  const failures = { crash: { mtbf: "1h", mttr: "1h", hits: { beta: "50%" } } };
+  const model = modelOf({
+    clusters: { c: { platform: "plain", hosts: { host: { count: 2, failures } } } },
+    services: { any: { needs: "1 of host" } },
+  });
+  expect(new Recorder(model, HISTORY).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([[]]);
+});
+
+test("a forecast knows when what is broken now is mended, and nothing of later breaks", () => {
+  const model = modelOf({
+    clusters: { c: { platform: "plain", hosts: { host: { count: 2 } } } },
+    services: { any: { needs: "1 of host" } },
+  });
+  const recorder = new Recorder(model, HISTORY);
+  recorder.setActs([
+    { verb: "fail", part: "c/host-01", at: 1000, mendedAfter: 99_000 },
+    { verb: "fail", part: "c/host-01", at: 200_000 },
+  ]);
+  expect(recorder.lookAhead(10, [{ verb: "fail", part: "c/host-02" }], 1000)).toEqual([
+    [{ service: 0, down: 90, lasts: false }],
+  ]);
+});
+
+test("a break replaces only those of its part that begin while it lasts", () => {
+  const act = (part: string, second: number): Act => ({
+    verb: "fail",
+    part,
+    at: 1000 * second,
+    lasts: 10_000,
+  });
+  const kept = [act("a", 1), act("b", 25), act("a", 31)];
+  expect(withAct([...kept, act("a", 25)], act("a", 20))).toEqual([...kept, act("a", 20)]);
+});

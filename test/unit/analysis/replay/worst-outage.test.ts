@@ -1,0 +1,67 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { worstOutage } from "../../../../src/analysis/replay/worst-outage.ts";
+import { dictionaries } from "../../../../src/metrics/accumulators/possible-rows.ts";
+import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
+import { TableWriter } from "../../../../src/storage/table-writer.ts";
+import { ColumnLog } from "../../../../src/tables/column-log.ts";
+import { OUTAGES } from "../../../../src/tables/tables.ts";
+import { YEAR } from "../../../support/simulator.ts";
+import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+
+const MODEL = compile(
+  parseScenario(
+    "horizon: 2y\nclusters: {site: {platform: plain, hosts: {host: 2}}}\nservices: {api: {needs: host}, other: {needs: host}}\n",
+    "scenario.yaml",
+  ),
+);
+
+/** A run of 50 replications, 100 years, whose outages have these durations, h, and weights; the other service has longer ones. */
+function runWith(outages: readonly (readonly [number, number])[]) {
+  const log = new ColumnLog(OUTAGES);
+  for (const [i, [hours, weight]] of outages.entries()) {
+    for (const service of [0, 1]) {
+      const row = log.add();
+      log.columns.variant[row] = 0;
+      log.columns.service[row] = service;
+      log.columns.cause[row] = 0;
+      log.columns.part[row] = 0;
+      log.columns.branch[row] = i - 1;
+      log.columns.replication[row] = 7;
+      log.columns.duration_s[row] = hours * 3600 * (1 + service);
+      log.columns.weight[row] = weight;
+    }
+  }
+  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, dictionaries(MODEL), {});
+  writer.append(log.take());
+  writer.close();
+  completeFolder(inFolder(), {});
+  return worstOutage({ folder: inFolder(), model: MODEL, finished: 50 }, "api");
+}
+
+test("is the longest that comes once in a thousand years, with all that are longer", async () => {
+  // In 100 years 0.1 of them are to be expected: 0.01 + 0.03 are too few, 0.09 more are enough.
+  const worst = await runWith([
+    [1, 1],
+    [30, 0.03],
+    [20, 0.09],
+    [40, 0.01],
+    [10, 0.5],
+  ]);
+  expect(worst).toMatchObject({ replication: 7, branch: 1, duration: 20 * 3600 });
+  expect(worst?.apart).toBeCloseTo((100 * YEAR) / 0.13, 0);
+});
+
+test("is one in ten where all of them come more seldom, and has no branch where it came by itself", async () => {
+  const rare = await runWith([
+    [1, 9e-6],
+    [2, 1e-6],
+    [3, 5e-7],
+  ]);
+  expect(rare?.duration).toBe(2 * 3600);
+  expect(await runWith([[5, 1]])).toMatchObject({ branch: undefined, apart: 100 * YEAR });
+  expect(await runWith([])).toBeUndefined();
+});

@@ -1,0 +1,36 @@
+/** docs/reference/field-data.md has a generated summary of each data set. UPDATE_DOCS=1 regenerates them. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { type Facts, isFact } from "../../../src/catalog/fact.ts";
+import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
+import { shortText } from "../../../src/scenario/schema/type.ts";
+
+const FILE = "docs/reference/field-data.md";
+const MARKER =
+  "<!-- Generated below this line: UPDATE_DOCS=1 npx vitest run test/unit/catalog/documentation.test.ts -->\n";
+const RATE_LABELS = { mtbf: "MTBF", afr: "AFR", lifetime: "lifetime", chance: "probability" };
+
+function rateText(failure: Facts): string {
+  for (const [key, label] of Object.entries(RATE_LABELS)) {
+    const rate = failure[key];
+    if (isFact(rate)) return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
+  }
+  throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
+}
+
+function summary({ name, title, citation, leavesOut, kinds }: FieldData): string {
+  const rates = Object.entries(kinds).flatMap(([kind, failures]) =>
+    Object.entries(failures).map(([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as Facts)}`),
+  );
+  const limitations = leavesOut.map((line) => `- ${line}\n`).join("");
+  return `## ${name}\n\n${title}. ${citation}.\n\nFailures: ${rates.join("; ")}.\n\nLimitations:\n\n${limitations}`;
+}
+
+test(`${FILE} summarizes every data set with its source, rates and limitations`, () => {
+  const text = readFileSync(FILE, "utf8");
+  const head = text.slice(0, text.indexOf(MARKER) + MARKER.length);
+  expect(head).toContain(MARKER);
+  const page = `${head}\n${FIELD_DATA.map(summary).join("\n")}`;
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page);
+  else expect(text).toBe(page);
+});

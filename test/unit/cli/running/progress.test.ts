@@ -1,0 +1,128 @@
+import { expect, test } from "vitest";
+import { ProgressPrinter } from "../../../../src/cli/running/progress.ts";
+import { forTerminal } from "../../../../src/report/terminal/own-codes.ts";
+import type { Progress } from "../../../../src/runner/pool/progress.ts";
+
+class Output {
+  readonly isTTY: boolean;
+  readonly columns: number;
+  text = "";
+
+  constructor(isTTY: boolean, columns = 60) {
+    this.isTTY = isTTY;
+    this.columns = columns;
+  }
+
+  write(text: string): void {
+    this.text += forTerminal(text);
+  }
+}
+
+const availability = {
+  estimate: 0.9998712,
+  lower: 0.9998501,
+  upper: 0.9998899,
+  confidence: 0.95,
+  observations: 9,
+  method: "",
+};
+
+/** Reports 1,000 replications, one every `each` ms. */
+function report(out: Output, each: number): void {
+  let time = 0;
+  const printer = new ProgressPrinter(out, () => time);
+  for (let done = 1; done <= 1000; done++) {
+    time = done * each;
+    const current = () => ({ service: "api", availability });
+    printer.update({ phase: "run", done, of: 1000, elapsed: time / 1000, current });
+  }
+  printer.clear();
+}
+
+test("elsewhere than on a terminal: a plain line every tenth", () => {
+  const out = new Output(false);
+  report(out, 30);
+  const lines = out.text.trimEnd().split("\n");
+  expect(lines).toHaveLength(10);
+  expect(lines[0]).toBe("100 of 1,000 replications, 33/s, 27 s left; api 99.987 % (99.985 … 99.989 %)");
+  expect(out.text).not.toContain("\u001b");
+});
+
+test("a line every 10 s when it is slow, none when it is over at once", () => {
+  const slow = new Output(false);
+  report(slow, 1000);
+  expect(slow.text.trimEnd().split("\n")).toHaveLength(100);
+  const fast = new Output(false);
+  report(fast, 1);
+  expect(fast.text).toBe("");
+});
+
+test("on a terminal: one line that fits, painted over and taken away", () => {
+  const out = new Output(true);
+  report(out, 30);
+  expect(out.text).not.toContain("\n");
+  const painted = out.text.split("\r\u001b[2K");
+  expect(painted.length).toBeGreaterThan(100);
+  expect(painted.at(-1)).toBe("");
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
+  const widths = painted.map((line) => line.replaceAll(/\u001b\[\d+m/g, "").length);
+  expect(Math.max(...widths)).toBeLessThan(60);
+});
+
+test("a label goes before the line of each of several scenarios", () => {
+  const out = new Output(false);
+  let time = 0;
+  const printer = new ProgressPrinter(out, () => time);
+  time = 60_000;
+  const progress = { phase: "run", done: 500, of: 1000, elapsed: 60, current: () => undefined } as const;
+  printer.update(progress, "vsphere (1 of 3): ");
+  expect(out.text).toBe("vsphere (1 of 3): 500 of 1,000 replications, 8/s, 1 min left\n");
+});
+
+test("with another label, nothing is told of what was before", () => {
+  const out = new Output(true, 110);
+  let time = 0;
+  const printer = new ProgressPrinter(out, () => time);
+  const progress = { phase: "run", done: 500, of: 1000, elapsed: 60 } as const;
+  printer.update({ ...progress, current: () => ({ service: "api", availability }) }, "one: ");
+  expect(out.text).toContain("; api 99.987");
+  out.text = "";
+  time = 200;
+  printer.update({ ...progress, current: () => undefined }, "two: ");
+  expect(out.text).toContain("two: 500 of 1,000");
+  expect(out.text).not.toContain("api");
+});
+
+/** What is painted when 412 of 1,000 are done after 5 s, without colours. */
+function painted(columns: number, label: string, service: string, phase: Progress["phase"] = "run"): string {
+  const out = new Output(true, columns);
+  const printer = new ProgressPrinter(out, () => 5000);
+  const current = () => ({ service, availability });
+  printer.update({ phase, done: 412, of: 1000, elapsed: 5, current }, label);
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
+  return out.text.replaceAll(/\u001b\[\d*[mK]|\r/g, "");
+}
+
+const LABEL = "two-rooms (1 of 3): ";
+const WORK = "412 of 1,000, 82/s, 7 s left";
+const NUMBER = "99.987 % (99.985 … 99.989 %)";
+
+test.each([
+  [110, "", "api", `${"━".repeat(20)}  412 of 1,000 replications, 82/s, 7 s left; api ${NUMBER}`],
+  [80, "", "api", `${"━".repeat(15)}  ${WORK}; api ${NUMBER}`],
+  [80, "", "kubernetes-api", `${WORK}; kubernetes-api ${NUMBER}`],
+  [110, LABEL, "api", `${"━".repeat(20)}  ${LABEL}${WORK}; api ${NUMBER}`],
+  [80, LABEL, "kubernetes-api", `${WORK}; kubernetes-api ${NUMBER}`],
+  [66, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${WORK}; ${NUMBER}`],
+  [56, LABEL, "kubernetes-api", `${"━".repeat(5)}  ${LABEL}${WORK}`],
+  [46, LABEL, "kubernetes-api", `${"━".repeat(15)}  ${WORK}`],
+  [29, LABEL, "kubernetes-api", WORK],
+  [20, LABEL, "kubernetes-api", `${WORK.slice(0, 18)}…`],
+])("at %i columns, label %j, %s: what fits, rate and time left first", (columns, label, service, text) => {
+  expect(painted(columns, label, service)).toBe(text);
+});
+
+test("abbreviates the pilot and contingency phases too", () => {
+  expect(painted(50, "", "api", "pilot")).toBe(`${"━".repeat(20)}  412 of 1,000 (pilot), 82/s`);
+  expect(painted(50, "", "api", "sets")).toBe(`${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`);
+});

@@ -1,0 +1,90 @@
+/** In large clusters only some hosts are looked at; the choice has to be that of a look at all, by the oracle's arithmetic. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { ORDINARY, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/state.ts";
+import type { Rule } from "../../../../../src/model/rules.ts";
+import { sumsOf } from "../../../../validation/oracles/placement.ts";
+import { hostRule, TinySimulation, tinyModel } from "../tiny-model.ts";
+
+const HOSTS = 300;
+const ALL = Array.from({ length: HOSTS }, (_, host) => host);
+
+const cases = fc.record({
+  kind: fc.constantFrom("spread" as const, "separate" as const),
+  must: fc.boolean(),
+  places: fc.constantFrom(3, 20, HOSTS),
+  members: fc.constantFrom(2, 12, 45, 310),
+  pinnedTo: fc.constantFrom(5, 100, HOSTS),
+  sizes: fc.array(fc.integer({ min: 20, max: 60 }), { minLength: 7, maxLength: 7 }),
+  /** Each step loses a place, brings it back, or moves a member; some moves stay under way. */
+  steps: fc.array(fc.tuple(fc.nat(9), fc.nat(1000)), { minLength: 40, maxLength: 40 }),
+});
+
+test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
+  let placed = 0;
+  fc.assert(
+    fc.property(cases, ({ kind, must, places, members, pinnedTo, sizes, steps }) => {
+      const instances = Array.from({ length: members }, (_, instance) => instance);
+      const placeOf = (host: number) => host % places;
+      const rule: Rule = {
+        ...hostRule("separate", must, instances, HOSTS),
+        ...(kind === "spread" ? { kind, maxSkew: 1 } : {}),
+        placeOfHost: Int32Array.from(ALL, placeOf),
+        places,
+      };
+      const pin = hostRule("pin", true, instances, HOSTS, ALL.slice(0, pinnedTo));
+      const hosts = ALL.map((host) => ({ cores: sizes[host % 7], memory: 10 * sizes[(3 * host) % 7] }));
+      const groups = [{ count: members, cpu: 8, memory: 64, reservedCpu: 8, reservedMemory: 64 }];
+      const simulation = new TinySimulation(
+        tinyModel({ hosts, groups, rules: [rule, pin], placement: { strategy } }),
+      );
+      const placement = new Placement(simulation.context);
+      simulation.seal(instances.map((instance) => instance % HOSTS));
+      const { state } = simulation;
+
+      const scores = (instance: number, mayBe: (host: number) => boolean): Map<number, number> => {
+        const others = new Array<number>(places).fill(0);
+        for (const one of instances.filter((other) => other !== instance)) {
+          const ends = [state.hostOf[one], state.targetOf[one]].filter((host) => host >= 0);
+          for (const place of new Set(ends.map(placeOf))) others[place]++;
+        }
+        const limit = kind === "spread" ? Math.min(...others) + 1 : 1;
+        const free = (host: number) => ({
+          freeCpu: hosts[host].cores - state.reservedCpu[host],
+          freeMemory: hosts[host].memory - state.reservedMemory[host],
+          group: must ? 0 : -others[placeOf(host)],
+        });
+        const fit = ALL.slice(0, pinnedTo).filter(
+          (host) =>
+            mayBe(host) && state.isOpen(host) && free(host).freeCpu >= 8 && free(host).freeMemory >= 64,
+        );
+        const obeying = fit.filter((host) => others[placeOf(host)] < limit);
+        const among = must || (strategy === "most-free" && obeying.length > 0) ? obeying : fit;
+        const sums =
+          strategy === "most-free" ? among.map((host) => state.freeShare(host)) : sumsOf(among.map(free));
+        return new Map(among.map((host, i) => [host, sums[i]]));
+      };
+
+      for (const [deed, number] of steps) {
+        const instance = number % members;
+        if (deed < 3) {
+          for (const host of ALL.filter((one) => placeOf(one) === placeOf(number)))
+            state.setHostPhase(host, deed === 0 ? HOST_UP : HOST_DOWN);
+        } else if (state.targetOf[instance] >= 0) state.switchToTarget(instance);
+        else {
+          const mayBe = (host: number) => host !== state.hostOf[instance];
+          const expected = scores(instance, mayBe);
+          const best = Math.max(...expected.values());
+          const chosen = placement.choose(instance, ORDINARY, mayBe);
+          expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
+          if (chosen < 0) continue;
+          state.reserveTarget(instance, chosen);
+          placed++;
+        }
+      }
+    }),
+    { seed: 5, numRuns: 150 },
+  );
+  expect(placed).toBeGreaterThan(500);
+});

@@ -1,0 +1,38 @@
+/** What tests of rebalancing have in common. */
+import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
+import { Links } from "../../../../../src/engine/mechanisms/links.ts";
+import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
+import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { Rebalancing } from "../../../../../src/engine/mechanisms/rebalancing/rebalancing.ts";
+import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
+
+/** A cluster with demand, migration and the controller; instance i begins on hosts[i]. */
+export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
+  const simulation = new TinySimulation(tinyModel(tiny));
+  const { context } = simulation;
+  const demand = new Demand(context);
+  const migrations = new Migrations(context, new Links(context));
+  const controller = new Rebalancing(context, migrations, demand, new Placement(context));
+  simulation.follows.demandChanged = (cluster, _demanded, _unmet, since) =>
+    controller.changed(cluster, since);
+  simulation.follows.instanceMoved = (instance) => {
+    demand.instanceMoved(instance);
+    controller.changed(0);
+  };
+  const begun: { instance: number; target: number }[] = [];
+  simulation.follows.migrationStarted = (instance, _source, target) => void begun.push({ instance, target });
+  simulation.seal(hosts);
+  demand.start();
+  const loads = () => simulation.model.hosts.map(({ cores }, host) => demand.demandOn[host] / cores);
+  return { simulation, demand, migrations, controller, loads, begun, moves: simulation.recorded.migrations };
+}
+
+/** `count` instances of 1 core of demand each. */
+export const busy = (count: number, cores = 1) => [
+  { count, cpu: cores, memory: 1, reservedMemory: 1, demand: { mean: 1 } },
+];
+
+/** Where `count` instances begin that are all on the first host. */
+export function allOnOne(count: number) {
+  return new Array<number>(count).fill(0);
+}

@@ -1,0 +1,51 @@
+/** Where pieces go in clusters so large that not all hosts are looked at. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
+import { Emptiest } from "../../../../../src/engine/mechanisms/storage/emptiest.ts";
+import { StateArrays } from "../../../../../src/kernel/arrays.ts";
+import { modelFor } from "../../../../support/simulate.ts";
+
+const site = (hosts: number, racks: number, vms: number) =>
+  modelFor(
+    `
+domains: {rack: {count: ${racks}}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    storage: {vsan: {apart: rack}}
+    hosts: {host: {count: ${hosts}, cpu: 64, memory: 512GB, in: rack}}
+    instances: {vm: {count: ${vms}, cpu: 1, memory: 1GB}}
+`,
+    {},
+  );
+
+test("volumes fill 600 hosts evenly but for a piece or two, each at racks of its own", () => {
+  const { hostAtFirst, firstPiece, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
+  const copies = new Array<number>(600).fill(0);
+  for (let set = 0; set < count; set++) {
+    const hosts = [...hostAtFirst.subarray(firstPiece[set], firstPiece[set + 1])];
+    expect(new Set(hosts.map((host) => store[set].placeOfHost[host])).size).toBe(3);
+    for (const host of hosts.slice(0, firstWitness[set] - firstPiece[set])) copies[host]++;
+  }
+  expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
+});
+
+test.each([3, 30])("the emptiest host at a free one of %i places is that of a look at all", (racks) => {
+  const model = site(90, racks, 1);
+  const [{ placeOfHost }] = dataSetsOf(model).store;
+  const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
+  fc.assert(
+    fc.property(bytes, fc.nat(2), (on, free) => {
+      const emptiest = new Emptiest(model, new StateArrays());
+      for (const [host, own] of on.entries()) emptiest.update(host, own);
+      const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
+      const hosts = [...on.keys()].filter(
+        (host) => isFree(placeOfHost[host]) && accepts(host) && on[host] < Infinity,
+      );
+      expect(emptiest.best(0, isFree, accepts)).toBe(hosts.sort((a, b) => on[a] - on[b] || a - b)[0] ?? -1);
+    }),
+    { seed: 1 },
+  );
+});

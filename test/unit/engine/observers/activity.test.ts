@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import {
+  COMPLETED,
+  MAINTENANCE,
+  REBALANCING,
+  TIMED_OUT,
+} from "../../../../src/engine/mechanisms/migration/outcomes.ts";
+import { Activity, COUNTERS } from "../../../../src/engine/observers/activity.ts";
+import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
+import { rowsOf } from "./rows.ts";
+
+function observed() {
+  const model = { ...tinyModel({ hosts: [{}], groups: [{ count: 3 }] }), horizon: 100 };
+  const { context, engine } = new TinySimulation(model);
+  const activity = new Activity(context);
+  engine.seal();
+  const at = (time: number) => engine.queue.advanceTo(time);
+  const end = () => {
+    at(100);
+    activity.end(1234, 5);
+    return rowsOf(activity.rows)[0];
+  };
+  return { activity, at, end };
+}
+
+describe("activity", () => {
+  it("counts each thing in its column", () => {
+    const { activity, end } = observed();
+    const counted = {
+      host_failures: activity.hostLost,
+      instance_failures: activity.instanceLost,
+      restarts: activity.instanceRunning,
+      restarts_failed: activity.restartFailed,
+      maintenance_hosts: activity.maintenanceBegan,
+      elections: activity.leaderElected,
+      quorum_losses: activity.quorumLost,
+      data_losses: activity.dataLost,
+      fencings: activity.hostFenced,
+      volume_outages: activity.volumeDown,
+      volumes_lost: activity.volumeLost,
+      rebuilds: activity.pieceRebuilt,
+    };
+    Object.values(counted).forEach((happen, i) => {
+      for (let n = 0; n <= i; n++) happen();
+    });
+    const row = end();
+    expect(row).toMatchObject({ events: 1234, incidents: 5, simulated_s: 100 });
+    expect(Object.keys(counted).map((name) => row[name as keyof typeof counted])).toEqual(
+      Object.keys(counted).map((_, i) => i + 1),
+    );
+    expect(COUNTERS.filter((name) => row[name] === 0)).toEqual([
+      "migrations",
+      "migrations_failed",
+      "rebalancing_moves",
+    ]);
+  });
+
+  it("counts migrations, those that failed, and those that balance load", () => {
+    const { activity, end } = observed();
+    activity.migrationEnded(0, 0, 0, REBALANCING, COMPLETED);
+    activity.migrationEnded(0, 0, 0, REBALANCING, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE, TIMED_OUT);
+    expect(end()).toMatchObject({ migrations: 4, migrations_failed: 3, rebalancing_moves: 2 });
+  });
+
+  it("adds up the time instances are stranded, from the first failed search to the start or the horizon", () => {
+    const { activity, at, end } = observed();
+    at(10);
+    activity.instanceStranded(0);
+    activity.instanceStranded(1);
+    at(20);
+    activity.instanceStranded(0);
+    at(40);
+    activity.instanceStarting(0);
+    activity.instanceStarting(0);
+    activity.instanceStarting(2);
+    at(50);
+    activity.instanceStranded(0);
+    at(55);
+    activity.instanceStarting(0);
+    expect(end().stranded_instance_s).toBe(30 + 5 + 90);
+  });
+
+  it("integrates demand, and what of it is not served, over time", () => {
+    const { activity, at, end } = observed();
+    activity.demandChanged(0, 4, 0, 0);
+    at(50);
+    activity.demandChanged(0, 10, 3, 30);
+    activity.demandChanged(0, 1, 0, 50);
+    expect(end()).toMatchObject({ demanded_cpu_core_s: 4 * 30 + 10 * 20 + 50, unmet_cpu_core_s: 60 });
+  });
+});

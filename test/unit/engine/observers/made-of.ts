@@ -1,0 +1,18 @@
+/** Incidents and blame of a model, put together as `Observers` does it. */
+
+import { Blame } from "../../../../src/engine/attribution/blame.ts";
+import { PartTimes } from "../../../../src/engine/attribution/part-times.ts";
+import { Reasons } from "../../../../src/engine/attribution/reasons.ts";
+import type { Context } from "../../../../src/engine/mechanisms/context.ts";
+import { Incidents } from "../../../../src/engine/observers/incidents.ts";
+
+export function incidentsOf(context: Context) {
+  const partTimes = new PartTimes(context);
+  return { partTimes, incidents: new Incidents(context, partTimes) };
+}
+
+export function blameOf(context: Context) {
+  const { partTimes, incidents } = incidentsOf(context);
+  const reasons = new Reasons(context, { dataSetOf: () => -1, visitHolders: () => undefined });
+  return { incidents, blame: new Blame(context, reasons, incidents, partTimes) };
+}

@@ -1,0 +1,46 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { Tallies } from "../../../../src/engine/state/tallies.ts";
+import { StateArrays } from "../../../../src/kernel/arrays.ts";
+
+const moves = fc.array(fc.tuple(fc.nat(5), fc.integer({ min: -1, max: 3 })), { minLength: 30 });
+
+test("the fewest and the most are those of the places that are open, however things move", () => {
+  fc.assert(
+    fc.property(moves, (all) => {
+      const size = { places: 4, things: 7, hasFewest: true };
+      const tallies = new Tallies(new StateArrays(), [size, size]);
+      const at = new Array<number>(6).fill(-1);
+      const open = new Set([0]);
+      tallies.open(1);
+      for (const [thing, to] of all) {
+        if (to >= 0 && !open.has(to)) tallies.open(1);
+        if (to >= 0) open.add(to);
+        tallies.move(1, at[thing], to);
+        at[thing] = to;
+        const counts = [...open].map((place) => at.filter((one) => one === place).length);
+        expect([tallies.fewest[1], tallies.most[1]]).toEqual([Math.min(...counts), Math.max(...counts)]);
+      }
+    }),
+    { seed: 1, numRuns: 40 },
+  );
+});
+
+test("a few things among a billion places are counted, in no more memory than they need", () => {
+  const places = [0, 7, 5e8, 1e9 - 1];
+  fc.assert(
+    fc.property(moves, (all) => {
+      const size = { places: 1e9, things: 5, hasFewest: false };
+      const tallies = new Tallies(new StateArrays(), [size, size]);
+      const at = new Array<number>(4).fill(-1);
+      for (const [thing, to] of all) {
+        tallies.move(1, at[thing % 4], places[to] ?? -1);
+        at[thing % 4] = places[to] ?? -1;
+        const counts = places.map((place) => at.filter((one) => one === place).length);
+        expect(places.map((place) => tallies.at(1, place))).toEqual(counts);
+        expect([tallies.most[1], tallies.at(1, 1), tallies.at(0, 7)]).toEqual([Math.max(...counts), 0, 0]);
+      }
+    }),
+    { seed: 1, numRuns: 40 },
+  );
+});

@@ -1,0 +1,309 @@
+/** Nodes and places joined to the hosts and VMs of a site; the lines to fill in; anonymous names. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { firstScenario } from "../../../src/import/write/scenario.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { singlePointWarnings } from "../../../src/warnings/shared-fates.ts";
+import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { cases } from "../../support/cases.ts";
+import { around, counted, type Files, useImport } from "./imported.ts";
+import { CONTROL, list, node, siteNodes, sitePlaces, siteSheets, siteVms, uuidOf } from "./site.ts";
+import { csv, type Rows, workbook } from "./workbook.ts";
+
+const { imported, textOf, refusal } = useImport();
+const BOOK = { "rv.xlsx": workbook(siteSheets()) };
+const SITE = { ...BOOK, "nodes.json": siteNodes() };
+const ZONE = "topology.kubernetes.io/zone";
+
+describe("nodes", () => {
+  test("are found by providerID, and become groups, a quorum and two services that are marked as assumed", async () => {
+    const { model, at, text, checks } = await imported(SITE);
+    expect(counted(model)).toMatchObject({ hosts: 8, vms: 72, vcpus: 272, apart: ["3 should", "2 should"] });
+    expect(at("clusters.prod.instances")).toMatchObject({
+      "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
+      "worker-8x32": { count: 12 },
+    });
+    expect(at("services")).toEqual({
+      "kubernetes-api": { quorum: { etcd: "prod/control-plane" } },
+      "kubernetes-workers": { needs: "80% of prod/worker-8x32" },
+    });
+    expect(text.match(/^ {2}kubernetes-.*# assumed$/gm)).toHaveLength(2);
+    expect(checks).toEqual([]);
+  });
+
+  test("also in capitals, with the first bytes the other way round, or by the UUID that the guest reads", async () => {
+    const { items } = siteNodes();
+    const odd = [
+      node("node-1", CONTROL, "vsphere://00001142-B2A1-D4C3-E5F6-0123456789AB"),
+      {
+        ...node("node-2", { "node-role.kubernetes.io/master": "true" }, "rke2://node-2"),
+        status: { nodeInfo: { systemUUID: uuidOf(1) } },
+      },
+    ];
+    const bare = [...odd, ...items.slice(2)].map((item) => ({ ...item, kind: undefined }));
+    expect(await textOf({ ...BOOK, "n.json": { kind: "NodeList", items: bare } })).toBe(await textOf(SITE));
+  });
+
+  test("else by name; one whose VM is off is left out, one without a VM is a machine", async () => {
+    const nodes = list([
+      node("K8S-CP1.corp.example.com", CONTROL),
+      node("old1"),
+      node("gpu-1"),
+      node("k8s-w1"),
+    ]);
+    const { at, checks, comments } = await imported({ ...BOOK, "n.json": nodes });
+    expect(comments).toMatch(
+      /No VM matches the providerID of 2 Kubernetes nodes \(.*\), so VMs were matched by name/,
+    );
+    expect(checks).toEqual([
+      expect.stringMatching(/^Excluded 1 Kubernetes node \(old1\) whose VM is not running/),
+      expect.stringMatching(/\(gpu-1\), so bare metal is assumed/),
+    ]);
+    expect(at("services.kubernetes-workers.needs")).toBe("80% of prod/worker-8x32 + metal/worker-8x31");
+  });
+
+  test("etcd on nodes of its own, and two clusters", async () => {
+    const role = (name: string, i: number) =>
+      node(`n${i}`, { [`node-role.kubernetes.io/${name}`]: "true" }, `vsphere://${uuidOf(i)}`);
+    const shop = list([
+      role("etcd", 0),
+      role("etcd", 1),
+      role("etcd", 2),
+      role("controlplane", 3),
+      role("controlplane", 4),
+      role("worker", 5),
+    ]);
+    const { at } = await imported({
+      ...BOOK,
+      "shop-nodes-2026-01-31.json": shop,
+      "lab.json": list([role("control-plane", 6)]),
+    });
+    expect(at("services")).toEqual({
+      "lab-api": { quorum: { "lab-etcd": "prod/lab-control-plane" } },
+      "lab-workers": { needs: "80% of prod/lab-control-plane" },
+      "shop-api": { quorum: { "shop-etcd": "prod/shop-etcd-member" }, needs: "1 of prod/shop-api-server" },
+      "shop-workers": { needs: "80% of prod/shop-worker-8x32" },
+    });
+  });
+
+  test("zones become domains of their hosts, and groups that stay in them", async () => {
+    const { model, at } = await imported({
+      ...BOOK,
+      "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })),
+    });
+    expect(around(model, "esx04")).toEqual(["z2"]);
+    expect(at("clusters.prod.instances")).toMatchObject({
+      "control-plane": { apart: "zone" },
+      "worker-8x32-z2": { count: 4, in: ["z2", { esx03: 2, esx04: 2 }] },
+    });
+  });
+
+  test("hosts without nodes are in the zone of their rack, and none whose nodes disagree is in any", async () => {
+    const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
+    const racks = await imported({ ...BOOK, "n.json": list(zoned.slice(0, 3)), "p.csv": csv(sitePlaces()) });
+    expect(around(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
+    const mixed = await imported({ ...BOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
+    expect(mixed.model.domains).toEqual([]);
+  });
+
+  test("alone they are a cluster of bare metal, and it is said that they look like VMs", async () => {
+    const { model, checks } = await imported({
+      "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${host % 2}` })),
+    });
+    expect(counted(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
+    expect(singlePointWarnings(model)[0].message).toMatch(
+      /^z1 is a single point of failure: it holds 3 of 3 quorum members of etcd/,
+    );
+    expect(checks).toEqual([expect.stringMatching(/If they are VMs, add the hypervisor's export\.$/)]);
+  });
+});
+
+describe("places", () => {
+  const withPlaces = (rows: Rows) => ({ ...SITE, "places.csv": csv(rows) });
+
+  test("where the voters run today decides what they share", async () => {
+    const racks = { "places.csv": csv(sitePlaces().map(([host, , rack]) => [host, rack])) };
+    const fates = async (voters: number[]) => {
+      const { model } = await imported({
+        ...SITE,
+        ...racks,
+        "rv.xlsx": workbook(siteSheets(siteVms(voters))),
+      });
+      return singlePointWarnings(model)
+        .map(({ message }) => message)
+        .join(" ");
+    };
+    expect(await fates([1, 3, 5])).not.toContain("quorum members");
+    expect(await fates([1, 5, 6])).toContain(
+      "a03 is a single point of failure: it holds 2 of 3 quorum members of etcd",
+    );
+  });
+
+  test("any spelling of a host, columns by other names, a row for each feed, a room told once", async () => {
+    const { model, checks } = await imported(
+      withPlaces([
+        ["Device", "Hall", "Cabinet", "ToR", "PDU A", "PDU B"],
+        ["ESX01", "North", "1", "sw1; sw2", "A", "B"],
+        ["esx02.corp", "", "1", "sw1;sw2", "A", "n/a"],
+        ["esx02.corp", "", "1", "", "B", ""],
+        ["esx03.corp.example.com", "South", "2", "sw3", "C", ""],
+        ["printer", "South", "9", "", "", ""],
+      ]),
+    );
+    expect(around(model, "esx02")).toEqual(["1 of feed-a + feed-b", "1 of sw1 + sw2", "north", "rack-1"]);
+    expect(around(model, "esx03")).toEqual(["feed-c", "rack-2", "south", "sw3"]);
+    expect(checks).toEqual([expect.stringMatching(/^The location data omits 5 hosts \(.*\) out of 8\./)]);
+  });
+
+  test("a host in two racks is refused at its cell", async () => {
+    expect(await refusal(withPlaces([...sitePlaces(), ["ESX02", "hall", "b7"]]))).toBe(
+      'places.csv:10:12 rack: "b7" conflicts with an earlier row for this host; a host can be in only one rack',
+    );
+  });
+
+  test("whatever the list, hosts share a place in the model if and only if they do in it, and need what it says", async () => {
+    const some = (...names: string[]) => fc.subarray(names).map((all) => all.join(";"));
+    const row = fc.tuple(
+      fc.constantFrom("r1", "r2"),
+      fc.constantFrom("k1", "k2"),
+      fc.constantFrom("z1", "z2", "z1"),
+      some("s1", "s2", "s3"),
+      some("f1", "f2"),
+    );
+    const rows = fc.tuple(
+      fc.array(row, { minLength: 1, maxLength: 4 }),
+      fc.array(fc.nat(), { minLength: 8, maxLength: 8 }),
+    );
+    await fc.assert(
+      fc.asyncProperty(rows, async ([kinds, picks]) => {
+        const told = picks.map((pick) => kinds[pick % kinds.length]);
+        const { model } = await imported(
+          withPlaces([
+            ["host", "room", "rack", "zone", "switches", "feeds"],
+            ...told.map((cells, i) => [`esx0${i + 1}`, ...cells]),
+          ]),
+        );
+        const all = told.map((_, i) => around(model, `esx0${i + 1}`));
+        const racks = all.map((own) => own.filter((one) => /k\d$/.test(one)).join());
+        for (const [i, [room, rack, , switches, feeds]] of told.entries()) {
+          const needs = [switches, feeds].flatMap((names) =>
+            names.includes(";") ? `1 of ${names.replaceAll(";", " + ")}` : names || [],
+          );
+          expect(all[i].filter((one) => /[sf]\d$/.test(one))).toEqual(needs.sort());
+          expect(all[i].filter((one) => /^r\d$/.test(one))).toEqual([room]);
+          expect(racks.map((one) => one === racks[i])).toEqual(
+            told.map((other) => other[0] === room && other[1] === rack),
+          );
+        }
+      }),
+      { numRuns: cases(15), seed: 1 },
+    );
+  });
+
+  describe("from NetBox", () => {
+    const named = (id: number, name: string) => ({ id, name });
+    const page = (results: object[], next: string | null = null) => ({
+      count: results.length,
+      next,
+      results,
+    });
+    const status = (value: string) => ({ value });
+    const device = (name: string | null, rack: number, role = "Server", key = "role") => ({
+      name,
+      [key]: named(1, role),
+      site: named(1, "Main"),
+      location: null,
+      rack: named(rack, `R${rack}`),
+      status: status("active"),
+    });
+    const feed = (panel: number, rack: number, state = "active") => ({
+      name: "f",
+      power_panel: named(panel, `Panel ${panel}`),
+      rack: named(rack, `R${rack}`),
+      status: status(state),
+    });
+    const devices = [
+      device("esx01", 1),
+      device("esx03", 2),
+      device("tor-1", 1, "ToR Switch"),
+      device("tor-2", 2, "Leaf", "device_role"),
+      device(null, 1),
+    ];
+
+    test("feeds are their panels, racks are in their locations", async () => {
+      const racks = page([
+        { id: 1, name: "R1", site: named(1, "Main"), location: named(1, "Row 1") },
+        { id: 2, name: "R2", site: named(1, "Main"), location: named(2, "Cage") },
+      ]);
+      const feeds = page(
+        [feed(1, 1), feed(2, 1), feed(1, 2), feed(2, 2, "planned")],
+        "https://netbox.example.com/?offset=4",
+      );
+      const { model, checks } = await imported({
+        ...BOOK,
+        "d.json": page(devices),
+        "r.json": racks,
+        "f.json": feeds,
+      });
+      expect(around(model, "esx01")).toEqual(["1 of panel-1 + panel-2", "main", "r1", "row-1", "tor-1"]);
+      expect(around(model, "esx03")).toEqual(["cage", "main", "panel-1", "r2", "tor-2"]);
+      expect(checks[0]).toBe("The NetBox export (f.json) is incomplete. Add the remaining pages.");
+      expect(await refusal({ ...BOOK, "f.json": feeds })).toMatch(
+        /add the response of \/api\/dcim\/devices\/$/,
+      );
+    });
+  });
+});
+
+test.each<[string, Files, string[]]>([
+  ["no places", {}, ["racks", "switches", "power feeds", "storage arrays"]],
+  ["racks", { "p.csv": csv(sitePlaces()) }, ["switches", "power feeds", "storage arrays"]],
+  [
+    "rooms",
+    { "p.csv": csv(sitePlaces().map((row) => row.slice(0, 2))) },
+    ["racks", "switches", "power feeds", "storage arrays"],
+  ],
+  [
+    "racks and feeds",
+    { "p.csv": csv(sitePlaces().map((row, i) => [...row, i === 0 ? "feeds" : "A+B"])) },
+    ["switches", "storage arrays"],
+  ],
+])("with %s, the lines to fill in work once their # is gone", async (_, files, kinds) => {
+  const estate = await imported({ ...SITE, ...files });
+  const scenario = firstScenario(estate);
+  const over = (text: string) => parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text });
+  expect(estate.missing.kinds).toEqual(kinds);
+  expect(compile(over(scenario)).domains).toEqual(estate.model.domains);
+  const filled = over(scenario.replace(/^# /gm, ""));
+  const model = compile(filled);
+  expect(warningsOn(filled, model)).toEqual([]);
+  expect(around(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
+  expect(model.services[0].objective).toBeCloseTo(0.9995, 9);
+});
+
+test("anonymous: no name of the files is left, and it is the same estate", async () => {
+  const places = sitePlaces()
+    .slice(0, -1)
+    .map((row, i) => [
+      ...row,
+      ...(i === 0 ? ["site", "switch", "feed"] : ["Hamburg", "cisco7", "vattenfall"]),
+    ]);
+  const nodes = siteNodes(({ host }) => ({ [ZONE]: `elbe${host % 2}` }));
+  const files = {
+    ...BOOK,
+    "acme.json": nodes,
+    "secret.json": list([node("gpu-box")]),
+    "acme.csv": csv(places),
+  };
+  const [open, hidden] = [await imported(files), await imported(files, true)];
+  const NAMES =
+    /esx|corp|example|prod|test|k8s|sql|keep-cp|app\d|vc01|hall|a0\d|hamburg|cisco|vattenfall|elbe|acme|secret|gpu|node-/i;
+  expect(open.text).toMatch(NAMES);
+  expect([hidden.text, firstScenario(hidden), ...hidden.checks].join()).not.toMatch(NAMES);
+  expect(counted(hidden.model)).toEqual(counted(open.model));
+  const shape = ({ model }: typeof open) => [
+    model.domains.map(({ level, requirements }) => [level, requirements]),
+    model.hosts.map(({ requirements }) => JSON.stringify(requirements)).sort(),
+  ];
+  expect(shape(hidden)).toEqual(shape(open));
+});

@@ -1,0 +1,82 @@
+/** How often rules are broken, as estimated from the rows of a run. */
+import { describe, expect, it } from "vitest";
+import { Simulation } from "../../../../src/engine/simulation.ts";
+import { ExperimentRecord, recordedModel } from "../../../../src/metrics/accumulators/record.ts";
+import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
+import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { mean, simulate } from "../../../support/simulate.ts";
+
+const DAYS = 60;
+const WARM_UP = 10;
+const REPLICATIONS = 40;
+
+const TEXT = `
+horizon: ${DAYS}d
+warmUp: ${WARM_UP}d
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    spare: 0
+    hosts: {host: {count: 3, cpu: 16, memory: 64GiB, failures: {from: none, crash: {mtbf: 100d, mttr: 6h}}}}
+    instances:
+      etcd: {count: 3, cpu: 1, memory: 1GiB, spread: host}
+      web: {count: 2, cpu: 1, memory: 1GiB, spread: {over: host, skew: 9}}
+`;
+
+function recordOf(batches: number) {
+  const model = compile(parseScenario(TEXT, "rules.yaml"));
+  const record = new ExperimentRecord(recordedModel(model));
+  const simulation = new Simulation(model);
+  for (let replication = 0; replication < REPLICATIONS; replication++) {
+    simulation.run("test", replication);
+    if ((replication + 1) % (REPLICATIONS / batches) === 0) record.add(simulation.take());
+  }
+  return record;
+}
+
+describe("rules", () => {
+  const { violations } = simulate(TEXT, REPLICATIONS);
+  const observed = (DAYS - WARM_UP) * 86400;
+  const share = new Array<number>(REPLICATIONS).fill(0);
+  const times = new Array<number>(REPLICATIONS).fill(0);
+  violations.replication.forEach((replication, row) => {
+    share[replication] += violations.duration_s[row] / observed;
+    times[replication]++;
+  });
+  const record = recordOf(4);
+  const { rules } = estimate(record, 0.95);
+
+  it("are broken for the share of the observed time that the rows say, in some replications and not in others", () => {
+    expect(times.filter((count) => count === 0).length).toBeGreaterThan(3);
+    expect(times.filter((count) => count > 0).length).toBeGreaterThan(10);
+    const { metrics } = rules[0];
+    expect(metrics.rule_violated_share.estimate / mean(share)).toBeCloseTo(1, 9);
+    expect(metrics.rule_violations_per_year.estimate).toBeCloseTo((mean(times) * 365 * 86400) / observed, 9);
+    expect(metrics.rule_violation_mean?.estimate).toBeCloseTo((mean(share) * observed) / mean(times), 3);
+    expect(record.rules[0].violations.values()).toEqual(Float64Array.from(times));
+  });
+
+  it("that were never broken have bounds, and no mean", () => {
+    const { rule_violated_share: share, rule_violations_per_year: times, ...others } = rules[1].metrics;
+    expect([share.estimate, times.estimate, others.rule_violation_mean]).toEqual([0, 0, undefined]);
+    expect(share.upper).toBeCloseTo(1 - 0.05 ** (1 / REPLICATIONS), 9);
+  });
+
+  it("do not depend on how the replications were batched", () => {
+    expect(estimate(recordOf(1), 0.95).rules).toEqual(rules);
+  });
+
+  it("have their rows among the metrics", () => {
+    const rows = metricRows(estimate(record, 0.95), { name: "rules" });
+    const own = rows.filter(({ metric }) => metric.startsWith("rule_"));
+    expect(own.map(({ metric, unit }) => [metric, unit])).toEqual([
+      ["rule_violated_share/prod/etcd-spread", "1"],
+      ["rule_violations_per_year/prod/etcd-spread", "1/year"],
+      ["rule_violation_mean/prod/etcd-spread", "s"],
+      ["rule_violated_share/prod/web-spread", "1"],
+      ["rule_violations_per_year/prod/web-spread", "1/year"],
+    ]);
+  });
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { flatten } from "../../../src/model/lists.ts";
+import { causeNames, engineCause, Parts, partNames } from "../../../src/model/parts.ts";
+import { DAY } from "../../behaviour/timelines/history.ts";
+import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/story.ts";
+
+const model = modelOf({
+  horizon: "1d",
+  domains: { feed: { count: 2, failures: { loss: failure("10d", "1h") } } },
+  clusters: {
+    one: vsphere({ hosts: { host: { count: 2, in: "feed" } }, instances: { vm: vms(3) } }),
+    two: {
+      platform: "plain",
+      hosts: {
+        bare: {
+          failures: {
+            crash: { ...failure("10d", "1h"), hits: { shocks: { mtbf: "100d", chance: "100%" } } },
+          },
+        },
+      },
+    },
+  },
+  services: { api: { quorum: { etcd: "vm" } }, web: { needs: "api" } },
+});
+
+describe("parts", () => {
+  it("are numbered kind by kind, as the names of all parts are listed", () => {
+    const parts = new Parts(model);
+    const names = partNames(model);
+    const named = (kind: "host" | "instance" | "domain" | "quorum" | "service", index: number) =>
+      names[parts.of({ kind, index })];
+    expect([
+      named("host", 2),
+      named("instance", 1),
+      named("domain", 1),
+      named("quorum", 0),
+      named("service", 1),
+    ]).toEqual(["two/bare-01", "one/vm-2", "feed-2", "etcd", "web"]);
+    expect([names[parts.firstCommonCause], names[parts.firstCluster + 1]]).toEqual([
+      "two crash shock",
+      "two",
+    ]);
+    expect(names.length).toBe(parts.firstCluster + 2);
+    expect(parts.count).toBe(parts.firstCommonCause);
+  });
+
+  it("have causes that are those of the failures, and the engine's own", () => {
+    const causes = causeNames(model);
+    expect(new Set(causes).size).toBe(causes.length);
+    for (const cause of ["maintenance", "rebalancing", "not yet started", "warning"] as const) {
+      expect(causes[engineCause(model, cause)]).toBe(cause);
+    }
+    expect(causes[model.processes[0].cause]).toBe("feed loss");
+    expect(causes[model.commonCauses[0].cause]).toBe("host crash, shock");
+    expect(model.horizon).toBe(DAY);
+  });
+});
+
+describe("flattened lists", () => {
+  it("are the lists one after the other, and where each begins and ends", () => {
+    const { start, items } = flatten([[3, 1], [], [7], []]);
+    expect([...start]).toEqual([0, 2, 2, 3, 3]);
+    expect([...items]).toEqual([3, 1, 7]);
+    expect([...flatten([]).start]).toEqual([0]);
+  });
+});

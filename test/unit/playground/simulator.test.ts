@@ -1,0 +1,88 @@
+/** What the threads of the page do, without a browser. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { Answer } from "../../../src/analysis/live/sharpen.ts";
+import { loadScenario, run } from "../../../src/index.ts";
+import { type Design, Simulator } from "../../../src/playground/simulator.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { provedTest } from "../../support/cases.ts";
+
+const HISTORY = { seed: "1", replication: 0 };
+
+function design(name: string, more: Partial<Design> = {}): Design {
+  return {
+    text: readFileSync(`scenarios/${name}.yaml`, "utf8"),
+    fileName: "t.yaml",
+    ownName: "t",
+    overrides: {},
+    files: {},
+    ...more,
+  };
+}
+
+provedTest("the answer sharpens to that of a run, to the last bit", async () => {
+  const simulator = new Simulator(design("textbook-two-of-three"));
+  const answers: Answer[] = [];
+  await simulator.sharpen(
+    "1",
+    1,
+    async (task) => simulator.run(task),
+    (answer) => answers.push(answer),
+  );
+  const { services } = await run(loadScenario("scenarios/textbook-two-of-three.yaml"), { workers: 1 });
+  const {
+    unavailabilities: [{ estimate, lower, upper }],
+    isFinal,
+  } = answers[answers.length - 1];
+  expect([answers[0].isFinal, isFinal]).toEqual([false, true]);
+  expect(services[0].metrics.availability).toMatchObject({
+    estimate: 1 - estimate,
+    lower: 1 - upper,
+    upper: 1 - lower,
+  });
+});
+
+test.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
+  "the knobs of %s change nothing where they stand",
+  (name) => {
+    const { knobs, model } = new Simulator(design(name)).begin(HISTORY);
+    const set = knobs
+      .filter(({ value }) => value !== "")
+      .map(({ path, value }) => [path, /^\d+$/.test(value) ? Number(value) : value]);
+    expect(set.length).toBeGreaterThan(8);
+    const rates = set.filter(([path]) => !String(path).endsWith("recovery"));
+    expect(
+      new Simulator(design(name, { overrides: Object.fromEntries(rates) })).begin(HISTORY).model,
+    ).toEqual(model);
+  },
+);
+
+test("on another platform, choices that it lacks give way, and are named", () => {
+  const { model, leftOut } = new Simulator(design("nested-three-deep", { platform: "openstack" })).begin(
+    HISTORY,
+  );
+  expect(model.clusters.map(({ platform }) => platform)).toEqual(["openstack", "openshift", "kubevirt"]);
+  expect(leftOut).toEqual(["clusters.site.recovery"]);
+});
+
+test("the scenario that is saved has the variant, the changes and the script", () => {
+  const overrides = { "clusters.prod.hosts.host.count": 15, script: [{ at: "1d", fail: "array" }] };
+  const simulator = new Simulator(design("same-workload", { variant: "openstack", overrides }));
+  const { script, scenario } = simulator.asText([
+    { verb: "fail", part: "rack-2", at: 90_061_001, lasts: 14_400_000 },
+  ]);
+  expect(script).toBe("script:\n  - {at: 1d, fail: array}\n  - {at: 1d1h1m1.001s, fail: rack-2, for: 4h}\n");
+  const saved = compile(parseScenario(scenario, "t.yaml"));
+  expect([saved.clusters[0].platform, saved.clusters[0].hosts.length, saved.script.length]).toEqual([
+    "openstack",
+    15,
+    2,
+  ]);
+});
+
+test("a domain that is called like a group of hosts can stand in the script", () => {
+  const { scenario } = new Simulator(design("openshift-foundation")).asText([
+    { verb: "fail", part: "hall-1", at: 1 },
+  ]);
+  expect(compile(parseScenario(scenario, "t.yaml")).script.at(-1)?.part.kind).toBe("domain");
+});

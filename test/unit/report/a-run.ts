@@ -1,0 +1,67 @@
+/** Runs of scenarios into folders, in this process. */
+import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { Simulation } from "../../../src/engine/simulation.ts";
+import { learnBranches, withBranches } from "../../../src/runner/pool/branches.ts";
+import { runPlanned } from "../../../src/runner/run.ts";
+import { runScenario } from "../../../src/runner/scenario.ts";
+import type { FinishedExperiment } from "../../../src/runner/under-way.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { LocalRunner } from "../../support/simulator.ts";
+
+export interface RunInto {
+  readonly replications?: number;
+  readonly seed?: string;
+  readonly variant?: string;
+  /** That of the scenario. */
+  readonly name?: string;
+  /** Failures are made to happen. */
+  readonly isForced?: boolean;
+}
+
+/** Runs a scenario text into a folder. */
+export async function runInto(
+  folder: string,
+  text: string,
+  { replications = 20, seed = "1", variant, name = "small", isForced = false }: RunInto = {},
+): Promise<FinishedExperiment> {
+  const resolved = parseScenario(text, `${name}.yaml`, {}, {}, variant);
+  const model = compile(resolved);
+  const simulation = isForced ? new BranchingSimulation(model) : new Simulation(model);
+  const runner = new LocalRunner(
+    () => simulation,
+    1,
+    async () => {},
+  );
+  const learned = isForced ? await learnBranches(runner, model, seed) : undefined;
+  const [finished] = await runPlanned([
+    {
+      scenario: runScenario(resolved, model),
+      model,
+      simulated: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
+      plan: { replications, pilotReplications: 0, services: [] },
+      pilot: 0,
+      options: {
+        seed,
+        replications,
+        confidence: 0.95,
+        workers: 1,
+        folder,
+        migrations: false,
+        version: "0.0.0",
+      },
+    },
+  ]);
+  return finished;
+}
+
+/** Two of three hosts, down for some hours in most years. */
+export const TWO_OF_THREE = `title: Two of three
+horizon: 2y
+clusters:
+  site:
+    platform: plain
+    hosts: {host: {count: 3, failures: {failure: {mtbf: 1000h, mttr: 20h}}}}
+services:
+  two-of-three: {needs: 2 of host, objective: 99.9%}
+  any: {needs: 1 of host}
+`;

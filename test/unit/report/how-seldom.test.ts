@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import { howSeldom } from "../../../src/report/how-seldom.ts";
+
+const YEAR = 365 * 86_400;
+
+test.each([
+  [987.6 * YEAR, "once in 990 years"],
+  [123_456 * YEAR, "once in 120,000 years"],
+  [7 * 86_400, "once in 7 days"],
+  [YEAR, "once in 1 year"],
+])("formats a return period of %d s as: %s", (apart, text) => {
+  expect(howSeldom("api", 7200, apart)).toBe(
+    `An outage of api at least this long (2 h) is expected ${text}.`,
+  );
+});

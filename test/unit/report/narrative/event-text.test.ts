@@ -1,0 +1,185 @@
+/** Events become lines: what is one thing is one line, many alike are one line, and nothing is told twice. */
+import { describe, expect, it } from "vitest";
+import type { ReplayedEvent } from "../../../../src/analysis/replay/replay.ts";
+import { BY_HAND } from "../../../../src/model/levers.ts";
+import { everyLine, foldedLines } from "../../../../src/report/narrative/event-text.ts";
+
+type Given = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
+
+function events(given: readonly Given[]): ReplayedEvent[] {
+  const nothing = { at: undefined, target: undefined, detail: undefined, duration: undefined };
+  return given.map((event) => ({ incident: 0, cause: "host crash", ...nothing, ...event }));
+}
+
+function folded(given: readonly Given[]): string[] {
+  return foldedLines(events(given), 0).map(({ time, text }) => `${time} ${text}`);
+}
+
+const crash = [
+  { time: 0, event: "incident opened", part: "prod/host-15" },
+  { time: 0, event: "process failed", part: "prod/host-15", detail: "host crash" },
+  { time: 0, event: "host lost", part: "prod/host-15" },
+] as const;
+
+const lost = (time: number, ...names: string[]) =>
+  names.map((part) => ({
+    time,
+    event: "instance lost" as const,
+    part,
+    at: "prod/host-15",
+    detail: "with its host",
+  }));
+
+const running = (time: number, ...names: string[]) =>
+  names.map((part) => ({
+    time,
+    event: "instance running" as const,
+    part,
+    at: "prod/host-01",
+    duration: time,
+  }));
+
+describe("one instant", () => {
+  it("tells a failure and what it takes down from the host up, whatever the order of the events", () => {
+    expect(
+      folded([
+        ...crash,
+        { time: 0, event: "quorum down", part: "etcd" },
+        { time: 0, event: "service down", part: "api" },
+        { time: 0, event: "majority lost", part: "etcd" },
+        ...lost(0, "prod/vm-3", "prod/vm-1", "prod/vm-2", "prod/db-1"),
+      ]),
+    ).toEqual([
+      "0 prod/host-15 goes down: host crash",
+      "0 4 instances go down (prod/vm-1 to vm-3, db-1)",
+      "0 etcd loses quorum",
+      "0 api goes down",
+    ]);
+  });
+
+  it("has one line for a quorum that only lost its leader, and for its election", () => {
+    expect(
+      folded([
+        { time: 0, event: "quorum down", part: "etcd" },
+        { time: 2, event: "quorum up", part: "etcd", duration: 2 },
+        { time: 2, event: "service up", part: "api", duration: 2 },
+        { time: 2, event: "leader elected", part: "etcd" },
+      ]),
+    ).toEqual(["0 etcd loses its leader", "2 etcd has a leader again", "2 api comes back up after 2.0 s"]);
+  });
+
+  it("says why hosts are down: reset, each cause on its own line", () => {
+    expect(
+      folded([
+        { time: 0, event: "host fenced", part: "a-1" },
+        { time: 0, event: "host lost", part: "a-1" },
+        { time: 0, event: "host lost", part: "a-2" },
+        { time: 0, event: "host lost", part: "a-3" },
+      ]),
+    ).toEqual(["0 a-1 goes down: reset by fencing", "0 2 hosts go down (a-2, a-3)"]);
+  });
+
+  it("calls a failure from the playground an injected failure", () => {
+    const failed = { time: 0, event: "process failed", part: "rack-1", detail: BY_HAND } as const;
+    expect(folded([failed])).toEqual(["0 rack-1 fails: injected failure"]);
+    expect(folded([failed, { time: 0, event: "domain down", part: "rack-1" }])).toEqual([
+      "0 rack-1 goes down: injected failure",
+    ]);
+  });
+
+  it("does not tell of the network of what is down anyway", () => {
+    const cutOff = (part: string) => ({
+      time: 0,
+      event: "effect began" as const,
+      part,
+      detail: "cut-off",
+    });
+    expect(
+      folded([
+        cutOff("a-1"),
+        { time: 0, event: "instance unavailable", part: "vm-1", at: "a-1", detail: "network" },
+        cutOff("a-2"),
+        { time: 0, event: "instance unavailable", part: "vm-2", at: "a-2", detail: "network" },
+        { time: 0, event: "host lost", part: "a-2" },
+        { time: 0, event: "instance lost", part: "vm-2", at: "a-2", detail: "with its host" },
+      ]),
+    ).toEqual([
+      "0 a-1 loses all network connectivity",
+      "0 a-2 goes down",
+      "0 vm-1 becomes unreachable",
+      "0 vm-2 goes down",
+    ]);
+  });
+});
+
+describe("what goes on for a while", () => {
+  it("is one line until something else happens, with how many of all are back", () => {
+    expect(
+      folded([
+        ...crash,
+        ...lost(0, "vm-1", "vm-2", "vm-3", "vm-4"),
+        ...running(60, "vm-3"),
+        ...running(62, "vm-1"),
+        { time: 62, event: "service up", part: "api", duration: 62 },
+        ...running(90, "vm-2"),
+        ...running(91, "vm-4"),
+      ]),
+    ).toEqual([
+      "0 prod/host-15 goes down: host crash",
+      "0 4 instances go down (vm-1 to vm-4)",
+      "60 2 of 4 instances come back up within the next 2.0 s (vm-1, vm-3)",
+      "62 api comes back up after 1 min 2 s",
+      "90 2 instances come back up within the next 1.0 s (vm-2, vm-4)",
+    ]);
+  });
+
+  it("goes on past other things of the same sort", () => {
+    const starting = (time: number, part: string) => ({
+      time,
+      event: "instance starting" as const,
+      part,
+      at: "a-1",
+    });
+    expect(
+      folded([starting(10, "vm-1"), ...running(20, "vm-1"), starting(21, "vm-2"), ...running(30, "vm-2")]),
+    ).toEqual([
+      "10 2 instances start within the next 11 s (vm-1, vm-2)",
+      "20 2 instances come back up within the next 10 s (vm-1, vm-2)",
+    ]);
+  });
+
+  it("ends with a long pause", () => {
+    expect(folded([...running(60, "vm-1"), ...running(3600, "vm-2")])).toEqual([
+      "60 vm-1 comes back up",
+      "3600 vm-2 comes back up",
+    ]);
+  });
+
+  it("names many only where they are told of for the first time", () => {
+    const names = Array.from({ length: 40 }, (_, i) => `prod/vm-${i + 1}`);
+    expect(folded([...lost(0, ...names), ...running(60, ...names)])).toEqual([
+      "0 40 instances go down (prod/vm-1 to vm-40)",
+      "60 40 instances come back up",
+    ]);
+  });
+});
+
+it("the time since the beginning is said where it is another than that on the line", () => {
+  expect(
+    folded([
+      { time: 100, event: "host back", part: "a-1", duration: 100 },
+      { time: 1000, event: "host back", part: "a-2", duration: 60 },
+    ]),
+  ).toEqual(["100 a-1 returns to service", "1000 a-2 returns to service after 1 min"]);
+});
+
+it("every event has a line of its own when all are asked for, but for the opening", () => {
+  const given = events([...crash, ...lost(0, "vm-1", "vm-2"), ...running(60, "vm-1")]);
+  expect(everyLine(given, 0).map(({ text }) => text)).toEqual([
+    "prod/host-15 fails: host crash",
+    "prod/host-15 goes down",
+    "vm-1 goes down",
+    "vm-2 goes down",
+    "vm-1 comes back up",
+  ]);
+});

@@ -1,0 +1,161 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import { writeReport } from "../../../../src/report/page/write.ts";
+import { readResults } from "../../../../src/report/read/results.ts";
+import type { RunData } from "../../../../src/report/read/run-data.ts";
+import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
+import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
+import { compareInto } from "../a-comparison.ts";
+import { runInto, TWO_OF_THREE } from "../a-run.ts";
+
+const inFolder = useTemporaryFolder();
+const FOUR_HOSTS = TWO_OF_THREE.replace("count: 3", "count: 4");
+
+async function readOne(folder: string): Promise<RunData> {
+  const results = await readResults(folder);
+  if (results.kind !== "run") throw new Error("not a run");
+  return results.run;
+}
+
+/** Changes run.json of a folder. */
+function edit(folder: string, change: (run: Record<string, unknown>) => void): void {
+  const file = join(folder, "run.json");
+  const run = JSON.parse(readFileSync(file, "utf8"));
+  change(run);
+  completeFolder(folder, run);
+}
+
+describe("a run read back", () => {
+  test("its curve is the share of outages that last longer, its years hold all of the downtime", async () => {
+    const { record } = await runInto(inFolder("run"), TWO_OF_THREE);
+    const { shown } = await readOne(inFolder("run"));
+    const [own, any] = record.services;
+    const durations = [...own.outages.durations.values()];
+    expect(shown[0].outages).toBe(durations.length);
+    // Some of the outages are cut off by the horizon at most; without one, the curve is the empirical one.
+    const ended = own.outages.ended.values().every((end) => end === 1);
+    expect(shown[0].censored === 0).toBe(ended);
+    if (ended) {
+      for (const { x, share } of shown[0].survival) {
+        expect(share).toBeCloseTo(durations.filter((duration) => duration > x).length / durations.length, 10);
+      }
+    }
+    expect(shown[0].years).toEqual(own.yearly.values());
+    expect(shown[0].years).toHaveLength(40);
+    expect(shown[1].survival.length === 0).toBe(any.outages.length === 0);
+  });
+
+  test("histories shorter than a year have no years", async () => {
+    await runInto(inFolder("run"), TWO_OF_THREE.replace("horizon: 2y", "horizon: 90d"));
+    const { shown } = await readOne(inFolder("run"));
+    expect(shown.map(({ years }) => years.length)).toEqual([0, 0]);
+  });
+
+  test("a variant is read as the variant it is", async () => {
+    const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
+    await runInto(inFolder("run"), text, { variant: "four" });
+    const { inputs, result } = await readOne(inFolder("run"));
+    expect(inputs.values?.find(({ path }) => path.endsWith("host.count"))?.value).toBe("4");
+    expect(result.run.scenario.variant).toBe("four");
+  });
+});
+
+describe("several runs", () => {
+  test("beside each other, without differences", async () => {
+    for (const name of ["a", "b"]) await runInto(inFolder(name), TWO_OF_THREE, { name });
+    const results = await readResults(inFolder());
+    if (results.kind !== "several") throw new Error("one run");
+    expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "b"]);
+    expect(results.differences).toBeUndefined();
+  });
+
+  test("compared, with the differences that were written", async () => {
+    const finished = await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
+    const results = await readResults(inFolder("c"));
+    if (results.kind !== "several") throw new Error("one run");
+    const records = finished.map(({ record }) => record);
+    expect(results.differences).toEqual(compareVariants(records, 0.95));
+    expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "four"]);
+  });
+});
+
+describe("what cannot be read is said in one sentence", () => {
+  const sound = mkdtempSync(join(tmpdir(), "quorate-report-"));
+  beforeAll(() => runInto(sound, TWO_OF_THREE, { replications: 2 }));
+  afterAll(() => rmSync(sound, { recursive: true }));
+
+  test.each<[string, (folder: string) => void, RegExp]>([
+    [
+      "no such folder",
+      (folder) => rmSync(folder, { recursive: true }),
+      /is not a folder; specify the results folder of a run/,
+    ],
+    ["no run in it", (folder) => rmSync(join(folder, "run.json")), /contains no run \(run.json is missing\)/],
+    ["not JSON", (folder) => writeFileSync(join(folder, "run.json"), "{"), /run.json is damaged/],
+    [
+      "a newer one",
+      (folder) => edit(folder, (run) => Object.assign(run, { version: 2 })),
+      /has version 2, .* install a newer version/,
+    ],
+    [
+      "of a contingency",
+      (folder) => edit(folder, (run) => Object.assign(run, { command: "contingency" })),
+      /results of quorate contingency; specify the folder of a run/,
+    ],
+    [
+      "without a field",
+      (folder) => edit(folder, (run) => delete run.seed),
+      /run.json is damaged: the field seed is invalid/,
+    ],
+    ["a table gone", (folder) => rmSync(join(folder, "outages.arrow")), /outages.arrow cannot be read/],
+    [
+      "a table cut off",
+      (folder) =>
+        writeFileSync(
+          join(folder, "metrics.arrow"),
+          readFileSync(join(folder, "metrics.arrow")).subarray(0, 500),
+        ),
+      /metrics.arrow is damaged/,
+    ],
+    [
+      "a table that is none",
+      (folder) => writeFileSync(join(folder, "importance.arrow"), "hello"),
+      /importance.arrow is damaged/,
+    ],
+    [
+      "another scenario",
+      (folder) => writeFileSync(join(folder, "scenario.yaml"), `${TWO_OF_THREE}# changed\n`),
+      /does not match the scenario hash/,
+    ],
+  ])("%s", async (_, damage, message) => {
+    cpSync(sound, inFolder("run"), { recursive: true });
+    damage(inFolder("run"));
+    const error = await readResults(inFolder("run")).catch((reason: unknown) => reason);
+    expect(error).toBeInstanceOf(Error);
+    expect((error as Error).name).toBe("ResultsError");
+    expect((error as Error).message).toMatch(message);
+    expect((error as Error).message).not.toContain("\n");
+  });
+
+  test("a variant that its scenario does not have", async () => {
+    cpSync(sound, inFolder("run"), { recursive: true });
+    edit(inFolder("run"), (run) => Object.assign(run.scenario as object, { variant: "other" }));
+    await expect(writeReport(inFolder("run"))).rejects.toMatchObject({ name: "ScenarioError" });
+  });
+
+  test("variants outside the comparison's folder are not read", async () => {
+    await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
+    cpSync(inFolder("c", "v0"), inFolder("c2"), { recursive: true });
+    edit(inFolder("c"), (run) =>
+      Object.assign((run.variants as { folder: string }[])[0], { folder: "../c2" }),
+    );
+    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
+    edit(inFolder("c"), (run) => Object.assign((run.variants as { folder: string }[])[0], { folder: ".." }));
+    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
+    edit(inFolder("c"), (run) => Object.assign(run, { variants: [] }));
+    await expect(readResults(inFolder("c"))).rejects.toThrow("no variant of this comparison was finished");
+  });
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { troublesAt } from "../../../../src/report/narrative/troubles.ts";
+import { fateSentences, worseThan } from "../../../../src/report/topology/fates.ts";
+import { marginOf, needsOf } from "../../../../src/report/topology/margin.ts";
+import { stillOf } from "../../../../src/report/topology/still.ts";
+import { modelOf, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+
+/** A voter in each of three racks, until the first is lost for an hour; clocks as in timelines/host-failure.test.ts. */
+const model = modelOf({
+  only: "script",
+  domains: { rack: { count: 3 }, array: {} },
+  clusters: {
+    prod: vsphere({ storage: "array", hosts: { host: { count: 3, in: "rack" } }, instances: { vm: vms(3) } }),
+  },
+  services: { api: { quorum: { etcd: "vm" } } },
+  script: [{ at: "10m", fail: "rack-1", for: "1h" }],
+});
+const at = (time: number) => stillOf(model, { seed: "1", replication: 0 }, time);
+
+test("at first only the array matters, although another rack is about to fail", () => {
+  const { plan, fates } = at(590);
+  expect(fateSentences(plan, fates)).toEqual([
+    { text: "Single point of failure: if array fails, api is still down 1 h later.", lasts: true },
+  ]);
+});
+
+test("while a rack is lost there is nothing to spare", () => {
+  const { plan, moment } = at(660);
+  expect(marginOf(needsOf(plan, 0), moment)).toMatchObject({ have: 2, need: 2, what: "etcd members" });
+  expect(troublesAt(plan, moment)).toEqual([
+    { what: "Down", who: "rack-1, host-01" },
+    { what: "Starting", who: "vm-1" },
+  ]);
+});
+
+test("afterwards two voters share a host: all is up, and more fragile", () => {
+  const { plan, moment, fates } = at(20_000);
+  expect(troublesAt(plan, moment)).toEqual([]);
+  expect(fateSentences(plan, worseThan(at(0).fates, fates))).toEqual([
+    {
+      text: expect.stringMatching(
+        /^If any one of rack-2, host-02 fails, api is down for up to 1 min [23]\d s/,
+      ),
+      lasts: false,
+    },
+  ]);
+});
+
+test("a whole hour is looked at, also at the end of the history", () => {
+  const { plan, fates } = at(model.horizon - 2);
+  expect(fateSentences(plan, fates).map(({ lasts }) => lasts)).toEqual([true, false]);
+});

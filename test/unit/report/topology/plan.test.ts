@@ -1,0 +1,93 @@
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { Model } from "../../../../src/model/model.ts";
+import type { Box } from "../../../../src/report/topology/boxes.ts";
+import { lettersFor } from "../../../../src/report/topology/names.ts";
+import { abbreviationsOf, partsInSight, planOf } from "../../../../src/report/topology/plan.ts";
+import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
+
+function site(domains: string, hosts: string, count = 4): Model {
+  const text = `{domains: {${domains}}, clusters: {c: {platform: plain, hosts: {host: {count: ${count}, ${hosts}}}}}}`;
+  return compile(parseScenario(text, "t.yaml"));
+}
+
+/** "=array rack-1(~feed-1|feed-2 2)": bars, redundant ones, those that no host needs (?), boxes, numbers of hosts. */
+function drawn(model: Model, { bars, boxes, hosts }: Box = planOf(model).site): string {
+  const name = (domain: number) => model.domains[domain]?.name ?? "";
+  return [
+    ...bars.map(
+      (bar) => (bar.hosts.length === 0 ? "?" : bar.isRedundant ? "~" : "=") + bar.domains.map(name).join("|"),
+    ),
+    ...boxes.map((box) => `${name(box.domain)}(${drawn(model, box)})`),
+    ...(hosts.length > 0 ? [hosts.length] : []),
+  ].join(" ");
+}
+
+test.each([
+  ["room: {}, rack: {count: 2, in: room}", "in: rack", "room(rack-1(2) rack-2(2))"],
+  ["room: {}, zone: {}, rack: 2", "in: [room, rack, zone]", "zone(room(rack-1(2) rack-2(2)))"],
+  [
+    "feed: 2, rack: 2, switch: {count: 2, in: rack}, array: {}",
+    "in: rack, needs: [1 of feed, switch, array]",
+    "~feed-1|feed-2 =array rack-1(=switch-1 2) rack-2(=switch-2 2)",
+  ],
+  ["feed: 2, rack: 2", "in: [feed, rack]", "rack-1(=feed-1 2) rack-2(=feed-2 2)"],
+  [
+    "feed: 2, rack: 4",
+    "in: [feed, rack]",
+    "rack-1(=feed-1 1) rack-2(=feed-1 1) rack-3(=feed-2 1) rack-4(=feed-2 1)",
+  ],
+  ["feed: 2", "in: feed", "feed-1(2) feed-2(2)"],
+  ["feed: 2, rack: 2", "in: rack, needs: 2 of feed", "=feed-1 =feed-2 rack-1(2) rack-2(2)"],
+  ["rack: {}, panel: {kind: feed, in: rack}, feed: {in: panel}", "in: [rack, feed]", "rack(panel(feed(4)))"],
+  ["east: {kind: rack}, west: {kind: rack}", "in: [east, west]", "=west east(4)"],
+  ["controller: 2, array: {needs: 1 of controller}", "needs: array", "~controller-1|controller-2 =array 4"],
+  [
+    "feed-a: {}, feed-b: {}, psu-a: {per: host, needs: feed-a}, psu-b: {per: host, needs: feed-b}",
+    "needs: 1 of psu-a + psu-b",
+    "~feed-a ~feed-b 4",
+  ],
+  ["room: {}, rack: 2", "in: rack", "?room rack-1(2) rack-2(2)"],
+])("%s, hosts %s", (domains, hosts, expected) => {
+  expect(drawn(site(domains, hosts))).toBe(expected);
+});
+
+test("thousands of hosts are out of sight until their box is unfolded", () => {
+  const plan = planOf(site("room: 2", "in: room", 1000));
+  expect(partsInSight(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
+  expect(partsInSight(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
+});
+
+test("every domain and physical host of every scenario has a place", () => {
+  const within = (box: Box): Box[] => [box, ...box.boxes.flatMap(within)];
+  for (const file of readdirSync("scenarios").filter((name) => name.endsWith(".yaml"))) {
+    const plan = planOf(compile(loadScenario(`scenarios/${file}`)));
+    const { model, parts, ownDomains, fullNames } = plan;
+    const placed = [
+      ...partsInSight(plan, new Set(within(plan.site))),
+      ...ownDomains.flat().map((domain) => parts.firstDomain + domain),
+    ];
+    const all = [...model.domains, ...model.hosts.filter(({ nestedIn }) => nestedIn === undefined)];
+    expect(new Set(placed.map((part) => fullNames[part])), file).toEqual(
+      new Set(all.map(({ name }) => name)),
+    );
+  }
+});
+
+test("the legend explains one abbreviation for each group of labeled instances", () => {
+  expect(abbreviationsOf(planOf(compile(loadScenario("scenarios/opencenter-vsphere.yaml"))))).toEqual([
+    { label: "cp1", name: "control-plane-1" },
+    { label: "vc1", name: "vcenter-1" },
+  ]);
+});
+
+test("each service has letters of its own", () => {
+  expect(lettersFor(["keystone", "kubernetes-api", "tenant-1", "tenant-12", "k", "😀"])).toEqual([
+    "K",
+    "A",
+    "T1",
+    "T12",
+    "5",
+    "6",
+  ]);
+});

@@ -1,0 +1,73 @@
+import pc from "picocolors";
+import { describe, expect, test } from "vitest";
+import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { renderBlocks } from "../../../../src/report/document/terminal.ts";
+import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
+import { GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
+
+/** The metrics of a service whose downtime in each replication is given in `hours`. */
+function section(hours: readonly number[], objective: number, { width = 80, horizon = YEAR } = {}): string[] {
+  const outagesOf = (replication: number) =>
+    hours[replication] === 0 ? [] : [{ duration: hours[replication] * HOUR, cause: 0 }];
+  const simulator = new GivenSimulator(outagesOf, 1, horizon);
+  hours.forEach((_, replication) => {
+    simulator.run("s", replication);
+  });
+  const services = [{ name: "api", objective }];
+  const record = new ExperimentRecord({
+    services,
+    causes: ["power"],
+    ...NAMELESS,
+    instances: 0,
+    warmUp: 0,
+    horizon,
+  });
+  record.add(simulator.take());
+  const result = { ...estimate(record, 0.95), run: { confidence: 0.95 } };
+  return renderBlocks(servicesSection(result), { colors: pc.createColors(false), width }).split("\n");
+}
+
+const row = (lines: readonly string[], label: string) =>
+  lines.map((line) => line.trim().split(/ {2,}/)).find(([first]) => first === label)?.[1];
+
+/** 200 years, of which 160 have no outage, 30 one of 2 h and 10 one of 20 h: 1.3 h on average. */
+const years = Array.from({ length: 200 }, (_, i) => (i % 20 === 0 ? 20 : i % 20 < 4 ? 2 : 0));
+
+describe("the metrics of a service with an SLO", () => {
+  test("include its years, and the remainder of the 8.76 h that 99.9 % allows", () => {
+    const lines = section(years, 0.999);
+    expect(row(lines, "p90 downtime per year")).toBe("2 h");
+    expect(row(lines, "share of years meeting the SLO")).toBe("95 % (91 … 97 %)");
+    expect(row(lines, "error budget per year")).toBe("8 h 46 min");
+    expect(row(lines, "error budget remaining per year")).toMatch(/^7\.5 h /);
+    expect(row(lines, "share of error budget remaining")).toMatch(/^85 % /);
+    expect(row(lines, "replications needed for a verdict")).toBeUndefined();
+  });
+
+  test("show an exceeded error budget as negative", () => {
+    // 1.3 h against 5.3 min.
+    const lines = section(years, 0.99999);
+    expect(row(lines, "error budget remaining per year")).toMatch(/^−70 min /);
+    expect(row(lines, "share of error budget remaining")).toMatch(/^−1,400 % /);
+  });
+
+  test("estimate the replications that an undecided SLO needs", () => {
+    const label = "replications needed for a verdict";
+    expect(row(section(years, 1 - 1.2 / 8760), label)).toMatch(/^about [\d,]+00$/);
+    expect(row(section(new Array(200).fill(0), 1), label)).toBe("too close to decide");
+  });
+
+  test("do not call a replication of 90 days a year", () => {
+    // 99.5 % of 90 days allows 10.8 h.
+    const lines = section(years, 0.995, { horizon: 90 * 24 * HOUR, width: 110 });
+    expect(row(lines, "share of periods (90 days) meeting the SLO")).toMatch(/^95 % /);
+    expect(row(lines, "p90 downtime per year")).toBeUndefined();
+  });
+
+  test.each([60, 80, 110])("fit %d columns", (width) => {
+    const lines = section(years, 1 - 1.2 / 8760, { width, horizon: 90 * 24 * HOUR });
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
+    expect(lines.join("\n")).not.toMatch(/NaN|…$/m);
+  });
+});

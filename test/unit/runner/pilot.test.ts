@@ -1,0 +1,158 @@
+import { describe, expect, test } from "vitest";
+import { ExperimentRecord } from "../../../src/metrics/accumulators/record.ts";
+import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { PILOT_FIRST, planReplications } from "../../../src/runner/pilot.ts";
+import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
+import { GivenSimulator, HOUR, LocalRunner, NAMELESS, YEAR } from "../../support/simulator.ts";
+import { exponential, uniforms } from "../statistics/random.ts";
+
+const model = (services: number) => ({
+  services: Array.from({ length: services }, (_, i) => ({ name: `service ${i}`, objective: Number.NaN })),
+  causes: ["power"],
+  ...NAMELESS,
+  instances: 0,
+  warmUp: 0,
+  horizon: YEAR,
+});
+
+/** Service 0 is down in every year, for one to three hours; service 1 in every eighth, service 2 never. */
+const sometimes = (services: number) => () =>
+  new GivenSimulator((replication) => {
+    const own = { service: 0, duration: (1 + (replication % 3)) * HOUR, cause: 0 };
+    const rare = { service: 1, duration: HOUR * (1 + (replication % 5)), cause: 0 };
+    return replication % 8 === 0 && services > 1 ? [own, rare] : [own];
+  }, services);
+
+const no = async () => {};
+
+describe("planReplications", () => {
+  const goal = { precision: 0.1, maximum: 20_000 };
+
+  test("runs on replication numbers of its own, in sizes that depend on nothing else", async () => {
+    const runner = new LocalRunner(sometimes(1), 2, no);
+    const plan = await planReplications(runner, model(1), "s", goal, 0.95);
+    expect(plan?.pilotReplications).toBe(64);
+    expect(plan?.services).toEqual([
+      { service: "service 0", precision: 0.1, replications: plan?.replications },
+    ]);
+    expect(Math.min(...runner.tasks.map(({ from }) => from))).toBe(PILOT_FIRST);
+    expect(Math.max(...runner.tasks.map(({ to }) => to))).toBe(PILOT_FIRST + 64);
+  });
+
+  test("grows until every service has failed often enough; the rarest decides", async () => {
+    const one = await planReplications(new LocalRunner(sometimes(1), 2, no), model(1), "s", goal, 0.95);
+    const both = await planReplications(new LocalRunner(sometimes(2), 2, no), model(2), "s", goal, 0.95);
+    // Ten failures of the rarer service are in 128 replications; a tenth of what they ask for takes 512.
+    expect(both?.pilotReplications).toBe(512);
+    expect(both?.pilotReplications).toBeGreaterThanOrEqual((both?.replications ?? 0) / 10);
+    expect(both?.replications).toBeGreaterThan(10 * (one?.replications ?? 0));
+  });
+
+  test("does not depend on the batch size or the number of workers", async () => {
+    const plans = await Promise.all(
+      [1, 5, undefined].map((batchSize, i) =>
+        planReplications(new LocalRunner(sometimes(2), i + 1), model(2), "s", goal, 0.95, { batchSize }),
+      ),
+    );
+    expect(plans[1]).toEqual(plans[0]);
+    expect(plans[2]).toEqual(plans[0]);
+  });
+
+  test("runs the most allowed when a service never fails, and says so", async () => {
+    const plan = await planReplications(
+      new LocalRunner(sometimes(3), 2, no),
+      model(3),
+      "s",
+      { precision: 0.1, maximum: 1024 },
+      0.95,
+    );
+    expect(plan).toMatchObject({ replications: 1024, pilotReplications: 256 });
+    expect(plan?.services.at(2)).toEqual({ service: "service 2", precision: 0.1 });
+    expect(plan && decidingService(plan)?.service).toBe("service 1");
+  });
+
+  test("is given up when stopped", async () => {
+    const stop = new AbortController();
+    stop.abort();
+    const options = { signal: stop.signal };
+    const plan = await planReplications(new LocalRunner(sometimes(3)), model(3), "s", goal, 0.95, options);
+    expect(plan).toBeUndefined();
+  });
+});
+
+describe("the precision of several services", () => {
+  test("is reached by both in nine of ten runs, of which the harder one decides", async () => {
+    const runs = 50;
+    const reached = [0, 0];
+    const deciding = [0, 0];
+    const given = model(2);
+    for (let run = 0; run < runs; run++) {
+      // Service 0 is down in every year, service 1 in one of four, both for exponential times.
+      const outages = (replication: number) => {
+        const uniform = uniforms(`reach ${run} ${replication}`);
+        const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+        const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+        return uniform() < 0.25 ? [often, rare] : [often];
+      };
+      const runner = new LocalRunner(() => new GivenSimulator(outages, 2), 1, no);
+      const plan = await planReplications(runner, given, "s", { precision: 0.4, maximum: 20_000 }, 0.95);
+      if (plan === undefined) throw new Error("not planned");
+      const record = new ExperimentRecord(given);
+      const simulator = new GivenSimulator(outages, 2);
+      for (let replication = 0; replication < plan.replications; replication++) {
+        simulator.run("s", replication);
+      }
+      record.add(simulator.take());
+      const { services } = estimate(record, 0.95);
+      services.forEach((service, i) => {
+        if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
+          reached[i]++;
+        }
+      });
+      deciding[decidingService(plan) === plan.services[1] ? 1 : 0]++;
+      expect(precisionWarnings(plan, services)).toHaveLength(
+        services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision).length,
+      );
+    }
+    expect(deciding).toEqual([0, runs]);
+    expect(reached[1] / runs).toBeGreaterThan(0.9 - 3 * Math.sqrt((0.9 * 0.1) / runs));
+    expect(reached[0]).toBe(runs);
+  });
+});
+
+describe("precisionWarnings", () => {
+  const record = new ExperimentRecord(model(3));
+  const simulator = sometimes(3)();
+  for (let replication = 0; replication < 64; replication++) simulator.run("s", replication);
+  record.add(simulator.take());
+  const { services } = estimate(record, 0.95);
+  const plan = (service: number, precision: number, replications?: number) => ({
+    replications: 64,
+    pilotReplications: 64,
+    services: [{ service: `service ${service}`, precision, ...(replications && { replications }) }],
+  });
+
+  test("tell what was reached beside what was asked, and nothing when it was", () => {
+    expect(precisionWarnings(plan(0, 0.2, 64), services)).toEqual([]);
+    expect(precisionWarnings(plan(0, 0.05, 64), services)).toEqual([
+      {
+        code: "precision-not-reached",
+        parts: ["service 0"],
+        figures: { precision: 0.05, reached: expect.closeTo(0.1, 2), maximum: 64 },
+        message:
+          "service 0: The requested precision of ±5 % needs more than the maximum of 64 replications. The run reached ±10 %.",
+      },
+    ]);
+  });
+
+  test("tell of services that would take more than allowed, or never fail", () => {
+    expect(precisionWarnings(plan(1, 0.05), services)[0].message).toMatch(
+      /^service 1: .* needs more than the maximum of 64 replications. The run reached ±\d+ %/,
+    );
+    expect(precisionWarnings(plan(2, 0.05), services)).toMatchObject([
+      {
+        message: "service 2: The requested precision of ±5 % needs more than the maximum of 64 replications.",
+      },
+    ]);
+  });
+});

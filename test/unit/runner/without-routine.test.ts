@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
+import { engineCause } from "../../../src/model/parts.ts";
+import { incidentsWithoutRoutine } from "../../../src/runner/without-routine.ts";
+import { ColumnLog } from "../../../src/tables/column-log.ts";
+import { CHAINS, INCIDENTS, VIOLATIONS } from "../../../src/tables/tables.ts";
+import { tinyModel } from "../engine/mechanisms/tiny-model.ts";
+
+const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
+  6: "warning",
+  7: "maintenance",
+  8: "rollout",
+};
+
+test("of routine those incidents are kept that took something down, or that a chain or a broken rule names", () => {
+  const model = tinyModel({ hosts: [], groups: [] });
+  const [incidents, chains, violations] = [
+    new ColumnLog(INCIDENTS),
+    new ColumnLog(CHAINS),
+    new ColumnLog(VIOLATIONS),
+  ];
+  const add = (
+    log: typeof incidents | typeof chains | typeof violations,
+    replication: number,
+    incident: number,
+  ) => {
+    const row = log.add();
+    log.columns.replication[row] = replication;
+    log.columns.incident[row] = incident;
+    log.columns.cause[row] = engineCause(model, CAUSES[incident] ?? "rebalancing");
+  };
+  for (let incident = 0; incident <= 8; incident++) add(incidents, 0, incident);
+  incidents.columns.recovery_s.set([0, 2, Number.NaN, 0, 0, 0, 0, 0, 0]);
+  add(chains, 0, 3);
+  add(violations, 0, 4);
+  add(chains, 1, 5);
+  const kept = incidentsWithoutRoutine([incidents.take(), chains.take(), violations.take()], model);
+  expect([...rowsOf([kept], INCIDENTS).columns.incident]).toEqual([1, 2, 3, 4, 6]);
+});

@@ -1,0 +1,83 @@
+/** Validates the scenario syntax that the descriptions of keys quote between backticks. */
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { jsonSchema } from "../../../src/scenario/index.ts";
+import { applyOverrides } from "../../../src/scenario/load/overrides.ts";
+import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
+import { errorsOf } from "./suggestions/site.ts";
+
+/** A valid scenario that defines the names which the examples use. */
+const BASE = parse(`
+people: {engineers: {response: 10m}}
+domains: {rack: 2, switch: {per: rack}}
+clusters:
+  prod:
+    platform: vsphere
+    hosts: {esx: {count: 4, in: rack}}
+    instances: {control-plane: 3, worker: 3}
+services: {shop: {needs: 1 of worker}}
+changes: {patches: {to: prod, every: 30d}}
+`) as RawMap;
+
+/** The entry of each named map that receives the examples. */
+const ENTRIES: Readonly<Record<string, string>> = {
+  people: "engineers",
+  domains: "switch",
+  clusters: "prod",
+  hosts: "esx",
+  instances: "worker",
+  failures: "outage",
+  services: "shop",
+  changes: "patches",
+};
+
+/** Values that descriptions quote and that the schema accepts as free text. */
+const FREE_TEXT_VALUES = ["host", "nobody", "repair", "restart", "migration"];
+
+/** The first path at which each description occurs. */
+const descriptions = new Map<string, readonly string[]>();
+/** Every key and every enumerated or example value of the schema. */
+const vocabulary = new Set<unknown>(FREE_TEXT_VALUES);
+
+function collect(schema: unknown, path: readonly string[]): void {
+  if (!isMap(schema)) return;
+  const { description, properties = {}, additionalProperties, items, then } = schema;
+  if (typeof description === "string" && !descriptions.has(description)) descriptions.set(description, path);
+  for (const value of [schema.enum, schema.examples].flat()) vocabulary.add(value);
+  for (const [key, child] of Object.entries(properties as RawMap)) {
+    vocabulary.add(key);
+    collect(child, [...path, key]);
+  }
+  collect(additionalProperties, [...path, ENTRIES[path.at(-1) ?? ""] ?? "example"]);
+  for (const child of [items, then, schema.anyOf, schema.allOf].flat()) collect(child, path);
+}
+collect(jsonSchema(), []);
+
+/** The options of a product are described in the vendor's terms, which are not all scenario keys. */
+const isPlatformOption = (path: readonly string[]): boolean =>
+  path.slice(0, -1).some((key) => ["platform", "recovery", "rebalancing"].includes(key));
+
+const described = [...descriptions].filter(([, path]) => !isPlatformOption(path));
+const quotes = described.flatMap(([description, path]) =>
+  [...description.matchAll(/`(.*?)`/g)].map(([, text]) => ({ text, path })),
+);
+const examples = quotes.filter(({ text }) => text.includes(": "));
+
+test("descriptions put YAML examples between backticks, where this file finds them", () => {
+  expect(examples.length).toBeGreaterThanOrEqual(15);
+  expect(described.filter(([description]) => /[{[]/.test(description.replace(/`.*?`/g, "")))).toEqual([]);
+});
+
+test("every quoted word is a key or a value of the language", () => {
+  expect(quotes.filter(({ text }) => !text.includes(": ") && !vocabulary.has(text))).toEqual([]);
+});
+
+test.each(examples)("the example $text is valid at its key", ({ text, path }) => {
+  const example = parse(text) as RawMap;
+  const key = path[path.length - 1];
+  expect(Object.keys(example)).toEqual([key]);
+  // An outage log needs a file, and a mapping of names needs one that contains the name.
+  const log = path[0] === "script" && { script: { file: "esx07.csv" }, "clusters.prod.hosts.esx.count": 8 };
+  const scenario = applyOverrides(BASE, { ...log, [path.join(".")]: example[key] });
+  expect(errorsOf(scenario)).toEqual([]);
+});

@@ -1,0 +1,101 @@
+import { describe, expect, test } from "vitest";
+import { loadScenario, namesIn, parseScenario, unsaidRates } from "../../../src/scenario/index.ts";
+import { SMALL } from "./texts.ts";
+
+const valuesOf = (text: string, changes = {}) => parseScenario(text, "s.yaml", changes).values;
+const values = valuesOf(SMALL);
+const at = (path: string, among = values) => among.find((value) => value.path === path);
+
+describe("explain", () => {
+  test("tells what the user set", () => {
+    expect(at("clusters.prod.hosts.host.cpu")).toMatchObject({ value: "16", origin: "set by you" });
+    expect(at("clusters.prod.hosts.host.cpu")?.source).toBeUndefined();
+  });
+
+  test("tells what a platform does by itself, with its source", () => {
+    expect(at("clusters.prod.policies.recovery.deadAfter")).toMatchObject({
+      value: "18s",
+      origin: "platform default",
+      source: expect.stringContaining("T18"),
+      meaning: "time from a host failure until the host is declared dead",
+    });
+  });
+
+  test("calls an assumption an assumption", () => {
+    expect(at("clusters.prod.hosts.host.start")).toMatchObject({ value: "10m", origin: "assumption" });
+    expect(at("services.api.quorum.etcd.restore")?.origin).toBe("assumption");
+    const usual = valuesOf(SMALL.replace("from: none, crash", "psu"));
+    expect(at("clusters.prod.hosts.host.failures.hardware.afr", usual)).toMatchObject({
+      value: "8%",
+      origin: "assumption",
+    });
+  });
+
+  test("tells how soon a battery is full again, and a room cool, where there is one", () => {
+    const domains = "domains: {battery: {}, cooling: {lasts: 5m}, switch: {lasts: 5s}, feed: {}}";
+    const told = valuesOf(`${domains}\nclusters: {prod: {platform: plain, hosts: {host: {}}}}`);
+    expect(at("domains.battery.recharge", told)).toMatchObject({ value: "10", origin: "default" });
+    expect(at("domains.cooling.recharge", told)).toMatchObject({ value: "1", origin: "assumption" });
+    expect(at("domains.switch.recharge", told)).toMatchObject({ value: "0" });
+    expect(at("domains.feed.recharge", told)).toBeUndefined();
+  });
+
+  test("tells general defaults", () => {
+    expect(at("horizon")).toMatchObject({ value: "1y", origin: "default" });
+  });
+
+  test("an own value takes the place of a default, and only of that", () => {
+    const own = valuesOf(SMALL, { "clusters.prod.hosts.host.network": "1Gbps" });
+    expect(at("clusters.prod.hosts.host.network", own)).toMatchObject({
+      value: "1Gbps",
+      origin: "set by you",
+    });
+    expect(own).toHaveLength(values.length);
+  });
+
+  test("every value of the reference has an origin, a meaning, and a source unless set by the user", () => {
+    for (const { path, origin, source, meaning } of loadScenario("scenarios/opencenter-vsphere.yaml")
+      .values) {
+      expect(meaning, path).toBeTruthy();
+      if (origin !== "set by you") expect(source, path).toBeTruthy();
+    }
+  });
+
+  test("values of one section stand together, each path once", () => {
+    const sections = values.map(({ section }) => section);
+    const runs = sections.filter((section, i) => section !== sections[i - 1]);
+    expect(new Set(runs).size).toBe(runs.length);
+    expect(new Set(values.map(({ path }) => path)).size).toBe(values.length);
+  });
+});
+
+test("names are told with what they stand for", () => {
+  const racks = SMALL.replace("net: {kind: network, in: rack-1}", "net: {kind: network, count: 2, in: rack}");
+  expect(Object.fromEntries(namesIn(parseScenario(racks, "s.yaml")))).toMatchObject({
+    "domains.rack.needs": "feed-1, feed-2",
+    "clusters.prod.hosts.host.needs": "the nearest match for each component: net-1; net-2; ...",
+    "services.api.quorum.etcd": "prod/cp-1, prod/cp-2, prod/cp-3",
+    "services.web.needs.0": "any 2 of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
+    "services.web.needs.1": "api",
+  });
+  const both = SMALL.replace("50% of web, api", "1 of cp + web, all of web");
+  expect(Object.fromEntries(namesIn(parseScenario(both, "s.yaml")))).toMatchObject({
+    "services.web.needs.0": "any 1 of prod/cp-1, ..., prod/web-4 (7)",
+    "services.web.needs.1": "all of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
+  });
+});
+
+test("rates that decide without being said are known", () => {
+  expect(unsaidRates(parseScenario(SMALL, "s.yaml"))).toEqual([
+    { cause: "feed outage", rate: "every 5y" },
+    { cause: "net outage", rate: "10% a year" },
+  ]);
+  const old = SMALL.replace(/failures: {from: none.*}}/, "failures: {from: 3x, hardware: none}");
+  expect(unsaidRates(parseScenario(old, "s.yaml"))).toContainEqual({
+    cause: "host crash",
+    rate: "every 3.33y",
+  });
+  const chosen = SMALL.replace(/failures: {from: none.*}}/, "failures: google-cluster-year");
+  expect(unsaidRates(parseScenario(chosen, "s.yaml"))).toHaveLength(2);
+  expect(unsaidRates(parseScenario(`${SMALL}only: script\nscript: []\n`, "s.yaml"))).toEqual([]);
+});

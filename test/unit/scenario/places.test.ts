@@ -1,0 +1,158 @@
+/** Where things are and what they need: names, numbers in front of them, and the near one. */
+import { describe, expect, test } from "vitest";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+
+function hostsOf(domains: string, hosts: string): string[] {
+  const text = `
+domains: {${domains}}
+clusters: {prod: {platform: plain, hosts: {${hosts}}}}
+`;
+  const compiled = compile(parseScenario(text, "s.yaml"));
+  return compiled.hosts.map(({ requirements }) =>
+    requirements
+      .map(({ effect, need, domains: of }) => {
+        const names = of.map((domain) => compiled.domains[domain].name).join("+");
+        return `${effect} ${of.length === 1 ? "" : `${need} of `}${names}`;
+      })
+      .join(", "),
+  );
+}
+
+describe("hosts are in", () => {
+  test("places of one kind, in order and evenly", () => {
+    expect(hostsOf("rack: {count: 2}", "esx: {count: 5, in: rack}")).toEqual([
+      ...["down rack-1", "down rack-1", "down rack-1", "down rack-2", "down rack-2"],
+    ]);
+  });
+
+  test("so many in each", () => {
+    const racks = hostsOf("rack: {count: 2}", "esx: {count: 4, in: {rack-1: 1, rack-2: 3}}");
+    expect(racks).toEqual(["down rack-1", "down rack-2", "down rack-2", "down rack-2"]);
+    expect(() => hostsOf("rack: {count: 2}", "esx: {count: 4, in: {rack-1: 1, rack-2: 2}}")).toThrow(/4/);
+  });
+});
+
+describe("so many for each", () => {
+  test("two switches per rack are those of the rack", () => {
+    const domains = "rack: {count: 2, needs: 1 of switch}, switch: {count: 2, per: rack}";
+    expect(hostsOf(domains, "esx: {count: 2, in: rack}")).toEqual([
+      "down rack-1, cut-off 1 of switch-1+switch-2",
+      "down rack-2, cut-off 1 of switch-3+switch-4",
+    ]);
+  });
+
+  test("two hosts per rack, in racks that are per room", () => {
+    const domains = "room: {count: 2}, rack: {count: 2, per: room}, switch: {per: rack}";
+    const hosts = hostsOf(domains, "esx: {count: 2, per: rack, needs: switch}");
+    const rack = (number: number) => `down rack-${number}, cut-off switch-${number}`;
+    expect(hosts).toEqual([1, 1, 2, 2, 3, 3, 4, 4].map(rack));
+    expect(hostsOf("berlin: {kind: site}, ulm: {kind: site}", "esx: {per: site}")).toEqual([
+      "down berlin",
+      "down ulm",
+    ]);
+    expect(() => hostsOf("rack: {}", "esx: {per: rack, in: rack}")).toThrow(/remove "in"/);
+  });
+
+  test("hosts have power supplies of their own, each on a feed near the host", () => {
+    const text = `
+domains: {rack: {count: 2}, feed: {per: rack}, main: {kind: feed}, psu-a: {per: esx, needs: feed}, psu-b: {per: esx, needs: main}}
+clusters: {prod: {platform: plain, hosts: {old: {count: 1}, esx: {count: 2, in: rack, needs: 1 of psu-a + psu-b}}}}
+`;
+    const { domains, hosts } = compile(parseScenario(text, "s.yaml"));
+    const needs = ({ requirements }: Pick<(typeof hosts)[0], "requirements">) =>
+      requirements.map((one) => one.domains.map((domain) => domains[domain].name).join("+"));
+    expect(hosts.map(needs)).toEqual([[], ["rack-1", "psu-a-1+psu-b-1"], ["rack-2", "psu-a-2+psu-b-2"]]);
+    const supplies = domains.filter(({ level }) => level === "power-supply");
+    expect(supplies.map(needs)).toEqual([["feed-1"], ["feed-2"], ["main"], ["main"]]);
+  });
+
+  test("two of them in each host under one name", () => {
+    expect(hostsOf("psu: {count: 2, per: host}", "a: {needs: 1 of psu}, b: {needs: 1 of psu}")).toEqual([
+      "down 1 of psu-1+psu-2",
+      "down 1 of psu-3+psu-4",
+    ]);
+  });
+
+  test("fewer than there are places is an error that says so", () => {
+    const domains = "rack: {count: 4}, switch: {count: 2, in: rack}";
+    expect(() => hostsOf(domains, "esx: {in: rack}")).toThrow(
+      /a count of 2 cannot cover the 4 domains of "rack".*per: rack/,
+    );
+    expect(() => hostsOf("rack: {}, switch: {per: rcak}", "esx: {}")).toThrow(/there is no domain "rcak"/);
+    const nested = `
+domains: {psu: {per: node}}
+clusters:
+  outer: {platform: plain, hosts: {esx: {}}, instances: {vm: {cpu: 1, memory: 1GB}}}
+  inner: {platform: plain, hosts: {node: {instances: outer/vm}}}
+`;
+    expect(() => compile(parseScenario(nested, "s.yaml"))).toThrow(/there is no domain "node"/);
+    expect(() => hostsOf("rack: {}, switch: {per: rack, in: rack}", "esx: {}")).toThrow(/remove "in"/);
+  });
+});
+
+describe("what a place needs, its hosts need", () => {
+  test("the near one of what is in places, one of what is not", () => {
+    const domains =
+      "feed: {count: 2}, switch: {count: 2, in: rack}, rack: {count: 2, needs: [switch, 1 of feed]}";
+    expect(hostsOf(domains, "esx: {count: 2, in: rack}")).toEqual([
+      "down rack-1, cut-off switch-1, down 1 of feed-1+feed-2",
+      "down rack-2, cut-off switch-2, down 1 of feed-1+feed-2",
+    ]);
+  });
+
+  test("what the host says of it holds: a battery of its own", () => {
+    const text = `
+domains: {feed: {count: 2}, battery: {lasts: 5m}, rack: {needs: 1 of feed}}
+clusters: {prod: {platform: plain, hosts: {esx: {in: rack, needs: 1 of feed + battery}}}}
+`;
+    const [{ requirements }] = compile(parseScenario(text, "s.yaml")).hosts;
+    expect(requirements).toMatchObject([{ domains: [3] }, { domains: [0, 1], after: { a: 300 } }]);
+  });
+
+  test("what stands in for another lasts and recharges as that does", () => {
+    const two = (more: string) => () =>
+      hostsOf(`feed-a: {lasts: 10m}, feed-b: {${more}}`, "esx: {needs: 1 of feed-a + feed-b}");
+    expect(two("lasts: 10m")).not.toThrow();
+    expect(two("lasts: 5m")).toThrow(/must have the same "lasts", "recharge"/);
+    expect(two("lasts: 10m, recharge: 3")).toThrow(/must have the same "lasts", "recharge"/);
+  });
+
+  test("names are found as people write them", () => {
+    const [host] = hostsOf(
+      "rack: {count: 2}, switch: {count: 2}",
+      "esx: {count: 1, in: rack 2, needs: switch 1}",
+    );
+    expect(host).toBe("down rack-2, cut-off switch-1");
+  });
+});
+
+test.each([
+  ["3 over three zones: any two apart", "count: 3", "separate", undefined],
+  ["5 over three zones: at most two in one", "count: 5", "spread", 1],
+  ["3 that may be in two of them", "count: 3, in: [zone-1, zone-2]", "spread", 1],
+])("instances are spread, %s", (_, group, kind, maxSkew) => {
+  const text = `
+domains: {zone: {count: 3}}
+clusters: {prod: {platform: plain, hosts: {esx: {count: 2, per: zone}}, instances: {vm: {${group}, spread: zone}}}}
+`;
+  const [rule] = compile(parseScenario(text, "s.yaml")).rules;
+  expect([rule.kind, rule.must, rule.maxSkew]).toEqual([kind, false, maxSkew]);
+});
+
+test("a place counts for a spread by the hosts there that may run the instances", () => {
+  const { rules } = compile(
+    parseScenario(
+      `
+domains: {room: {count: 3}}
+clusters:
+  prod:
+    platform: plain
+    hosts: {other: {count: 3, in: room}, a: {in: room-1}, b: {in: room-2, joins: 3d}}
+    instances: {vm: {count: 4, in: [a, b], spread: {over: room, skew: 1}}}
+`,
+      "s.yaml",
+    ),
+  );
+  const spread = rules.find(({ kind }) => kind === "spread");
+  expect(Array.from(spread?.placeOfHost ?? [])).toEqual([-1, -1, -1, 0, 1]);
+});

@@ -1,0 +1,100 @@
+/** docs/reference/scenario.md has every key of the language, and examples that are right; UPDATE_DOCS=1 writes its tables anew. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { type Facts, isFact } from "../../../src/catalog/fact.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
+import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { scenario } from "../../../src/scenario/schema/scenario.ts";
+import { line } from "../../../src/scenario/schema/script.ts";
+import { type Settings, shortText, type Type } from "../../../src/scenario/schema/type.ts";
+
+const FILE = "docs/reference/scenario.md";
+const written = readFileSync(FILE, "utf8");
+
+/** Keys of the things of a path: `clusters.hosts` are those of each group of hosts of each cluster. */
+function settingsAt(path: string): Settings {
+  let type: Type<unknown> | undefined = scenario;
+  for (const key of path.split(".")) type = type?.settings?.[key].type.each;
+  if (type?.settings === undefined) throw new Error(`${path} has no keys`);
+  return type.settings;
+}
+
+function keysTable(settings: Settings): string {
+  const rows = Object.entries(settings).map(([key, { meaning, otherwise, isOptional, isRequired }]) => {
+    const withoutValue = isOptional ? "" : isRequired ? "required" : "varies";
+    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${shortText(otherwise.value)}\``} |`;
+  });
+  return ["| Key | Description | Default |", "|---|---|---|", ...rows].join("\n");
+}
+
+const LOSSES = {
+  down: "down",
+  "cut-off": "network loss",
+  stall: "storage stall",
+  isolate: "management network loss",
+};
+
+function startText({ chance, after }: Facts): string {
+  return isFact(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
+}
+
+/** Kinds that are alike share a row. */
+function kindsTable(): string {
+  const rows = new Map<string, string[]>();
+  for (const [kind, { effect, failures }] of Object.entries(KINDS)) {
+    const rates = Object.values(failures).map((failure) => {
+      const rate = isFact(failure) ? failure : (failure.mtbf ?? failure.afr);
+      const value = isFact(rate) ? String(rate.value) : "";
+      if (value === "") return startText(failure as Facts);
+      return value.endsWith("%") ? `AFR ${value}` : `MTBF ${value}`;
+    });
+    const row = `${LOSSES[effect as keyof typeof LOSSES]} | ${rates.join("; ") || "none"}`;
+    rows.set(row, [...(rows.get(row) ?? []), `\`${kind}\``]);
+  }
+  const lines = [...rows].map(([row, kinds]) => `| ${kinds.join(" ")} | ${row} |`);
+  return ["| Kind | Effect on dependents | Default failures |", "|---|---|---|", ...lines].join("\n");
+}
+
+const TABLES: Readonly<Record<string, () => string>> = {
+  "kinds of domains": kindsTable,
+  "keys of the scenario": () => keysTable(scenario.settings ?? {}),
+  "keys of script lines": () => keysTable(line.settings ?? {}),
+};
+
+/** The page with the tables below its markers as the language has them. */
+function page(): string {
+  return written.replace(/<!-- (.*?) -->\n(\|.*\n)*/g, (_, what: string) => {
+    const table = TABLES[what] ?? (() => keysTable(settingsAt(what.replace("keys of ", ""))));
+    return `<!-- ${what} -->\n${table()}\n`;
+  });
+}
+
+test(`${FILE} has the keys there are`, () => {
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page());
+  else expect(written).toBe(page());
+});
+
+const OUTAGES = "host,down,up\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n";
+const [whole, ...parts] = [...written.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, yaml]) => yaml);
+
+test("the first example is a whole scenario", () => {
+  expect(compile(parseScenario(whole, "first.yaml")).services).toHaveLength(3);
+});
+
+test.each(parts)("with this in it, too:\n%s", (part) => {
+  const text = stringify(merged(parse(whole) as RawMap, parse(part) as RawMap));
+  const read = (variant?: string) =>
+    parseScenario(text, "part.yaml", {}, { "outages.csv": OUTAGES }, variant);
+  for (const variant of [undefined, ...read().variants]) compile(read(variant));
+});
+
+function merged(below: RawMap, above: RawMap): RawMap {
+  const result = { ...below };
+  for (const [key, value] of Object.entries(above)) {
+    const old = below[key];
+    result[key] = isMap(old) && isMap(value) ? merged(old, value) : value;
+  }
+  return result;
+}

@@ -1,0 +1,141 @@
+/** What an error or a warning suggests is accepted where it is to be written, and differs from what was there. */
+import { describe, expect, test } from "vitest";
+import { compile, type Problem, parseScenario } from "../../../../src/scenario/index.ts";
+import type { RawMap } from "../../../../src/scenario/paths.ts";
+import { cases } from "../../../support/cases.ts";
+import { type Advice, ERRORS, WARNINGS } from "./advice.ts";
+import { faultsOf, followed } from "./follow.ts";
+import { mistakesIn } from "./mistakes.ts";
+import { changed, errorsOf, SITE, warningsOf } from "./site.ts";
+import { isFrom, sourcesOfSuggestions } from "./sources.ts";
+
+const messagesOf = (problems: readonly Problem[]): string[] =>
+  problems.map(({ path, message }) => `${path}: ${message}`);
+
+const quotesIn = (correction: string): string[] =>
+  [...correction.matchAll(/«(.*?)»/g)].map(([, text]) => text);
+
+/** The problems whose suggestions a case follows. */
+function covered(
+  [mistake, correction]: Advice,
+  problemsOf: (scenario: RawMap) => readonly Problem[],
+): Problem[] {
+  const scenario = changed(SITE, mistake);
+  return problemsOf(scenario).filter((problem) =>
+    correction === undefined
+      ? followed(scenario, problem).length > 0
+      : quotesIn(correction).some((text) => problem.message.includes(text)),
+  );
+}
+
+/** Checks that the correction is taken from the messages and is accepted; returns the corrected scenario. */
+function corrected(mistake: string, correction: string, problems: readonly Problem[]): RawMap {
+  expect(problems).not.toEqual([]);
+  for (const text of quotesIn(correction)) expect(messagesOf(problems).join("\n")).toContain(text);
+  const scenario = changed(changed(SITE, mistake), correction.replace(/[«»]/g, ""));
+  expect(messagesOf(errorsOf(scenario))).toEqual([]);
+  return scenario;
+}
+
+test("the scenario that the mistakes are made in is valid", () => {
+  expect(errorsOf(SITE)).toEqual([]);
+});
+
+test.each(ERRORS.map((advice) => [advice[0], advice] as const))("the error about %s", (_, advice) => {
+  const [mistake, correction] = advice;
+  const problems = covered(advice, errorsOf);
+  expect(problems, messagesOf(errorsOf(changed(SITE, mistake))).join("\n")).not.toEqual([]);
+  if (correction !== undefined) corrected(mistake, correction, problems);
+  else expect(problems.flatMap((problem) => faultsOf(changed(SITE, mistake), problem))).toEqual([]);
+});
+
+test.each(WARNINGS.map((advice) => [advice[0], advice] as const))("the warning about %s", (_, advice) => {
+  const [mistake, correction = ""] = advice;
+  expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([]);
+  const problems = covered(advice, warningsOf);
+  const after = messagesOf(warningsOf(corrected(mistake, correction, problems)));
+  expect(messagesOf(problems).filter((message) => after.includes(message))).toEqual([]);
+});
+
+test("every text in the source that suggests something has a case in advice.ts", () => {
+  const problems = [
+    ...ERRORS.flatMap((advice) => covered(advice, errorsOf)),
+    ...WARNINGS.flatMap((advice) => covered(advice, warningsOf)),
+  ];
+  const sources = sourcesOfSuggestions();
+  expect(sources.length).toBeGreaterThan(100);
+  const untested = sources.filter((source) => !problems.some(({ message }) => isFrom(message, source)));
+  expect(untested.map(({ file, parts }) => `${file}: ${parts.join("…")}`)).toEqual([]);
+});
+
+test("every suggestion for a plausible mistake at any key is accepted", () => {
+  const all = mistakesIn(SITE);
+  // `npm run prove` tries all of them.
+  const step = cases(1) > 1 ? 1 : 23;
+  let suggestions = 0;
+  const faults = all
+    .filter((_, i) => i % step === 0)
+    .flatMap(({ make }) => {
+      const scenario = make();
+      const errors = errorsOf(scenario);
+      // With a second mistake beside it, no single correction can make the scenario valid.
+      const alone = errors.filter((error) =>
+        errors.every((other) => other === error || parentOf(other) !== parentOf(error)),
+      );
+      suggestions += alone.filter((error) => followed(scenario, error).length > 0).length;
+      return alone.flatMap((error) => faultsOf(scenario, error));
+    });
+  expect(faults).toEqual([]);
+  expect(suggestions).toBeGreaterThan(all.length / step / 2);
+});
+
+function parentOf({ path }: Problem): string {
+  return path.replace(/\.?[^.]*$/, "");
+}
+
+describe("a suggestion keeps the meaning of what was written", () => {
+  test.each([
+    ["script.0.fail: 1 of rack", "write rack-1"],
+    ["script.0.fail: 2 of esx", "write [prod/esx-01, prod/esx-02]"],
+    ["script.0.fail: rack-9", "expected one of: rack-1, rack-2"],
+    ["script.0.fail: rakc-2", 'did you mean "rack-2"?'],
+    ["FAILURES.surge.when: 1 of feed", "write feed"],
+    ["ESX.needs: feed or ups", "write 1 of feed + ups"],
+    ["ESX.needs: 2 feed + ups", "write 2 of feed + ups"],
+    ["ESX.needs: majority of feed", "write 2 of feed"],
+    [
+      "PROD.storage: rackk",
+      "expected one of: shared, local, empty, vsan, replicated, array-a, array-b, array",
+    ],
+    ["ESX.network: 10Gb/s", "did you mean 10Gbit/s?"],
+    ["FAILURES.crash.mtbf: 5", "did you mean 5y?"],
+    ["FAILURES.crash.mtbf: 50000", "did you mean 50000h?"],
+    ["FAILURES.crash.repair: 1h30", "did you mean 1h30m?"],
+    ["people.engineers.cost: 9.000 EUR/month", "write 9000 EUR/month"],
+    ["people.engineers.cost: 90000", "did you mean 90000 EUR/y"],
+    ["FAILURES.crash.diskLoss: 30%", "{30%: destroyed, rest: down}"],
+    ["randomFaults: true", "remove it"],
+  ])("%s", (mistake, suggestion) => {
+    expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([expect.stringContaining(suggestion)]);
+  });
+
+  const site = (arrays: number, storage: string, needs = "") =>
+    `domains: {array: ${arrays}}\nclusters: {c: {platform: vsphere, ${storage}, hosts: {esx: {count: 2, ${needs}}}}}`;
+  const modelOf = (text: string) => compile(parseScenario(text, "s.yaml"));
+
+  test("`storage: 1 of array` with one array is that array", () => {
+    expect(() => modelOf(site(1, "storage: 1 of array"))).toThrow(/: write array$/m);
+    expect(modelOf(site(1, "storage: array")).hosts[0].requirements).toEqual([
+      { effect: "stall", need: 1, domains: [0] },
+    ]);
+  });
+
+  test("`storage: 1 of array` with two arrays makes disks hang only when both are down", () => {
+    expect(() => modelOf(site(2, "storage: 1 of array"))).toThrow(
+      "write `storage: shared`, and `needs: 1 of array` on",
+    );
+    const { hosts, groups } = modelOf(site(2, "storage: shared", "needs: 1 of array"));
+    expect(hosts[0].requirements).toEqual([{ effect: "stall", need: 1, domains: [0, 1] }]);
+    expect(groups).toEqual(modelOf(site(2, "storage: array")).groups);
+  });
+});

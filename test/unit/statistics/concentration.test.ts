@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { effectiveNumber, replicationsHolding } from "../../../src/statistics/concentration.ts";
+
+test("how few replications hold how much", () => {
+  const values = Float64Array.from([0, 5, 1, 0, 3, 1]);
+  expect(replicationsHolding(values, 0.5)).toBe(1);
+  expect(replicationsHolding(values, 0.51)).toBe(2);
+  expect(replicationsHolding(values, 1)).toBe(4);
+  expect(replicationsHolding(new Float64Array(9), 0.5)).toBe(0);
+  expect(() => replicationsHolding(values, 50)).toThrow(RangeError);
+});
+
+test("values that are equal count as many, and one that is all of the sum as one", () => {
+  expect(effectiveNumber(new Float64Array(40).fill(3))).toBeCloseTo(40, 12);
+  expect(effectiveNumber(Float64Array.from([5, 0, 0]))).toBe(1);
+  expect(effectiveNumber(Float64Array.from([2, 1, 1]))).toBeCloseTo(16 / 6, 12);
+});

@@ -1,0 +1,130 @@
+import { describe, expect, test } from "vitest";
+import {
+  type Distribution,
+  exponential,
+  fixed,
+  gamma,
+  lognormal,
+  weibull,
+} from "../../../../src/kernel/distributions.ts";
+import type { FamilyName, Point } from "../../../../src/statistics/fit/family.ts";
+import { FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import { type GoodnessOfFit, goodnessOfFit } from "../../../../src/statistics/fit/goodness-of-fit.ts";
+import type { Lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
+import { cases } from "../../../support/cases.ts";
+import { Draws, lifetimesOf } from "./data.ts";
+
+const SIMULATIONS = 99;
+
+function fitted(name: FamilyName, { spread, location }: Point): Distribution {
+  if (name === "exponential") return exponential(Math.exp(location));
+  if (name === "weibull") return weibull(Math.exp(spread), Math.exp(location));
+  if (name === "lognormal") return lognormal(Math.exp(location), Math.exp(spread));
+  return gamma(Math.exp(spread), Math.exp(location));
+}
+
+function tested(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit {
+  const family = FAMILIES.find((one) => one.name === name);
+  if (family === undefined) throw new Error(name);
+  const point = maximumLikelihood(family, data);
+  if (point === undefined) throw new Error("no estimate");
+  const distribution = fitted(name, point);
+  const draws = new Draws();
+  return goodnessOfFit(data, family, point, SIMULATIONS, (simulation) => {
+    draws.seed(seed, simulation);
+    return { lifetime: () => draws.lifetime(distribution), uniform: () => draws.uniform() };
+  });
+}
+
+/** p-values of data sets drawn from `distribution`, tested as `name`. */
+function pValues(
+  name: FamilyName,
+  sets: number,
+  n: number,
+  distribution: Distribution,
+  censoring?: Distribution,
+): number[] {
+  const draws = new Draws();
+  return Array.from({ length: sets }, (_, set) => {
+    draws.seed(`data of ${name}`, set);
+    return tested(name, draws.sample(n, distribution, censoring), `test ${name} ${set}`).p;
+  });
+}
+
+describe("under the null", () => {
+  const sets = cases(30);
+  const LEVELS = [0.05, 0.1, 0.25, 0.5, 0.75, 0.9];
+  const shares = (values: number[]) =>
+    LEVELS.map((level) => ({
+      level,
+      share: values.filter((p) => p <= level + 1e-9).length / sets,
+      error: Math.sqrt((level * (1 - level)) / sets),
+    }));
+
+  test.each<[FamilyName, Distribution, Distribution?]>([
+    ["weibull", weibull(1.5, 10), fixed(6)],
+    ["exponential", exponential(10)],
+    ["weibull", weibull(0.7, 10)],
+    ["lognormal", lognormal(10, 1)],
+    ["gamma", gamma(2, 5)],
+  ])(
+    "p of %s is uniform: the share of p <= x is x within 4 standard errors",
+    (name, distribution, censoring) => {
+      for (const { level, share, error } of shares(pValues(name, sets, 40, distribution, censoring))) {
+        expect(Math.abs(share - level)).toBeLessThan(4 * error);
+      }
+    },
+  );
+
+  // With much censoring p is somewhat too near the middle: of 1,500 data sets 3.3 to 3.7 % had p <= 5 % (docs/guides/calibrate.md).
+  test.each<[FamilyName, Distribution, Distribution]>([
+    ["lognormal", lognormal(10, 1), exponential(15)],
+    ["gamma", gamma(2, 5), exponential(12)],
+    ["weibull", weibull(1.5, 10), exponential(5)],
+  ])(
+    "with half or more cut off p of %s errs to the careful side, and by little",
+    (name, distribution, censoring) => {
+      for (const { level, share, error } of shares(pValues(name, sets, 40, distribution, censoring))) {
+        if (level < 0.5) expect(share).toBeLessThan(level + 4 * error);
+        expect(Math.abs(share - level)).toBeLessThan(0.06 + 4 * error);
+      }
+    },
+  );
+});
+
+describe("a wrong family is found out, 100 data sets of 100", () => {
+  const share = (values: number[]) => values.filter((p) => p <= 0.05).length / values.length;
+
+  test("an exponential for Weibull lifetimes of shape 0.7", () => {
+    expect(share(pValues("exponential", 100, 100, weibull(0.7, 10)))).toBeGreaterThan(0.9);
+  });
+
+  test("a Weibull for lognormal repairs, half of them cut off", () => {
+    expect(share(pValues("weibull", 100, 100, lognormal(10, 1)))).toBeGreaterThan(0.6);
+    const cut = share(pValues("weibull", 100, 100, lognormal(10, 1), exponential(15)));
+    expect(cut).toBeGreaterThan(0.2);
+  });
+
+  test("a gamma for a mixture of quick and slow repairs", () => {
+    const draws = new Draws();
+    draws.seed("mixture", 0);
+    const ended = Array.from({ length: 100 }, (_, i) =>
+      draws.lifetime(lognormal(i % 2 === 0 ? 1 : 100, 0.3)),
+    );
+    expect(tested("gamma", lifetimesOf(ended), "mixture").p).toBe(1 / (SIMULATIONS + 1));
+  });
+});
+
+test("the same seed gives the same p, another one nearly the same", () => {
+  const draws = new Draws();
+  draws.seed("seeds", 0);
+  const data = draws.sample(50, weibull(1, 10));
+  const first = tested("weibull", data, "a");
+  expect(tested("weibull", data, "a")).toEqual(first);
+  const other = tested("weibull", data, "b");
+  expect(other.statistic).toBe(first.statistic);
+  expect(other.p).not.toBe(first.p);
+  // Two shares of 99 simulations each.
+  const error = Math.sqrt((2 * first.p * (1 - first.p)) / SIMULATIONS);
+  expect(Math.abs(other.p - first.p)).toBeLessThan(4 * error);
+});

@@ -1,0 +1,137 @@
+/**
+ * Checks that docs/reference/results.md matches the table schemas, the metric definitions and the schema of
+ * run.json. UPDATE_DOCS=1 regenerates its column and metric tables and keeps the text that follows them.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
+import { COST_ITEMS, DOWNTIME_COST, PAID } from "../../../src/metrics/definitions/cost.ts";
+import type { Catalogue, Family } from "../../../src/metrics/definitions/metric.ts";
+import { PLATFORM_METRICS } from "../../../src/metrics/definitions/platform.ts";
+import { RULE_METRICS } from "../../../src/metrics/definitions/rule.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
+import { DOWNTIME_SHARES } from "../../../src/metrics/definitions/service/shares.ts";
+import { SET_METRICS } from "../../../src/metrics/definitions/service-set.ts";
+import { RUN } from "../../../src/metrics/estimates/manifest.ts";
+import * as shared from "../../../src/tables/schemas/columns.ts";
+import { DOWNTIME_PER_YEAR } from "../../../src/tables/schemas/outages.ts";
+import type { Column, Table } from "../../../src/tables/table.ts";
+import { ACTIVITY, OUTAGES, TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+
+const FILE = "docs/reference/results.md";
+const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
+
+/** These columns are described once. The section of each table only names them. */
+const COMMON: readonly Column[] = [
+  shared.VARIANT,
+  shared.REPLICATION,
+  shared.BRANCH,
+  shared.WEIGHT,
+  shared.SERVICE,
+  shared.OUTAGE,
+  shared.INCIDENT,
+  shared.CAUSE,
+  shared.PART,
+  COMPONENT,
+  shared.UNIT,
+  shared.METHOD,
+];
+
+/** The generated content of each section, by heading. */
+const generated = new Map([
+  ["## Common columns", columnsTable(COMMON)],
+  ...DOCUMENTED.map((table) => [`## ${table.file}`, tableSection(table)] as const),
+  ["### Metrics of a service", metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARES, ...SERVICE_FAMILIES })],
+  ["### Metrics of a service set", metricsTable(SET_METRICS)],
+  ["### Metrics of the platform", platformTable()],
+  ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],
+  ["### Metrics of costs", metricsTable({ ...PAID, ...DOWNTIME_COST }, COST_ITEMS)],
+]);
+
+function tableSection(table: Table): string {
+  const common = [
+    ...table.columns.filter((column) => COMMON.includes(column)),
+    ...deprecatedColumns(table).map(({ column }) => column),
+  ];
+  const specific = [
+    ...table.columns.filter((column) => !COMMON.includes(column)),
+    ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
+  ];
+  return `${table.description}\n\nCommon columns: ${nameList(common)}.\n\n${columnsTable(specific)}`;
+}
+
+/** The two bounds of an interval share the row of the estimate that precedes them. */
+function columnsTable(columns: readonly Column[]): string {
+  const rows = columns.flatMap((column, i) => {
+    if (isBound(column)) return [];
+    const { type, nullable, unit, description } = column;
+    const bounds = columns[i + 1] !== undefined && isBound(columns[i + 1]) ? columns.slice(i + 1, i + 3) : [];
+    const typeAndUnit = `${type}${nullable ? "?" : ""}${unit === undefined ? "" : `, ${unit}`}`;
+    return `| ${nameList([column, ...bounds])} | ${typeAndUnit} | ${description} |`;
+  });
+  return ["| Column | Type | Description |", "|---|---|---|", ...rows].join("\n");
+}
+
+function isBound({ missing }: Column): boolean {
+  return missing === Number.NEGATIVE_INFINITY || missing === Number.POSITIVE_INFINITY;
+}
+
+function nameList(items: readonly { readonly name: string }[]): string {
+  return items.map(({ name }) => `\`${name}\``).join(", ");
+}
+
+/** `suffix` is appended to the name of every metric in the catalog. */
+function metricsTable(
+  catalog: Catalogue<never>,
+  families: Readonly<Record<string, Family<never>>> = {},
+  suffix = "",
+): string {
+  const row = (name: string, { unit, description }: { unit: string; description: string }) =>
+    `| \`${name}\` | ${unit} | ${description} |`;
+  return [
+    "| Metric | Unit | Description |",
+    "|---|---|---|",
+    ...Object.entries(catalog).map(([name, metric]) => row(`${name}${suffix}`, metric)),
+    ...Object.entries(families).map(([name, family]) => row(`${name}/${family.each}`, family)),
+  ].join("\n");
+}
+
+/** Annual rates of the counters in activity.arrow share one row, because that table describes each counter. */
+function platformTable(): string {
+  const isRate = (metric: string) => ACTIVITY.columns.some(({ name }) => metric === `${name}_per_year`);
+  const rates = Object.keys(PLATFORM_METRICS).filter(isRate);
+  const others = Object.entries(PLATFORM_METRICS).filter(([name]) => !isRate(name));
+  const description = "Annual rate of the corresponding column of [activity.arrow](#activityarrow).";
+  const names = nameList(rates.map((name) => ({ name })));
+  return `${metricsTable(Object.fromEntries(others))}\n| ${names} | 1/year | ${description} |`;
+}
+
+/** Replaces everything from a heading to the end of the first table in its section, which may not exist yet. */
+function updated(text: string, heading: string, content: string): string {
+  const sections = text.split(/^(?=###? )/m);
+  const index = sections.findIndex((section) => section.startsWith(`${heading}\n`));
+  if (index < 0) throw new Error(`${FILE} has no heading "${heading}"; add it where it belongs`);
+  const [, prose] = /^(?:[\s\S]*?\n(?:\|.*\n)+|.*\n)([\s\S]*)$/.exec(sections[index]) ?? [];
+  return sections.with(index, `${heading}\n\n${content}\n${prose}`).join("");
+}
+
+const text = readFileSync(FILE, "utf8");
+
+test(`${FILE} describes every column and metric`, () => {
+  const whole = [...generated].reduce(
+    (before, [heading, content]) => updated(before, heading, content),
+    text,
+  );
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, whole);
+  else expect(text).toBe(whole);
+});
+
+test(`${FILE} links to the section of every table`, () => {
+  const files = DOCUMENTED.map(({ file }) => file);
+  expect(files.filter((file) => !text.includes(`](#${file.replace(".", "")})`))).toEqual([]);
+});
+
+test(`${FILE} describes every field of run.json`, () => {
+  const [section] = /^## run\.json\n[\s\S]*?^## /m.exec(text) ?? [""];
+  expect(Object.keys(RUN.shape).filter((field) => !section.includes(`\`${field}\``))).toEqual([]);
+});

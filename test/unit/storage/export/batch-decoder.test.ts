@@ -1,0 +1,50 @@
+import {
+  Data,
+  Dictionary,
+  Field,
+  Int32,
+  makeData,
+  RecordBatch,
+  Schema,
+  Struct,
+  Utf8,
+  vectorFromArray,
+} from "apache-arrow";
+import { expect, test } from "vitest";
+import { BatchDecoder, type Wording } from "../../../../src/storage/export/batch-decoder.ts";
+import { ResultsError } from "../../../../src/storage/results-error.ts";
+
+const PLAIN: Wording<unknown> = {
+  missing: null,
+  float: (value) => value,
+  integer: (value) => value,
+  boolean: (value) => value,
+  name: (text) => text,
+};
+
+/** Decodes one column of one batch that was put together by hand. */
+function decoded(data: Data, type: "float64" | "name"): unknown[] {
+  const schema = new Schema([new Field("x", data.type, true)]);
+  const { length } = data;
+  const struct = makeData({ type: new Struct(schema.fields), length, nullCount: 0, children: [data] });
+  const column = { name: "x", type, nullable: true, description: undefined, unit: undefined };
+  const decoder = new BatchDecoder({ path: "a.arrow", columns: [column] }, PLAIN);
+  return decoder.columns(new RecordBatch(schema, struct))[0];
+}
+
+function names(...codes: number[]): Data {
+  const type = new Dictionary(new Utf8(), new Int32());
+  const dictionary = vectorFromArray(["a", "b"], new Utf8());
+  return new Data(type, 0, codes.length, 0, [undefined, Int32Array.from(codes)], [], dictionary);
+}
+
+test("codes become names", () => {
+  expect(decoded(names(1, 0, 1), "name")).toEqual(["b", "a", "b"]);
+});
+
+test.each([-1, 2])("the code %d without a name is an error", (code) => {
+  expect(() => decoded(names(0, code), "name")).toThrow(
+    `a.arrow: column "x": dictionary index ${code} is out of range for 2 names`,
+  );
+  expect(() => decoded(names(0, code), "name")).toThrow(ResultsError);
+});

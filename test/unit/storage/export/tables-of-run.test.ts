@@ -1,0 +1,55 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { tablesOfRun } from "../../../../src/storage/export/tables-of-run.ts";
+import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
+import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+
+function makeRun(folder: string, files: readonly string[]): void {
+  mkdirSync(folder, { recursive: true });
+  for (const file of files) writeFileSync(`${folder}/${file}`, "");
+  completeFolder(folder, {});
+}
+
+test("tables of a run are those that it wrote", () => {
+  makeRun(inFolder("run"), ["outages.arrow", "mine.arrow", "scenario.yaml"]);
+  writeFileSync(inFolder("run", "metrics.arrow"), "");
+  expect(tablesOfRun(inFolder("run"))).toEqual([
+    { name: "outages", variant: "", path: inFolder("run", "outages.arrow") },
+  ]);
+});
+
+test("a comparison has those of its variants as well; other folders are not looked into", () => {
+  makeRun(inFolder("run", "b"), ["metrics.arrow"]);
+  makeRun(inFolder("run", "a"), ["metrics.arrow"]);
+  makeRun(inFolder("run"), ["differences.arrow"]);
+  makeRun(inFolder("run", "later"), ["outages.arrow"]);
+  const tables = tablesOfRun(inFolder("run"));
+  expect(tables.map(({ variant, name }) => [variant, name])).toEqual([
+    ["", "differences"],
+    ["a", "metrics"],
+    ["b", "metrics"],
+  ]);
+  expect(() => tablesOfRun(inFolder("run"), ["none"])).toThrow(/available tables: differences, metrics$/);
+  expect(tablesOfRun(inFolder("run"), ["metrics"]).map(({ variant }) => variant)).toEqual(["a", "b"]);
+});
+
+test("runs beside each other need no run.json above them", () => {
+  makeRun(inFolder("a"), ["run.json", "metrics.arrow"]);
+  expect(tablesOfRun(inFolder())).toEqual([
+    { name: "metrics", variant: "a", path: inFolder("a", "metrics.arrow") },
+  ]);
+});
+
+test("says what is wrong with a folder", () => {
+  expect(() => tablesOfRun(inFolder("none"))).toThrow(/none is not a folder/);
+  expect(() => tablesOfRun(inFolder())).toThrow(/contains no run \(run\.json is missing\)/);
+});
+
+test("names that no table has are an error that lists those there are", () => {
+  makeRun(inFolder("run"), ["run.json", "outages.arrow", "metrics.arrow"]);
+  expect(() => tablesOfRun(inFolder("run"), ["metrics", "outage"])).toThrow(
+    'unknown table "outage"; available tables: metrics, outages',
+  );
+});

@@ -1,0 +1,155 @@
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
+import { createRunFolder, Output } from "../../../../src/storage/folder/output.ts";
+import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+const RESULT = { makes: "result", key: "a" } as const;
+
+function put(folder: string, ...files: string[]): void {
+  for (const file of files) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), file);
+  }
+}
+
+/** A result with these tables, and with variants that have metrics. */
+async function publish(files: string[], variants: string[] = []): Promise<void> {
+  const output = await Output.open(inFolder("out"), RESULT, variants);
+  for (const variant of variants) {
+    put(output.staged, `${variant}/metrics.arrow`);
+    completeFolder(join(output.staged, variant), {});
+  }
+  put(output.staged, ...files);
+  completeFolder(output.staged, {});
+  output.publish();
+  output.close();
+}
+
+const filesIn = (folder: string) =>
+  readdirSync(inFolder(folder), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.includes("."))
+    .sort();
+
+describe("createRunFolder", () => {
+  test("creates a folder with those above it, and accepts an empty one", () => {
+    createRunFolder(inFolder("a", "b"));
+    expect(readdirSync(inFolder("a"))).toEqual(["b"]);
+    createRunFolder(inFolder("a", "b"));
+  });
+
+  test("accepts an earlier run, and leaves its files until they are replaced", () => {
+    put(inFolder(), "run.json", "metrics.arrow", "notes.txt");
+    createRunFolder(inFolder());
+    expect(readFileSync(inFolder("metrics.arrow"), "utf8")).toBe("metrics.arrow");
+  });
+
+  test.each([
+    "scenario.yaml",
+    "thesis.docx",
+    "other.arrow",
+    "SHA256SUMS",
+    "unfinished/novel.txt",
+    "unfinished",
+    "v/a",
+  ])("refuses a folder with %s in it", (name) => {
+    put(inFolder(), name);
+    expect(() => createRunFolder(inFolder(), ["v"])).toThrow(/specify a new or empty folder with --out/);
+  });
+
+  test("refuses a file", () => {
+    writeFileSync(inFolder("file"), "");
+    expect(() => createRunFolder(inFolder("file"))).toThrow(
+      `${inFolder("file")} cannot be used as the output folder: a file with that name already exists`,
+    );
+    expect(() => createRunFolder(inFolder("file", "run", "1"))).toThrow(
+      `cannot be used as the output folder: ${inFolder("file")} is a file, not a folder`,
+    );
+  });
+
+  test.each([
+    ["n".repeat(300), "the name is too long"],
+    ["dangling", "it is a broken symbolic link"],
+  ])("says in plain words why %s cannot be made", (name, reason) => {
+    symlinkSync(inFolder("nowhere"), inFolder("dangling"));
+    const folder = inFolder(name);
+    expect(() => createRunFolder(folder)).toThrow(`${folder} cannot be used as the output folder: ${reason}`);
+  });
+});
+
+describe("a new result", () => {
+  test("leaves nothing of the old, its variants, page and exports, and all that is somebody's own", async () => {
+    await publish(["differences.arrow"], ["a", "b"]);
+    const own = ["b/notes.md", "csv/notes.md", "mine.arrow", "second/run.json"];
+    put(
+      inFolder("out"),
+      ...own,
+      "report.html",
+      "report.html.0123abcd.tmp",
+      "csv/a/metrics.csv",
+      "a/csv/metrics.csv",
+    );
+    await publish(["outages.arrow"]);
+    expect(filesIn("out")).toEqual([...own, "outages.arrow", "run.json"].sort());
+  });
+
+  test("is written through no link, and removes nothing behind one", async () => {
+    await publish([], ["a"]);
+    put(inFolder("mine"), "secret.csv", "run.json");
+    symlinkSync(inFolder("mine", "secret.csv"), inFolder("out", "outages.arrow"));
+    symlinkSync(inFolder("mine"), inFolder("out", "csv"));
+    symlinkSync(inFolder("mine"), inFolder("out", "b"));
+    await expect(publish([], ["b"])).rejects.toThrow(/b must be a folder, but is a symbolic link or a file/);
+    await publish(["outages.arrow"]);
+    symlinkSync(inFolder("mine"), inFolder("out", "unfinished"));
+    await expect(publish([])).rejects.toThrow(
+      /unfinished must be a folder, but is a symbolic link or a file/,
+    );
+    expect(filesIn("mine")).toEqual(["run.json", "secret.csv"]);
+    expect(readFileSync(inFolder("mine", "secret.csv"), "utf8")).toBe("secret.csv");
+  });
+});
+
+describe("a folder in use", () => {
+  test.each([
+    ["result", "result", "a", false],
+    ["result", "part", "b", false],
+    ["part", "result", "b", false],
+    ["part", "part", "b", false],
+    ["part", "part", "a", true],
+    ["part", "result", "a", true],
+  ] as const)("for a %s of the run a, and for a %s of %s: %s", async (first, makes, key, isShared) => {
+    const one = await Output.open(inFolder(), { makes: first, key: "a" });
+    const other = Output.open(inFolder(), { makes, key });
+    if (isShared) (await other).close();
+    else await expect(other).rejects.toThrow(`is in use by process ${process.pid} on `);
+    one.close();
+    expect(readdirSync(inFolder())).toEqual([]);
+  });
+
+  test("is free when its process is gone, or has given no sign for a minute", async () => {
+    const far = "unfinished/result.a.1.far-away.00000000.lock";
+    put(
+      inFolder(),
+      far,
+      `unfinished/result.a.4999999.${hostname().replaceAll(/\W(?<!-)/g, "_")}.00000000.lock`,
+    );
+    await expect(Output.open(inFolder(), RESULT)).rejects.toThrow(/on far-away; .*expires after one minute/);
+    const before = Date.now() / 1000 - 70;
+    utimesSync(inFolder(far), before, before);
+    (await Output.open(inFolder(), RESULT)).close();
+    expect(readdirSync(inFolder())).toEqual([]);
+  });
+
+  test("who was taken for dead publishes nothing", async () => {
+    const asleep = await Output.open(inFolder(), RESULT);
+    const [lock] = readdirSync(asleep.unfinished);
+    utimesSync(join(asleep.unfinished, lock), 0, 0);
+    const other = await Output.open(inFolder(), RESULT);
+    expect(() => asleep.publish()).toThrow(/another process took over/);
+    for (const output of [asleep, other]) output.close();
+  });
+});

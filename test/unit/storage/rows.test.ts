@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { readRows } from "../../../src/storage/read-rows.ts";
+import { readTable } from "../../../src/storage/read-table.ts";
+import { writeRows } from "../../../src/storage/write-rows.ts";
+import { rowOf } from "../../../src/tables/row.ts";
+import { DIFFERENCES, SENSITIVITY } from "../../../src/tables/tables.ts";
+import { useTemporaryFolder } from "../../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+
+const KNOWN = {
+  service: "api",
+  metric: "downtime_per_year",
+  unit: "s/year",
+  variant: "b",
+  than: "a",
+  estimate: -60.5,
+  lower: -90,
+  upper: -30,
+  confidence: 0.95,
+  comparisons: 1,
+  verdict: "better",
+  chance_better: Number.NaN,
+  correlation: 0.5,
+  variance_saved: 0.25,
+  replications: 10,
+  replications_needed: 400,
+  method: "given",
+} as const;
+
+test("rows come back as they were computed; what does not exist is NaN, an infinite bound, or null in the file", async () => {
+  const nothing = { correlation: Infinity, variance_saved: -Infinity, replications_needed: Infinity };
+  const rows = [KNOWN, { ...KNOWN, ...nothing, lower: Number.NaN, upper: Number.NaN }].map((row) =>
+    rowOf(DIFFERENCES, row),
+  );
+  expect(rows).toEqual([
+    KNOWN,
+    {
+      ...KNOWN,
+      lower: -Infinity,
+      upper: Infinity,
+      correlation: Number.NaN,
+      variance_saved: Number.NaN,
+      replications_needed: Number.NaN,
+    },
+  ]);
+  const path = inFolder("differences.arrow");
+  await writeRows(path, DIFFERENCES, rows, {});
+  expect(await readRows(path, DIFFERENCES)).toEqual(rows);
+  const { columns } = await readTable(path, DIFFERENCES);
+  expect([columns.lower[1], columns.replications_needed[1]]).toEqual([Number.NaN, -1]);
+});
+
+test("a name that is missing is null", async () => {
+  const { service, unit, estimate, lower, upper, confidence, method } = KNOWN;
+  const what = { service, parameter: "a.b", measure: "change", unit } as const;
+  const interval = { estimate, lower, upper, confidence, method };
+  const rows = ["5h", null].map((value) => rowOf(SENSITIVITY, { ...what, value, ...interval }));
+  const path = inFolder("sensitivity.arrow");
+  await writeRows(path, SENSITIVITY, rows, {});
+  expect((await readRows(path, SENSITIVITY)).map(({ value }) => value)).toEqual(["5h", null]);
+});
+
+test("but not where there has to be one", async () => {
+  const lax = {
+    ...DIFFERENCES,
+    columns: DIFFERENCES.columns.map((column) => ({ ...column, nullable: true })),
+  };
+  const path = inFolder("differences.arrow");
+  await writeRows(path, lax, [{ ...KNOWN, method: null }], {});
+  await expect(readRows(path, DIFFERENCES)).rejects.toThrow('is damaged: column "method"');
+});

@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { inBrackets, roughChance, roughly, TIME } from "../../../../src/text/format/rough.ts";
+
+const HOUR = 3600;
+
+test.each([
+  [4.043, 3.89, 4.21, "4.0 h (3.9 … 4.2)"],
+  [4.6, 3.4, 5.8, "4.6 h (3.4 … 5.8)"],
+  [4.6, 1.9, 12.3, "5 h (2 … 12)"],
+  [46.3, 45.9, 46.7, "46 h (46 … 47)"],
+  [46.2, 46.04, 46.37, "46.2 h (46.0 … 46.4)"],
+  [46.3, 12.2, 71.4, "46 h (12 … 71)"],
+  [4.6, 0.5, 12.3, "5 h (0.5 … 12)"],
+  [4.6, 0.05, 12.3, "5 h (3 min … 12 h)"],
+  [4.6, 0, 12.3, "5 h (0 … 12)"],
+  [4.60001, 4.6, 4.60002, "4.60 h"],
+  [4.6, 1, Infinity, "4.6 h"],
+])(
+  "%d h between %d and %d is printed with the digits that the interval supports",
+  (mean, low, high, text) => {
+    const duration = { estimate: mean * HOUR, lower: low * HOUR, upper: high * HOUR };
+    expect(inBrackets(roughly(duration, TIME))).toBe(text);
+  },
+);
+
+test.each([
+  [0.643, 0.02, "64 %"],
+  [0.643, 0.7, "60 %"],
+  [0.087, 0.08, "9 %"],
+  [0.0034, 0, "0.3 %"],
+  [0.97, 0.7, "99 %"],
+])("a probability of %d with an interval of width %d is printed as %s", (chance, width, text) => {
+  expect(roughChance(chance, width)).toBe(text);
+});

@@ -1,0 +1,101 @@
+/** The catalog, and the table of codes in the manual. UPDATE_DOCS=1 regenerates that table. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { CATALOG, type Finding, kindOf, toWarning, type WarningCode } from "../../../src/warnings/catalog.ts";
+import { type Warning, warningLine } from "../../../src/warnings/warning.ts";
+
+const FILE = "docs/reference/warnings.md";
+const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };
+const LOSS = { lost: 2, members: 4, member_kind: "instance", needed: 3 };
+
+/** The type requires an example for every code. */
+const EXAMPLES: { [Code in WarningCode]: Omit<Finding<Code>, "code"> } = {
+  interrupted: { parts: [], figures: { finished: 3, asked: 2000 } },
+  "control-plane-hosts": { parts: ["c/a", "b"], figures: { platform: "kubevirt" } },
+  "unplaced-instances": { parts: ["web"], figures: { unplaced: 1, instances: 4 } },
+  "memory-overcommitted": { parts: ["prod"], figures: MEMORY },
+  "no-failover-memory": { parts: ["prod", "rack-1"], figures: MEMORY },
+  "no-failover-domain": { parts: ["web"], figures: { instances: 3 } },
+  "self-hosted-management": { parts: ["api", "prod/vm-01"] },
+  "spare-without-reservations": { parts: ["prod"], figures: MEMORY },
+  "repair-exceeds-lifetime": { parts: ["esx"], figures: { failure: "crash", lifetime_s: 60, repair_s: 600 } },
+  "no-services": { parts: [] },
+  "no-failure-domains": { parts: [] },
+  "two-member-quorum": { parts: ["api", "db"], figures: { quorum: "etcd" } },
+  "unused-domain": { parts: ["ups"] },
+  "trigger-ends-first": { parts: ["feed"] },
+  "wear-beyond-horizon": { parts: ["esx"], figures: { failure: "wear", lifetime_s: 9, horizon_s: 1 } },
+  "maintenance-resets-wear": {
+    parts: ["esx", "patches"],
+    figures: { failure: "wear", lifetime_s: 9, interval_s: 1 },
+  },
+  "test-beyond-horizon": { parts: ["generator"], figures: { failure: "start", interval_s: 9, horizon_s: 1 } },
+  "ignored-dependency": { parts: ["shop", "site"] },
+  "restart-without-drain": { parts: ["patches", "inner"] },
+  "unpaired-dependency": { parts: ["rack", "feed"], figures: { members: 4, needed: "any" } },
+  "all-members-required": { parts: ["shop", "web"], figures: { members: 6, needs: "web" } },
+  "members-counted-together": { parts: ["shop", "web", "db"], figures: { members: 6, needed: 2 } },
+  "replicas-not-stretched": { parts: ["prod/vsan"], figures: { domain_kind: "site" } },
+  "log-with-random-failures": { parts: [] },
+  note: { parts: [], figures: { text: "One row was skipped." } },
+  "precision-not-reached": { parts: ["api"], figures: { precision: 0.05, maximum: 10 } },
+  "no-outages": { parts: ["api"], figures: { replications: 1 } },
+  "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },
+  "long-outages-dominate": { parts: ["api"], figures: { replications: 90, with_half_of_downtime: 2 } },
+  "forced-failures-dominate": { parts: ["api"], figures: { replications: 90 } },
+  "single-point-of-failure": {
+    parts: ["feed-1", "feed-2", "shop"],
+    figures: { ...LOSS, points: 2, relation: "supports" },
+  },
+  "single-storage-array": { parts: ["san", "nas", "shop"], figures: { points: 2, place: "room-1" } },
+  "depends-on-default": { parts: ["array"], figures: { cause: "array outage", rate: "every 10y" } },
+  "sweep-interrupted": { parts: [], figures: { designs: 3, complete: 1, partial: 1 } },
+  "sweep-fixes-uncertain-parameters": { parts: [], figures: { parameters: 2 } },
+  "sweep-ignores-yearly-slos": { parts: ["api"] },
+  "sweep-without-sensitivity": { parts: [], figures: { replications: 4, minimum: 10 } },
+  "stored-text": { parts: [], figures: { text: "Nothing stands in for array." } },
+};
+
+const example = (code: WarningCode): Warning => toWarning({ code, ...EXAMPLES[code] } as Finding);
+
+test("every code has a complete message that names its parts", () => {
+  const codes = Object.values(CATALOG).flatMap(Object.keys) as WarningCode[];
+  expect(codes).toEqual(Object.keys(EXAMPLES));
+  for (const code of codes) {
+    const { message, parts } = example(code);
+    expect(code).toMatch(/^[a-z]+(-[a-z]+)*$/);
+    expect(message, code).toMatch(/^\S.+\.$/);
+    expect(message, code).not.toMatch(/undefined|NaN|\[object| {2}/);
+    for (const part of parts) expect(message, code).toContain(part);
+  }
+});
+
+test("figures survive JSON: absent ones are dropped and infinite ones become text", () => {
+  const figures = { precision: 0.05, reached: undefined, maximum: Infinity };
+  const warning = toWarning({ code: "precision-not-reached", parts: ["api"], figures });
+  expect(warning.figures).toStrictEqual({ precision: 0.05, maximum: "Infinity" });
+});
+
+test("a line starts with the location, if there is one", () => {
+  const warning = example("note");
+  const location = { file: "site.yaml", line: 3, column: 9, path: "script" };
+  expect(warningLine(warning)).toBe("One row was skipped.");
+  expect(warningLine({ ...warning, location })).toBe("site.yaml:3:9 script: One row was skipped.");
+});
+
+test("a warning has the kind of its code, and none if the code is unknown", () => {
+  expect(kindOf(example("single-storage-array"))).toBe("single point of failure");
+  expect(kindOf({ ...example("note"), code: "from-a-later-release" as WarningCode })).toBeUndefined();
+});
+
+test(`${FILE} lists every code`, () => {
+  const rows = Object.entries(CATALOG).flatMap(([kind, entries]) => [
+    `| **${kind}** ||`,
+    ...Object.entries(entries).map(([code, { description }]) => `| \`${code}\` | ${description} |`),
+  ]);
+  const text = readFileSync(FILE, "utf8");
+  const head = "| code | meaning |\n|---|---|\n";
+  const updated = `${text.slice(0, text.indexOf(head))}${head}${rows.join("\n")}\n`;
+  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, updated);
+  else expect(text).toBe(updated);
+});

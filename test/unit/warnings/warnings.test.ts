@@ -1,0 +1,208 @@
+/** What is valid and perhaps not meant, at its line; and what is meant, which nobody is warned of. */
+import { describe, expect, test } from "vitest";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { capacityOf, largestLosses } from "../../../src/warnings/capacity.ts";
+import { warningsOn } from "../../../src/warnings/warnings.ts";
+
+/** These are in plausible.test.ts. */
+const OF_ANY_SMALL_SITE = ["no-failure-domains", "no-failover-memory"];
+
+function warningsIn(text: string, files: Readonly<Record<string, string>> = {}): string[] {
+  const resolved = parseScenario(text, "s.yaml", {}, files);
+  return warningsOn(resolved, compile(resolved))
+    .filter(({ code }) => !OF_ANY_SMALL_SITE.includes(code))
+    .map(({ line, path, message }) => `${line} ${path}: ${message}`);
+}
+
+/** Hosts of 10 cores and 100 GB for so many VMs of 10 GB, and domains. */
+function site(platform: string, hosts: string, vms: number, domains = "") {
+  const size = "cpu: 10, memory: 100GB, reserved: {cpu: 0, memory: 0B}";
+  return `
+domains: {${domains}}
+clusters:
+  c:
+    platform: ${platform}
+    hosts: {${hosts.replaceAll("SIZE", size)}}
+    instances: {vm: {count: ${vms}, cpu: 1, memory: 10GB}}
+services: {s: {needs: all of vm}}
+`;
+}
+
+describe("room", () => {
+  test("three of six hosts carry KubeVirt's control plane: 30 of 40 VMs fit on the others", () => {
+    expect(warningsIn(site("kubevirt", "n: {count: 6, SIZE}", 40))).toEqual([
+      expect.stringMatching(
+        /^6 clusters.c.hosts: The kubevirt control plane reserves c\/n-01, n-03 and n-05 by default,/,
+      ),
+      expect.stringMatching(/^7 clusters.c.instances.vm: No host has capacity for 10 of 40 instances of vm/),
+    ]);
+  });
+
+  test("nothing is said of controllers that are called so, nor of what fits", () => {
+    expect(warningsIn(site("kubevirt", "n: {count: 3, SIZE}, controllers: {count: 3, SIZE}", 30))).toEqual(
+      [],
+    );
+  });
+
+  test("vSphere starts more than there is memory for, and 28 VMs and vCenter of 21 GB have 1.5 times as much", () => {
+    const warnings = warningsIn(site("vsphere", "n: {count: 2, SIZE}", 28));
+    expect(warnings).toEqual([
+      expect.stringMatching(/^7 clusters.c.instances: The instances of c request 1.5 times the memory/),
+    ]);
+  });
+
+  test("what the loss of the largest host leaves: 20 of 25 fit", () => {
+    const model = compile(
+      parseScenario(site("nutanix", "n: {count: 2, SIZE}, m: {cpu: 20, memory: 200GB}", 25), "s.yaml"),
+    );
+    const [cluster] = model.clusters;
+    expect(capacityOf(model, cluster)).toMatchObject({
+      hosts: 3,
+      asked_vcpus: 25,
+      asked_memory_bytes: 250e9,
+    });
+    expect(largestLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
+  });
+
+  test("room that is kept free for a lost host is there for what it ran", () => {
+    const text = site("nutanix", "n: {count: 3, SIZE}", 18).replace("    hosts:", "    spare: 1\n    hosts:");
+    const model = compile(parseScenario(text, "s.yaml"));
+    expect(largestLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
+  });
+});
+
+describe("no effect", () => {
+  const hosts = "n: {count: 2, SIZE, in: rack}";
+
+  test("a domain that nothing is in or needs", () => {
+    const idle = warningsIn(site("plain", hosts, 1, "rack: {count: 2}, ups: {}, feed: {count: 2}"));
+    expect(idle).toEqual([
+      expect.stringMatching(/^2 domains.ups: Nothing is in ups/),
+      expect.stringMatching(/^2 domains.feed: Nothing is in feed/),
+    ]);
+    expect(warningsIn(site("plain", hosts, 1, "rack: {needs: 1 of feed + ups}, ups: {}, feed: {}"))).toEqual(
+      [],
+    );
+  });
+
+  test("a link that is only made to fail", () => {
+    const text = `${site("plain", hosts, 1, "rack: {count: 2}, link: {}")}script: [{at: 1d, fail: link, for: 20m}]`;
+    expect(warningsIn(text)).toEqual([expect.stringMatching(/^2 domains.link: Nothing is in link/)]);
+  });
+
+  test("a failure whose cause is over before it comes", () => {
+    const text = (repair: string) =>
+      site(
+        "plain",
+        "n: {count: 2, SIZE, in: rack, failures: {disk: {chance: 100%, when: batch, after: 0..7d, repair: 1d}}}",
+        1,
+        `rack: {}, batch: {failures: {bug: {mtbf: 10y, repair: ${repair}}}}`,
+      );
+    expect(warningsIn(text("1s"))).toEqual([expect.stringMatching(/^6 .*disk.when: batch recovers before/)]);
+    expect(warningsIn(text("1d"))).toEqual([]);
+  });
+});
+
+test("four racks that may each use any of four feeds, or need them all", () => {
+  const pairs = (needs: string, count: number) =>
+    warningsIn(
+      site(
+        "plain",
+        "n: {count: 4, SIZE, in: rack}",
+        1,
+        `rack: {count: ${count}, needs: ${needs}}, feed: {count: ${count}}, ups: {}`,
+      ),
+    ).filter((warning) => !warning.includes("ups"));
+  expect(pairs("1 of feed + ups", 4)).toEqual([
+    expect.stringMatching(
+      /^2 domains.rack.needs: Each rack can use any of the 4 members .* feed: {per: rack}/,
+    ),
+  ]);
+  expect(pairs("feed", 2)).toEqual([expect.stringMatching(/Each rack depends on all 2/)]);
+  expect(pairs("1 of feed", 2)).toEqual([]);
+});
+
+test("a record that is played among failures at random", () => {
+  const files = { "o.csv": "host,down,up\nn-01,2025-02-01,2025-02-02\nn-02,2025-12-01,2025-12-02\n" };
+  const played = (more: string) =>
+    warningsIn(`${site("proxmox", "n: {count: 3, SIZE}", 1)}horizon: 30d\nscript: o.csv\n${more}`, files);
+  expect(played("")).toEqual([expect.stringMatching(/^10 script: .*only: script/)]);
+  expect(played("only: script")).toEqual([]);
+});
+
+test("rows of a record that are skipped are counted", () => {
+  const files = { "o.csv": "host,down,up\nn-01,2025-02-01,2025-12-02\n,2025-03-01,2025-03-02\n" };
+  const text = `${site("proxmox", "n: {count: 3, SIZE}", 1)}horizon: 30d\nscript: o.csv\nonly: script`;
+  expect(warningsIn(text, files)).toEqual([expect.stringMatching(/script: Skipped 1 row with no host/)]);
+});
+
+test("two voters, which are a majority only together", () => {
+  const voting = (count: number) =>
+    warningsIn(
+      site("plain", "n: {count: 3, SIZE}", count).replace("{needs: all of vm}", "{quorum: {postgres: vm}}"),
+    );
+  expect(voting(2)).toEqual([expect.stringMatching(/^8 services.s.quorum: The quorum of s has two members/)]);
+  expect([...voting(1), ...voting(3)]).toEqual([]);
+});
+
+test("copies of a stretched cluster that are apart by host only", () => {
+  const stretched = (storage: string, hosts = "n: {count: 4, SIZE, in: site}") =>
+    warningsIn(
+      site("vsphere", hosts, 2, "site: {count: 2}, office: {}").replace(
+        "    hosts:",
+        `    storage: {vsan: {${storage}}}\n    hosts:`,
+      ),
+    ).filter((warning) => !warning.includes("does not affect the results"));
+  expect(stretched("witness: office")).toEqual([
+    expect.stringMatching(/^6 clusters.c.storage: .*in one site\. .* apart: site\.$/),
+  ]);
+  const one = "{count: 1, SIZE";
+  for (const clear of [
+    stretched("witness: office, apart: site"),
+    stretched("witness: office, apart: host"),
+    stretched("witness: 1"),
+    // Each host is a place of its own, or all are in one.
+    stretched("witness: office", `a: ${one}, in: site-1}, b: ${one}, in: site-2}`),
+    stretched("witness: office", "n: {count: 4, SIZE, in: site-1}"),
+  ])
+    expect(clear).toEqual([]);
+});
+
+test("how many are needed, where that can be read in two ways", () => {
+  const needing = (needs: string) =>
+    warningsIn(
+      site("plain", "n: {count: 3, SIZE}", 4)
+        .replace("instances: {", "instances: {other: {count: 2, cpu: 1, memory: 1GB}, ")
+        .replace("{needs: all of vm}", `{needs: ${needs}}`),
+    );
+  expect(needing("vm")).toEqual([
+    expect.stringMatching(/requires all 4 members.* 3 of vm; otherwise write all of vm/),
+  ]);
+  expect(needing("1 of vm + other")).toEqual([
+    expect.stringMatching(/any 1 of the 6 members.*other-works: {needs: 80% of other}.*any of vm/),
+  ]);
+  for (const clear of ["all of vm", "any of vm + other", "3 of vm + other", "50% of vm + other"])
+    expect(needing(clear)).toEqual([]);
+});
+
+test("room that is kept free for reservations, of which there are none", () => {
+  const kept = (more: string) =>
+    warningsIn(site("vsphere", "n: {count: 3, SIZE}", 3).replace("    hosts:", `    ${more}\n    hosts:`));
+  expect(kept("spare: 1")).toEqual([expect.stringMatching(/^6 clusters.c.spare: .*overcommit: {memory: 1}/)]);
+  // One host is kept free unless told, and nobody counts on it.
+  expect(kept("management: none")).toEqual([]);
+  expect(kept("spare: 1\n    overcommit: {memory: 1}")).toEqual([]);
+});
+
+test("what wears out in years, of which few do in the first", () => {
+  const worn = (lifetime: string, more = "") =>
+    warningsIn(
+      `${site("plain", `n: {count: 3, SIZE, failures: {wear: {lifetime: ${lifetime}, repair: 1d}}}`, 1)}${more}`,
+    );
+  const weibull = "{weibull: {shape: 2, mean: 3y}}";
+  // 1 - exp(-(gamma(1.5) / 3)^2) = 8 % fail in the first year, 33 % in a late one.
+  expect(worn(weibull)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: n starts new/)]);
+  expect(worn(weibull, "horizon: 10y")).toEqual([]);
+  expect(worn(weibull, "horizon: 2y\nwarmUp: 1y")).toEqual([]);
+  expect(worn("{exponential: 3y}")).toEqual([]);
+});

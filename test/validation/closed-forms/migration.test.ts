@@ -1,0 +1,262 @@
+import { describe, expect, test } from "vitest";
+import { COMPLETED, NOT_CONVERGING, TIMED_OUT } from "../../../src/engine/mechanisms/migration/outcomes.ts";
+import type { Model } from "../../../src/model/model.ts";
+import type { Policies } from "../../support/policies.ts";
+import { simulate } from "../../support/simulate.ts";
+import { fewestMovesFromOneHost, greedyMoves, imbalance, toleratedImbalance } from "../oracles/balancing.ts";
+import { type Guest, preCopy } from "../oracles/precopy.ts";
+import { leftUnconverged, roundsUnconverged, throttledPreCopy } from "../oracles/precopy-policies.ts";
+import { migrateSharing, twoQuietMigrations } from "../oracles/precopy-shared.ts";
+
+const GB = 1e9;
+
+interface Migrated {
+  readonly start: number;
+  readonly duration: number;
+  readonly downtime: number;
+  readonly rounds: number;
+  readonly bytes: number;
+  readonly outcome: number;
+}
+
+/**
+ * Empties host 1 at 1 h, with `count` instances on it (16 GB), since the others join later; links of 1 GB/s.
+ * `workingSet`: what it writes again and again, bytes.
+ */
+function emptying(
+  count: number,
+  { dirtyRate, workingSet }: Pick<Guest, "dirtyRate" | "workingSet">,
+  migration: Policies["migration"],
+  seed = "test",
+): Migrated[] {
+  const text = `
+horizon: 2h
+clusters:
+  prod:
+    platform: plain
+    storage: shared
+    hosts: {first: {network: 8Gbps, memory: 256GB}, other: {count: 2, network: 8Gbps, memory: 256GB, joins: 1m}}
+    instances: {vm: {count: ${count}, memory: 16GB, dirtyRate: ${dirtyRate}B/s}}
+changes: {patches: {to: prod, every: 2h, takes: 10h}}
+`;
+  const change = (model: Model) => ({
+    ...model,
+    groups: model.groups.map((group) => ({ ...group, workingSet })),
+  });
+  const policies = {
+    migration: { enabled: true, downtimeTarget: "500ms", ...migration },
+    maintenance: { whenBlocked: "wait", retryAfter: "5m", retries: 3 },
+  };
+  const { migrations } = simulate(text, 1, { checked: true, change, policies, seed });
+  return [...migrations.start_s].map((start, i) => ({
+    start,
+    duration: migrations.duration_s[i],
+    downtime: migrations.downtime_s[i],
+    rounds: migrations.rounds[i],
+    bytes: migrations.transferred_bytes[i],
+    outcome: migrations.outcome[i],
+  }));
+}
+
+describe("one migration on a link of its own", () => {
+  test.each<[string, number, number, number]>([
+    ["rounds that shrink", 400, 100, 0.5],
+    ["a working set that binds", 700, 10, 0.5],
+    ["a pause that takes the first rest", 400, 100, 7],
+    ["hardly any writing", 1, 20, 0.5],
+    ["writing faster than the link, but little of it", 2000, 2.5, 0.5],
+  ])("%s: pre-copy round by round", (_, megabytes, workingSetPercent, target) => {
+    const guest: Guest = {
+      memory: 16 * GB,
+      dirtyRate: megabytes * 1e6,
+      workingSet: (workingSetPercent / 100) * 16 * GB,
+      downtimeTarget: target,
+    };
+    const exact = preCopy(guest, GB, 6);
+    expect(exact.converged).toBe(true);
+    const [migrated] = emptying(1, guest, { downtimeTarget: `${target}s`, overhead: "6s" });
+    expect(migrated.start).toBe(3600);
+    expect(migrated.duration).toBeCloseTo(exact.time, 6);
+    expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
+    expect(migrated.rounds).toBe(exact.rounds);
+    expect(migrated.bytes / exact.bytes).toBeCloseTo(1, 9);
+    expect(migrated.outcome).toBe(COMPLETED);
+  });
+
+  test("a guest that dirties faster than the link is given up", () => {
+    const guest = { memory: 16 * GB, dirtyRate: 1.5 * GB, workingSet: 8 * GB, downtimeTarget: 0.5 };
+    expect(preCopy(guest, GB, 6).converged).toBe(false);
+    const all = emptying(1, guest, { overhead: "6s", whenNotConverging: "abort" });
+    expect(all.length).toBeGreaterThan(1);
+    expect(all.every(({ outcome }) => outcome === NOT_CONVERGING)).toBe(true);
+  });
+});
+
+describe("a guest that dirties faster than the link", () => {
+  /** Writes half of its 16 GB, or all of it, at 1.2 GB/s. */
+  const HALF: Guest = { memory: 16 * GB, dirtyRate: 1.2 * GB, workingSet: 8 * GB, downtimeTarget: 0.5 };
+  const ALL: Guest = { ...HALF, workingSet: 16 * GB };
+
+  const one = (guest: Guest, policy: Policies["migration"]) =>
+    emptying(1, guest, { overhead: "6s", ...policy })[0];
+
+  test.each<[string, Guest]>([
+    ["all of its memory", ALL],
+    ["half of it", HALF],
+    ["five times as fast", { ...ALL, dirtyRate: 5 * GB }],
+    ["so little that it is throttled once", { ...ALL, dirtyRate: 0.6 * GB }],
+    ["so little that it is not throttled", { ...ALL, dirtyRate: 0.49 * GB }],
+    ["so much that only the most helps", { ...HALF, dirtyRate: 40 * GB }],
+  ])("auto-converge takes 20 %, then 10 % more: writing %s", (_, guest) => {
+    const exact = throttledPreCopy(guest, GB, 6);
+    const migrated = one(guest, { whenNotConverging: "throttle" });
+    expect(migrated.duration).toBeCloseTo(exact.time, 5);
+    expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
+    expect(migrated.rounds).toBe(exact.rounds);
+    expect(migrated.bytes / exact.bytes).toBeCloseTo(1, 9);
+    expect(migrated.outcome).toBe(COMPLETED);
+  });
+
+  // 16 GB in 16 s, then 8 GB again and again: 30 s is in the second of those rounds, 12 s still in round 0.
+  test.each([30, 12, 16.5, 400])("times out %d s after the first byte", (timeout) => {
+    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte: `${timeout / 16}s/GB` });
+    expect(migrated.outcome).toBe(TIMED_OUT);
+    expect(migrated.duration).toBeCloseTo(6 + timeout, 6);
+    expect(migrated.downtime).toBe(0);
+    expect(migrated.bytes).toBeCloseTo(timeout * GB, 0);
+    expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
+  });
+
+  test("small memory counts as the least the timeout counts", () => {
+    const migrated = one(HALF, {
+      whenNotConverging: "go-on",
+      timeoutPerByte: "2s/GB",
+      timeoutLeastMemory: "40GB",
+    });
+    expect(migrated.duration).toBeCloseTo(6 + 80, 6);
+  });
+
+  test.each([30, 12, 16.5, 400])("is paused after %d s until all is sent", (timeout) => {
+    const left = leftUnconverged(HALF, GB, timeout);
+    const timeoutPerByte = `${timeout / 16}s/GB`;
+    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "pause" });
+    expect(migrated.outcome).toBe(COMPLETED);
+    expect(migrated.downtime).toBeCloseTo(left / GB, 6);
+    expect(migrated.duration).toBeCloseTo(6 + timeout + left / GB, 6);
+    expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
+    expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
+  });
+
+  test.each([30, 12, 16.5, 400])("runs at the target after %d s and fetches the rest", (timeout) => {
+    const left = leftUnconverged(HALF, GB, timeout);
+    const timeoutPerByte = `${timeout / 16}s/GB`;
+    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "post-copy" });
+    expect(migrated.outcome).toBe(COMPLETED);
+    expect(migrated.downtime).toBeCloseTo(0.5, 6);
+    expect(migrated.duration).toBeCloseTo(6 + timeout + 0.5 + left / GB, 6);
+    expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
+    expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
+  });
+
+  test("a guest that would have converged is caught by a timeout in the middle of a round", () => {
+    // 16 GB in 16 s, 8 GB in 8 s; 2 s into the round of 4 GB: 2 GB to send, 1 GB dirtied.
+    const guest: Guest = { ...ALL, dirtyRate: 0.5 * GB };
+    const paused = one(guest, { timeoutPerByte: "1.625s/GB", timeoutAction: "pause" });
+    expect(paused).toMatchObject({ rounds: 3, outcome: COMPLETED });
+    expect(paused.downtime).toBeCloseTo(3, 6);
+    expect(paused.duration).toBeCloseTo(6 + 26 + 3, 6);
+  });
+});
+
+describe("migrations that share the link of their source", () => {
+  const QUIET = { dirtyRate: 0, workingSet: 0 };
+
+  test("two quiet guests at once take twice as long", () => {
+    const all = emptying(2, QUIET, {});
+    expect(all).toHaveLength(2);
+    for (const { duration } of all) expect(duration).toBeCloseTo(32, 6);
+  });
+
+  test("the second begins later: the first has the link to itself until then", () => {
+    const overhead = { empirical: ["0s", "5s"] };
+    const { first, second } = twoQuietMigrations(16 * GB, GB, 5);
+    const pairs = new Set<string>();
+    for (let replication = 0; replication < 12; replication++) {
+      const all = emptying(2, QUIET, { overhead }, `pair ${replication}`);
+      const rounded = all.map(({ duration }) => Math.round(duration * 1e6) / 1e6);
+      pairs.add(rounded.toSorted((a, b) => a - b).join(" "));
+    }
+    expect([...pairs].sort()).toEqual([`${first} ${second}`, "32 32", "37 37"].sort());
+  });
+
+  test("four writing guests: as the fluid integrated step by step", () => {
+    const guest = { memory: 16 * GB, dirtyRate: 5e7, workingSet: 16 * GB, downtimeTarget: 0.5 };
+    const all = emptying(4, guest, { streamBandwidth: "400MB/s" });
+    const alike = new Array(4).fill({ guest, start: 0 });
+    const exact = migrateSharing(alike, GB, 0.4 * GB, 0.001, 200);
+    expect(all).toHaveLength(4);
+    all.forEach(({ duration, downtime, rounds }, i) => {
+      expect(duration).toBeCloseTo(exact[i].end, 1);
+      expect(downtime).toBeCloseTo(exact[i].downtime, 1);
+      expect(rounds).toBe(exact[i].rounds);
+    });
+  });
+
+  test("one at a time: each has the link for 16 s", () => {
+    const all = emptying(3, QUIET, { overhead: "4s", perHost: 1 });
+    expect(all.map(({ start }) => Math.round(start - 3600))).toEqual([0, 20, 40]);
+    for (const { duration } of all) expect(duration).toBeCloseTo(20, 6);
+  });
+});
+
+describe("rebalancing of equal instances that all sit on one of four hosts", () => {
+  const HOSTS = 4;
+
+  /** Busy instances are placed on host 1 because idle ones of the same size go to the others in between. */
+  function lopsided(busy: number, demand: number, threshold: number): string {
+    const groups = Array.from(
+      { length: busy },
+      (_, i) => `
+      busy-${i}: {cpu: 2, memory: 4GB, demand: ${demand}%}
+      idle-${i}: {count: ${HOSTS - 1}, cpu: 2, memory: 4GB, demand: 0%}`,
+    );
+    return `
+horizon: 3h
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    rebalancing: {drs: {threshold: ${threshold}}}
+    hosts: {host: {count: ${HOSTS}, cpu: 16, memory: 256GB, network: 25Gbps, failures: none}}
+    instances:${groups.join("")}
+`;
+  }
+
+  test.each([
+    { busy: 6, demand: 100, threshold: 3 },
+    { busy: 6, demand: 50, threshold: 3 },
+    { busy: 7, demand: 100, threshold: 3 },
+    { busy: 8, demand: 100, threshold: 5 },
+    { busy: 4, demand: 30, threshold: 2 },
+  ])("$busy instances of $demand % at threshold $threshold", ({ busy, demand, threshold }) => {
+    const load = (2 * demand) / 100 / 16;
+    const tolerated = toleratedImbalance(threshold, HOSTS);
+    const atFirst = [busy, 0, 0, 0];
+    const result = simulate(lopsided(busy, demand, threshold), 1, { checked: true });
+    const counts = [...atFirst];
+    result.migrations.source.forEach((source, i) => {
+      counts[source]--;
+      counts[result.migrations.target[i]]++;
+    });
+    const moves = result.activity.rebalancing_moves[0];
+    expect(moves).toBe(greedyMoves(atFirst, load, tolerated));
+    expect(moves).toBe(fewestMovesFromOneHost(busy, HOSTS, load, tolerated));
+    expect(imbalance(counts.map((count) => count * load))).toBeLessThanOrEqual(tolerated + 1e-9);
+  });
+
+  test("threshold 1 moves nothing, and a stability too short for a move to pay neither", () => {
+    expect(simulate(lopsided(6, 100, 1), 1).activity.migrations[0]).toBe(0);
+    const policies = { rebalancing: { stability: "1s" } };
+    expect(simulate(lopsided(6, 100, 3), 1, { policies }).activity.migrations[0]).toBe(0);
+  });
+});

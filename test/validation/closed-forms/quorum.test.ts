@@ -1,0 +1,162 @@
+import { describe, expect, test } from "vitest";
+import { cases } from "../../support/cases.ts";
+import type { Policies } from "../../support/policies.ts";
+import {
+  durations,
+  outagesBegun,
+  type Simulated,
+  simulate,
+  totals,
+  unavailability,
+} from "../../support/simulate.ts";
+import { firstTimeoutCdf, meanElection, unavailabilityWithElections } from "../oracles/leader-election.ts";
+import { memberDisks } from "../oracles/quorum-member-disks.ts";
+import { expectMean, expectRatio } from "./expect-exact.ts";
+
+const HOUR = 3600;
+
+/** Observes 6,000 h of voters that are bare hosts. */
+function voters(n: number, failures: string, replications: number, quorum: Policies["quorum"]): Simulated {
+  const text = `
+horizon: 6500h
+warmUp: 500h
+clusters: {site: {platform: plain, hosts: {host: {count: ${n}, failures: {${failures}}}}}}
+services: {api: {quorum: {etcd: site}}}
+`;
+  return simulate(text, replications, { policies: { quorum } });
+}
+
+/** And nobody rebuilds a group whose majority is only down. */
+const AT_ONCE = { electionTimeout: "0s", voteWindow: "0s", settle: "0s", patience: "never" };
+
+describe.each([3, 5])("%i voters whose elections take exponential times", (n) => {
+  const result = voters(n, "crash: {mtbf: 50h, mttr: 10h}", cases(100), {
+    ...AT_ONCE,
+    settle: { exponential: "4h" },
+  });
+  const units = { n, need: (n + 1) / 2, failureRate: 1 / 50, repairRate: 1 / 10 };
+
+  test("unavailability: chain on voters up and whether they have a leader", () => {
+    expectMean(unavailability(result), unavailabilityWithElections(units, 1 / 4));
+  });
+});
+
+describe("elections between followers that wait T..2T", () => {
+  // Hosts are back at once, so both followers always stand, and only the election takes time.
+  const quorum = { electionTimeout: "100s", voteWindow: "10s", settle: "10s..50s" };
+  const result = voters(3, "crash: {mtbf: 20h, mttr: 0s}", cases(50), quorum);
+  const cost = meanElection(2, 100, 0, 10, 30);
+
+  test("mean cost of the loss of a leader, split votes included", () => {
+    expectRatio(totals(result, "downtime_s"), totals(result, "outages"), cost);
+  });
+
+  test("one election for each failure of the leader", () => {
+    const perHour = [...result.activity.elections].map((elections) => elections / 6_500);
+    // A leader in office for 20 h on average, then an election; the loss of a winner to be adds less than 1 %.
+    expectMean(perHour, 1 / (20 + cost / HOUR));
+  });
+
+  test("no majority is ever lost", () => {
+    expect(Math.max(...result.activity.quorum_losses)).toBe(0);
+  });
+});
+
+test("a majority that is back: the first of two clocks that have 0..2T left wins", () => {
+  const result = simulate(
+    `
+horizon: 2h
+domains: {feed: {failures: {outage: {lifetime: 1h, repair: 600s}}}}
+clusters: {site: {platform: plain, hosts: {one: {}, two: {count: 2, in: feed}}}}
+services: {api: {quorum: {etcd: site}}}
+`,
+    cases(400),
+    { policies: { quorum: { ...AT_ONCE, electionTimeout: "300s" } } },
+  );
+  // The first host of the feed makes a majority of two; the other one is back after their clocks have been drawn.
+  expectMean(durations(result), 600 + (2 * 300) / 3);
+  expect([...result.activity.quorum_losses].every((losses) => losses === 1)).toBe(true);
+});
+
+describe.each([3, 5])("disks of %i members are destroyed for good", (n) => {
+  const result = voters(
+    n,
+    "crash: {mtbf: 100h, mttr: 10h}, disk: {mtbf: 150h, mttr: 0s, effect: destroyed}",
+    cases(100),
+    { ...AT_ONCE, replacement: { exponential: "20h" }, restore: { exponential: "60h" } },
+  );
+  const exact = memberDisks({
+    n,
+    crashRate: 1 / 100,
+    repairRate: 1 / 10,
+    diskLossRate: 1 / 150,
+    replacementRate: 1 / 20,
+    restoreRate: 1 / 60,
+  });
+
+  test("unavailability with replacement and restore", () => {
+    expectMean(unavailability(result), exact.unavailability);
+  });
+
+  test("outage frequency", () => {
+    expectMean(
+      outagesBegun(result).map((outages) => outages / 6_000),
+      exact.outageFrequency,
+    );
+  });
+
+  test("how often the majority of disks is gone", () => {
+    expectMean(
+      [...result.activity.data_losses].map((losses) => losses / 6_500),
+      exact.dataLossFrequency,
+    );
+  });
+});
+
+test("disks that are never destroyed leave the binomial tail", () => {
+  const result = voters(3, "crash: {mtbf: 90h, mttr: 10h, effect: {100%: down}}", cases(50), AT_ONCE);
+  expectMean(unavailability(result), 3 * 0.01 - 2 * 0.001);
+});
+
+test("a leader paused by a migration is replaced if a follower's clock runs out first", () => {
+  // Round 0 sends 8 GB in 8 s, what was dirtied meanwhile takes 1.2 s; T is 1 s and there are two followers.
+  const result = simulate(
+    `
+horizon: 2h
+clusters:
+  prod:
+    platform: plain
+    storage: shared
+    hosts: {host: {count: 4, memory: 64GB, network: 8Gbps}}
+    instances: {voter: {count: 3, memory: 8GB, dirtyRate: 150MB/s, apart: host}}
+changes: {patches: {to: prod, every: 2h, takes: 10h}}
+services: {api: {quorum: {etcd: voter}}}
+`,
+    cases(400),
+    {
+      policies: {
+        migration: { enabled: true, downtimeTarget: "1500ms" },
+        quorum: { electionTimeout: "1s", heartbeat: "0s", voteWindow: "0s" },
+      },
+    },
+  );
+  expect(result.migrations.downtime_s[0]).toBeCloseTo(1.2, 9);
+  expect(result.migrations.downtime_s).toHaveLength(cases(400));
+  expectMean([...result.activity.elections], firstTimeoutCdf(1.2, 2, 1), 0.07);
+});
+
+test("two hosts and a place that only votes: two of three parts with their own failures", () => {
+  const result = simulate(
+    `
+horizon: 6500h
+warmUp: 500h
+domains: {small-site: {failures: {outage: {mtbf: 80h, mttr: 20h}}}}
+clusters: {site: {platform: plain, hosts: {host: {count: 2, failures: {crash: {mtbf: 90h, mttr: 10h}}}}}}
+services: {api: {quorum: {etcd: [host, small-site]}}}
+`,
+    cases(100),
+    { policies: { quorum: AT_ONCE } },
+  );
+  // Both hosts are down, or one of them and the place.
+  expectMean(unavailability(result), 0.1 * 0.1 + 2 * 0.1 * 0.9 * 0.2);
+});

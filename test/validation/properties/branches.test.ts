@@ -1,0 +1,46 @@
+/** Branches off the histories of random scenarios leave no trace in these. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { ScenarioError } from "../../../src/scenario/index.ts";
+import { modelOf } from "../../behaviour/timelines/story.ts";
+import { cases } from "../../support/cases.ts";
+import { rowsOf, simulate } from "../../support/simulate.ts";
+import { type Site, withAllCauses } from "./scenarios.ts";
+
+const SETTINGS = { seed: 20261223, numRuns: cases(5) };
+
+/** One replication; undefined where the site cannot be, as when its instances do not fit on its hosts. */
+function withBranches(site: Site): ReturnType<typeof rowsOf> | undefined {
+  try {
+    const simulation = new BranchingSimulation(modelOf(site), { checked: true, migrations: true });
+    simulation.run("test", 0);
+    return rowsOf(simulation);
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+}
+
+test("they leave no trace in the ordinary history", () => {
+  let branches = 0;
+  fc.assert(
+    fc.property(withAllCauses, (site) => {
+      const result = withBranches(site);
+      if (result === undefined) return;
+      const plain = simulate(modelOf(site), 1);
+      branches += result.outages.branch.filter((branch) => branch >= 0).length;
+      for (const table of ["activity", "violations", "migrations"] as const) {
+        // Incidents are numbered through all branches, whose events are counted.
+        const {
+          events: _events,
+          incident: _incident,
+          ...columns
+        } = { events: 0, incident: 0, ...plain[table] };
+        expect(result[table]).toMatchObject(columns);
+      }
+    }),
+    SETTINGS,
+  );
+  expect(branches).toBeGreaterThan(0);
+});

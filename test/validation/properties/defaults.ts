@@ -1,0 +1,133 @@
+/** The defaults that are in force in a scenario, as a user would write them out. */
+
+import type { Resolved } from "../../../src/scenario/load/load.ts";
+import { isMap, type Path, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
+import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+
+export interface Default {
+  readonly path: Path;
+  readonly value: unknown;
+}
+
+/** Values in force that the language has no key for: the engine's policies, and the clocks of a quorum. */
+const NOT_WRITABLE = ["policies", "quorum"];
+
+/** Keys of a distribution, which is written as a whole. */
+const OF_A_DISTRIBUTION = /^(median|p9[05]|exponential|weibull|hazard|rest|.*%)$/;
+
+/** How the language writes the effects of the kinds of domains. */
+const EFFECT_WORDS: Readonly<Record<string, string>> = { isolate: "isolated", stall: "hanging" };
+
+export function defaultsIn(resolved: Resolved): Default[] {
+  const { raw, written } = resolved;
+  return [...filledIn(raw, []), ...ofOptionalKeys(resolved)].filter(
+    ({ path, value }) => value !== undefined && isWritable(written, path),
+  );
+}
+
+/** The scenario with these defaults written out. */
+export function withDefaults(written: RawMap, defaults: readonly Default[]): RawMap {
+  // Through JSON, so that parts which the scenario shares between two places become separate.
+  const scenario: RawMap = JSON.parse(JSON.stringify(written));
+  for (const { path, value } of defaults) {
+    let parent = scenario;
+    for (const key of path.slice(0, -1)) {
+      const child = parent[key] ?? {};
+      // The short forms `rack: 3` and `failures: lanl-2005`.
+      parent[key] = typeof child === "object" ? child : { [key === "failures" ? "from" : "count"]: child };
+      parent = parent[key] as RawMap;
+    }
+    parent[path[path.length - 1]] = value;
+  }
+  return scenario;
+}
+
+/** Nothing is written at the path, and everything on the way to it is a map or a short form of one. */
+function isWritable(written: RawMap, path: Path): boolean {
+  return path.every((key, i) => {
+    const value = valueAt(written, path.slice(0, i + 1));
+    if (i === path.length - 1) return value === undefined;
+    // `hits: {30%: all}` takes no further keys.
+    if (isMap(value) && Object.keys(value).some((inner) => inner.endsWith("%"))) return false;
+    return typeof value !== "string" || key === "failures";
+  });
+}
+
+function filledIn(raw: RawMap, above: Path): Default[] {
+  return Object.entries(raw).flatMap(([key, value]) => {
+    const path = [...above, key];
+    if (NOT_WRITABLE.includes(key)) return [];
+    const isWhole = !isMap(value) || Object.keys(value).some((inner) => OF_A_DISTRIBUTION.test(inner));
+    return isWhole ? [{ path, value }] : filledIn(value, path);
+  });
+}
+
+/** Optional keys have no value in `raw`. Their defaults are those of docs/reference/scenario.md and docs/methods/model.md. */
+function ofOptionalKeys({ raw, scenario }: Resolved): Default[] {
+  const at = (path: Path, values: RawMap): Default[] =>
+    Object.entries(values).map(([key, value]) => ({ path: [...path, key], value }));
+  const within = (path: Path): [Path, RawMap][] =>
+    Object.entries(valueAt(raw, path) ?? {}).flatMap(([name, value]): [Path, RawMap][] =>
+      isMap(value) ? [[[...path, name], value]] : [],
+    );
+  const [firstPeople = "nobody"] = Object.keys(scenario.people ?? {});
+  const failures = (owner: Path, defaults: (failure: RawMap) => RawMap): Default[] =>
+    within([...owner, "failures"]).flatMap(([path, failure]) => [
+      ...at(path, {
+        count: (failure.mtbf ?? failure.afr ?? failure.fit) === undefined ? undefined : 1,
+        after: failure.when === undefined ? undefined : "0s",
+        noticed: failure.tested === undefined && failure.chance === undefined ? "0s" : undefined,
+        ...defaults(failure),
+      }),
+      ...(failure.warning === undefined
+        ? []
+        : at([...path, "warning"], { share: "100%", severity: "severe" })),
+    ]);
+  const renewed = ({ lifetime }: RawMap) => (lifetime === undefined ? undefined : "restart");
+  const isSoftware = (name: string): boolean =>
+    Object.hasOwn(scenario.services ?? {}, name) ||
+    Object.values(scenario.clusters).some(({ instances = {} }) =>
+      Object.hasOwn(instances, name.replace(/^.*\/|-\d+$/g, "")),
+    );
+  return [
+    ...(scenario.script?.lines ?? []).flatMap(({ fail }, i) =>
+      fail === undefined || fail.some(({ name }) => isSoftware(name))
+        ? []
+        : at(["script", i], { effect: "down" }),
+    ),
+    ...Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]) => {
+      const { effect } = KINDS[kind];
+      const path = ["domains", name];
+      return [
+        ...at(path, { shutsDown: false }),
+        ...failures(path, () => ({ effect: EFFECT_WORDS[effect] ?? effect, by: "nobody" })),
+      ];
+    }),
+    ...within(["clusters"]).flatMap(([path, cluster]) => {
+      const diskTimeout = valueAt(cluster, ["policies", "recovery", "diskTimeout"]);
+      const { eviction, demand, storage } = cluster;
+      return [
+        ...at(path, { diskTimeout }),
+        ...within([...path, "hosts"]).flatMap(([hosts]) =>
+          failures(hosts, (failure) => ({ effect: "down", by: firstPeople, renewed: renewed(failure) })),
+        ),
+        ...within([...path, "instances"]).flatMap(([group, inForce]) => [
+          ...at(group, {
+            eviction,
+            demand,
+            diskTimeout,
+            storage: isMap(storage) ? undefined : storage,
+          }).filter(({ path: key }) => inForce[key[key.length - 1]] === undefined),
+          ...failures(group, (failure) => ({ renewed: renewed(failure) })),
+        ]),
+      ];
+    }),
+    ...Object.entries(scenario.changes ?? {}).flatMap(([name, { every }]) =>
+      at(["changes", name], { first: `${every / 2}s`, pause: "0s" }),
+    ),
+    ...within(["services"]).flatMap(([path]) => [
+      ...at(path, { standby: false }),
+      ...failures(path, () => ({ by: firstPeople })),
+    ]),
+  ].filter(({ path }) => valueAt(raw, path) === undefined);
+}

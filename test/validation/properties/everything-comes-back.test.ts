@@ -1,0 +1,114 @@
+/**
+ * Whatever fails within two hours and in whatever order, when all is repaired everything runs again: nothing is
+ * forgotten in a queue, no clock is lost, no room stays taken by what is not there.
+ */
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { HOST_UP, RUNNING } from "../../../src/engine/state/state.ts";
+import { DAY, History } from "../../behaviour/timelines/history.ts";
+import { alike, failure, type Part, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { cases } from "../../support/cases.ts";
+
+/** Once in the history: after a day and some seconds, for some seconds. */
+const fault = fc
+  .record({ at: fc.nat(7200), repair: fc.nat(7200) })
+  .map(({ at, repair }) => ({ fault: failure(`${DAY + at}s`, `${repair + 1}s`, {}) }));
+/** The same, or so late that it does not happen. */
+const maybe = fc.option(fault, { freq: 1, nil: { fault: failure("100d", "1s") } });
+
+const scenario = fc.record({
+  feed: maybe,
+  tor: maybe,
+  mgmt: maybe,
+  link: maybe,
+  san: maybe,
+  hosts: fc.array(fault, { minLength: 2, maxLength: 5 }),
+  survivors: fc.nat(2),
+  recovery: fc.record({
+    isolationResponse: fc.constantFrom("leave", "power-off", "shut-down"),
+    concurrencyPerHost: fc.constantFrom(1, 2, 32),
+    respectSeparation: fc.boolean(),
+    restartOnReturn: fc.boolean(),
+    needsManagement: fc.boolean(),
+    deadAfter: fc.constantFrom("0s", "18s", "20m"),
+    primaryLostAfter: fc.constantFrom("0s", "35s", "20m"),
+    operator: fc.constantFrom("1m", "1h"),
+  }),
+  reserved: fc.constantFrom("0GiB", "8GiB", "24GiB"),
+  effect: fc.constantFrom("down", "destroyed"),
+  changes: fc.constantFrom(
+    {},
+    { patches: { to: "prod", first: `${DAY + 600}s`, every: "100d", takes: "20m" } },
+  ),
+});
+
+function build({
+  feed,
+  tor,
+  mgmt,
+  link,
+  san,
+  hosts,
+  survivors,
+  recovery,
+  reserved,
+  effect,
+  changes,
+}: typeof scenario extends fc.Arbitrary<infer T> ? T : never): Part {
+  const failing = hosts.map(({ fault: own }, i): [string, Part] => [
+    `h${i}`,
+    {
+      count: 1,
+      failures: { fault: { ...own, effect } },
+      needs: i % 2 === 0 ? ["tor", "feed"] : ["mgmt", "link", "san"],
+    },
+  ]);
+  const lasting: [string, Part][] = survivors > 0 ? [["s", { count: survivors, needs: "san" }]] : [];
+  // Of the largest reservation one fits on each host: everybody has to wait for a host of his own.
+  const count = hosts.length + survivors;
+  return {
+    horizon: "4d",
+    domains: {
+      feed: { failures: feed },
+      tor: { kind: "switch", failures: tor },
+      mgmt: { kind: "management", failures: mgmt },
+      link: { kind: "network", failures: { fault: { ...link?.fault, effect: "partitioned" } } },
+      san: { kind: "array", failures: san },
+    },
+    clusters: {
+      prod: vsphere({
+        hosts: alike({ memory: "32GiB" }, Object.fromEntries([...failing, ...lasting])),
+        instances: {
+          etcd: vms(2, { priority: "highest", apart: "host" }),
+          vm: vms(count, { memory: "24GiB", reserved: { memory: reserved } }),
+          local: vms(count, { storage: "local", priority: "low" }),
+        },
+        policies: { recovery, maintenance: { retryAfter: "5m" } },
+      }),
+    },
+    changes,
+    policies: { quorum: { replacement: "10m", restore: "1h" } },
+    services: { all: { quorum: { etcd: "etcd", bare: "prod" }, needs: ["vm", "local"] } },
+  };
+}
+
+it("everything comes back", () => {
+  fc.assert(
+    fc.property(scenario, (given) => {
+      const history = new History(build(given)).run();
+      const { state } = history.simulation.context;
+      expect([...state.hostPhase].every((phase) => phase === HOST_UP)).toBe(true);
+      expect([...state.phase].every((phase) => phase === RUNNING)).toBe(true);
+      expect([...state.available].every((available) => available === 1)).toBe(true);
+      const { incidents, outages, activity } = history.tables();
+      for (const { recovery_s, instances_lost, instances_restarted } of incidents) {
+        expect(recovery_s).not.toBeNaN();
+        expect(instances_restarted).toBeLessThanOrEqual(instances_lost);
+      }
+      expect(outages.every(({ censored }) => censored === 0)).toBe(true);
+      const lost = incidents.reduce((sum, { instances_lost }) => sum + instances_lost, 0);
+      expect(activity.instance_failures).toBe(lost);
+    }),
+    { numRuns: cases(60), seed: 3 },
+  );
+});

@@ -1,0 +1,80 @@
+/** Work on hosts alone leaves volumes as many copies as their store waits for, on random clusters in which nothing fails. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { ABSENT, type Pieces } from "../../../src/engine/mechanisms/storage/pieces.ts";
+import { Simulation } from "../../../src/engine/simulation.ts";
+import { modelOf, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { cases } from "../../support/cases.ts";
+
+const MINUTE = 60;
+const DAYS = 10;
+
+const site = fc.record({
+  hosts: fc.integer({ min: 3, max: 8 }),
+  racks: fc.integer({ min: 2, max: 4 }),
+  apart: fc.constantFrom("host", "rack"),
+  layout: fc.constantFrom("volumes", "spread"),
+  copies: fc.integer({ min: 1, max: 4 }),
+  lessThanAll: fc.integer({ min: 0, max: 3 }),
+  atOnce: fc.integer({ min: 1, max: 4 }),
+  blocked: fc.constantFrom("wait", "power-off"),
+  resync: fc.constantFrom("0s", "10m", "1m..3h"),
+  rebuildAfter: fc.constantFrom("0s", "30m", "never"),
+});
+
+/** Places at which a copy of a data set is missing or behind. */
+function placesMissing({ sets, hostOf, ...pieces }: Pieces, set: number, serves: (piece: number) => boolean) {
+  const missing = new Set<number>();
+  for (let piece = sets.firstPiece[set]; piece < sets.firstPiece[set + 1]; piece++) {
+    if (pieces.state[piece] === ABSENT || serves(piece)) continue;
+    missing.add(sets.store[set].placeOfHost[hostOf[piece]]);
+  }
+  return missing.size;
+}
+
+test.each(["while-available", "when-whole"])("%s", (maintenance) => {
+  let looks = 0;
+  let reduced = 0;
+  fc.assert(
+    fc.property(site, ({ hosts, racks, apart, layout, copies, lessThanAll, atOnce, blocked, ...clocks }) => {
+      const places = apart === "host" ? hosts : Math.min(racks, hosts);
+      const replicas = Math.min(copies, places);
+      const need = Math.max(1, replicas - lessThanAll);
+      const model = modelOf({
+        horizon: `${DAYS}d`,
+        domains: { rack: { count: racks } },
+        clusters: {
+          prod: vsphere({
+            hosts: { host: { count: hosts, in: "rack" } },
+            instances: { vm: vms(hosts, { disk: "50GB" }) },
+            storage: { vsan: { copies: replicas, witness: 0, apart } },
+            policies: {
+              store: { replicas, need, layout, rebuildBandwidth: "200MB/s", maintenance, ...clocks },
+            },
+          }),
+        },
+        changes: { patches: { to: "prod", first: "1h", every: "3d", takes: "20m..2h", atOnce, blocked } },
+      });
+      const simulation = new Simulation(model);
+      simulation.begin("maintenance", 0);
+      const { pieces } = simulation.mechanisms.volumes;
+      let most = 0;
+      let down = 0;
+      for (let time = 0; time <= DAYS * 24 * 60 * MINUTE; time += 5 * MINUTE) {
+        simulation.advance(time);
+        for (let set = 0; set < pieces.sets.count; set++) {
+          const missing = placesMissing(pieces, set, (piece) => pieces.serves(piece));
+          looks++;
+          if (missing > 0) reduced++;
+          most = Math.max(most, missing);
+          if (!pieces.isUp(set)) down++;
+        }
+      }
+      expect(most).toBeLessThanOrEqual(maintenance === "when-whole" ? 1 : replicas - need);
+      expect(down).toBe(0);
+    }),
+    { seed: 20261217, numRuns: cases(20) },
+  );
+  // It is not for want of work.
+  expect(reduced / looks).toBeGreaterThan(0.01);
+});

@@ -1,0 +1,85 @@
+/**
+ * Clusters inside clusters on several platforms, with everything failing often: after every event all invariants hold
+ * (a nested host is up only while its instance runs), and what the outer cluster goes through is the same as without the
+ * inner ones, which only ride on it.
+ */
+import { describe, expect, it } from "vitest";
+import { simulate } from "../../support/simulate.ts";
+
+const PLATFORMS = ["vsphere", "openshift", "harvester", "proxmox", "openstack", "nutanix"] as const;
+const REPLICATIONS = 1;
+
+function site(outer: string, inner?: string): string {
+  const inside = (text: string) => (inner === undefined ? "" : text);
+  return `
+horizon: 40d
+domains:
+  rack: {count: 2, failures: {outage: {mtbf: 20d, mttr: 2h}}}
+  switch: {count: 2, failures: {outage: {mtbf: 8d, mttr: 30m}}}
+  array: {failures: {outage: {mtbf: 15d, mttr: 20m}}}
+clusters:
+  bottom:
+    platform: ${outer}
+    management: bottom
+    spare: 0
+    storage: ${outer === "harvester" ? "{longhorn: {copies: 2}}" : "shared"}
+    hosts:
+      host:
+        count: 6
+        cpu: 16
+        memory: 64GiB
+        start: 5m
+        in: [rack, switch]
+        needs: array
+        failures: {from: none, crash: {mtbf: 6d, mttr: 1h, effect: {80%: down, 20%: destroyed}}}
+    instances:
+      node: {count: 4, cpu: 4, memory: 8GiB, start: 60s, disk: 10GB}
+      local: {count: 2, cpu: 4, memory: 8GiB, start: 60s, storage: local}
+      other: {count: 5, cpu: 2, memory: 4GiB, start: 60s, storage: empty}
+${inside(`
+  middle:
+    platform: ${inner}
+    management: middle
+    spare: 0
+    hosts:
+      node:
+        instances: [bottom/node, local]
+        reserved: {cpu: 0, memory: 0B}
+        failures: {kernel: {mtbf: 5d, mttr: 2m}}
+    instances:
+      member: {count: 3, cpu: 1, memory: 2GiB, start: 30s, storage: empty, apart: host}
+      vm: {count: 4, cpu: 1, memory: 2GiB, start: 30s, storage: shared}
+  top:
+    platform: plain
+    hosts: {node: {instances: vm}}
+    instances: {pod: {count: 6, cpu: 0.25, memory: 128MiB}}`)}
+changes:
+  patches: {to: bottom, every: 5d, first: 2d, takes: 20m}
+  ${inside("inner-patches: {to: middle, every: 4d, first: 1d, takes: 10m}")}
+services:
+  bottom: {quorum: {machines: bottom}}
+  nodes: {needs: 3 of bottom/node}
+  others: {needs: 4 of other}
+  ${inside("middle: {quorum: {members: member}}")}
+  ${inside("app: {needs: 4 of pod}")}
+`;
+}
+
+describe.each(PLATFORMS)("on %s", (outer) => {
+  const alone = simulate(site(outer), REPLICATIONS, { checked: true });
+
+  it.each(["vsphere", "openshift", "proxmox"])(
+    "%s inside it keeps all invariants and changes nothing below",
+    (inner) => {
+      const both = simulate(site(outer, inner), REPLICATIONS, { checked: true });
+      const outages = ({ outages: { service, replication, start_s, duration_s } }: typeof both) =>
+        Array.from(service, (which, row) => [which, replication[row], start_s[row], duration_s[row]])
+          .filter(([which]) => which < 3)
+          .sort((a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]);
+      expect(outages(both)).toEqual(outages(alone));
+      const inside = [...both.outages.service].filter((service) => service >= 3).length;
+      expect(outages(alone).length).toBeGreaterThan(10);
+      expect(inside).toBeGreaterThan(10);
+    },
+  );
+});

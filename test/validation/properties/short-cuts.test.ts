@@ -1,0 +1,136 @@
+/** What is only there for speed changes nothing: random scenarios with each short cut, and the long way. */
+import fc from "fast-check";
+import { afterEach, expect, test, vi } from "vitest";
+import { Culprits } from "../../../src/engine/attribution/culprits.ts";
+import { TANGLED } from "../../../src/engine/attribution/members.ts";
+import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
+import { OTHER, Shortages } from "../../../src/engine/mechanisms/recovery/shortages.ts";
+import { Room } from "../../../src/engine/state/room.ts";
+import { compile, loadScenario } from "../../../src/scenario/index.ts";
+import { withFailures } from "../../regression/stored-answers/history-digest.ts";
+import { cases } from "../../support/cases.ts";
+import { rowsOf, simulate } from "../../support/simulate.ts";
+import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+const withoutKins = () => vi.spyOn(Culprits.prototype, "kinOf").mockImplementation((part) => ~part);
+
+/** Tries all that wait, each time; says how often the short cut would have been taken. */
+function tryingAll(): () => number {
+  const { isRestInVain } = Shortages.prototype;
+  let shortCuts = 0;
+  vi.spyOn(Shortages.prototype, "knownOf").mockReturnValue(OTHER);
+  vi.spyOn(Shortages.prototype, "isRestInVain").mockImplementation(function (this: Shortages, areBusy) {
+    if (isRestInVain.call(this, areBusy)) shortCuts++;
+    return false;
+  });
+  return () => shortCuts;
+}
+
+function explained(site: Site) {
+  const simulation = simulationOf(site);
+  if (simulation === undefined) return undefined;
+  simulation.run("test", 0);
+  const { outages, chains, parts } = rowsOf(simulation);
+  return { outages, chains, parts };
+}
+
+test("outages are explained by counts of culprits as by the whole fault tree at every moment", () => {
+  let outages = 0;
+  fc.assert(
+    fc.property(withAllCauses, (site) => {
+      vi.restoreAllMocks();
+      const quick = explained(site);
+      vi.spyOn(Culprits.prototype, "of").mockReturnValue(TANGLED);
+      withoutKins();
+      expect(quick).toEqual(explained(site));
+      outages += quick?.outages.outage.length ?? 0;
+    }),
+    { seed: 20261225, numRuns: cases(8) },
+  );
+  expect(outages).toBeGreaterThan(50);
+});
+
+test("a cluster that rests through quiet hours has the history of one that is looked at in each", () => {
+  const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
+  const quick = simulate(model, cases(1));
+  vi.spyOn(Demand.prototype, "rest").mockReturnValue();
+  const slow = simulate(model, cases(1));
+  expect(quick.activity.events[0]).toBeLessThan(0.7 * slow.activity.events[0]);
+  expect(quick.migrations).toEqual(slow.migrations);
+  expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
+});
+
+test("guests are reset as they would be if all that wait were tried each time", () => {
+  const model = {
+    ...withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 300),
+    horizon: 5e6,
+  };
+  const quick = simulate(model, cases(1));
+  const shortCuts = tryingAll();
+  expect(quick).toEqual(simulate(model, cases(1)));
+  expect(shortCuts()).toBeGreaterThan(20);
+});
+
+test.each([
+  ["vsphere", "array"],
+  ["openstack", "ceph"],
+  ["kubevirt", "longhorn"],
+])(
+  "on %s a crowd without room or volumes is restarted and explained as if each were alone",
+  (platform, storage) => {
+    const scenario = `
+horizon: 20d
+domains:
+  zone: {count: 3, failures: {outage: {mtbf: 3d, repair: 1h..9h}}}
+  ${storage === "array" ? "array: {failures: {outage: {mtbf: 2d, repair: 5m..2h}}}" : ""}
+clusters:
+  prod:
+    platform: ${platform}
+    management: none
+    storage: ${storage}
+    hosts: {host: {count: 6, cpu: 64, memory: 150GB, in: zone}}
+    instances:
+      small: {count: 40, cpu: 1, memory: 4GB}
+      large: {count: 12, cpu: 2, memory: 24GB}
+      even: {count: 9, cpu: 1, memory: 4GB, spread: {over: zone, strict: true}}
+services:
+  work: {needs: [90% of small, 80% of large, 7 of even]}
+`;
+    const quick = simulate(scenario, cases(1));
+    const shortCuts = tryingAll();
+    withoutKins();
+    expect(quick).toEqual(simulate(scenario, cases(1)));
+    expect(shortCuts()).toBeGreaterThan(0);
+    expect(quick.outages.outage.length).toBeGreaterThan(5);
+  },
+);
+
+test.each(["drs", "deviation", "overload", "low-utilization"] as const)(
+  "strategy %s moves among the hosts that rules allow as it would among all",
+  (strategy) => {
+    const scenario = `
+horizon: 2d
+domains: {rack: {count: 20}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    hosts: {host: {count: 100, cpu: 16, memory: 128GB, in: rack}}
+    instances:
+      even: {count: 400, cpu: 4, memory: 16GB, reserved: {cpu: 2}, demand: 40%..90%, spread: {over: rack, strict: true}}
+services:
+  work: {needs: 90% of even}
+script:
+  - {at: 1h, fail: host-1, for: 2h}
+`;
+    const options = { policies: { rebalancing: { strategy, deviation: "3%", above: "60%", below: "30%" } } };
+    const quick = simulate(scenario, 1, options);
+    vi.spyOn(Room.prototype, "confining").mockReturnValue(undefined);
+    expect(quick).toEqual(simulate(scenario, 1, options));
+    expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
+  },
+);
