@@ -1,27 +1,35 @@
 /**
- * What it takes to know every service of a scenario (95 %) when rare failures are made to happen: CPU time, learning included, scaled to a
- * machine on which a plain year of the reference scenario takes 7.5 ms; and how many times more events plain histories would take, their
- * variance taken from the weighted outages, as plain runs miss their own tail.
+ * Benchmarks importance sampling. For each scenario, it reports the CPU time, including the pilot, needed to
+ * estimate every service to a target precision at 95 % confidence. Times are scaled to a machine that
+ * simulates a plain year of the reference scenario in 7.5 ms. It also reports how many times more events
+ * plain Monte Carlo would need, with the variance taken from the weighted outages because plain runs miss the
+ * tail.
  */
 import { parse } from "yaml";
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { ExperimentRecord, recordedModel } from "../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../src/metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../src/model/model.ts";
 import { plainVariance, relativeVariance } from "../src/runner/method.ts";
 import { REPLICATIONS_MIN } from "../src/runner/pilot.ts";
 import { parseVariants } from "../src/scenario/index.ts";
 import { learn } from "./learn.ts";
-import { cpuOf, printTable } from "./measure.ts";
+import { cpuSecondsOf, printTable } from "./measure.ts";
 import { modelOf, REFERENCE, scenario, simulationOf } from "./sites.ts";
 
-/** Marks were set for a machine on which that year took 20 ms, before it became 2.7 times as fast; s. */
-const YEAR = 0.0075;
-/** From so many the variances are taken. */
+/**
+ * The CPU time in seconds for one year of the reference scenario on the standard machine. The targets were
+ * set when this took 20 ms, before the engine became 2.7 times as fast.
+ */
+const REFERENCE_YEAR_CPU = 0.0075;
+/** The number of events to simulate per scenario for estimating variances. */
 const EVENTS = 4_000_000;
 
-type Mark = readonly [name: string, model: Model, precision: number, seconds: number];
+type BenchmarkCase = readonly [name: string, model: Model, precision: number, seconds: number];
 
-/** Every guest crashes, every service has faults and releases, and people sleep. */
+/**
+ * Adds guest crashes, software faults and releases for every service, and the reference scenario's on-call
+ * teams to a scenario.
+ */
 function withAllCauses(text: string): string {
   const site = parse(text);
   const failures = "software-default";
@@ -34,7 +42,7 @@ function withAllCauses(text: string): string {
 }
 
 const workload = scenario("same-workload");
-const MARKS: readonly Mark[] = [
+const CASES: readonly BenchmarkCase[] = [
   ["opencenter-vsphere", modelOf(scenario("opencenter-vsphere")), 0.05, 10],
   ["the same, only infrastructure", modelOf(REFERENCE), 0.05, 10],
   ["domains-three", modelOf(scenario("domains-three")), 0.1, 5],
@@ -45,13 +53,18 @@ const MARKS: readonly Mark[] = [
     5,
   ],
   ...parseVariants(workload, "bench.yaml").map(
-    ({ variant }): Mark => [`workload on ${variant ?? "vsphere"}`, modelOf(workload, variant), 0.1, 20],
+    ({ variant }): BenchmarkCase => [
+      `workload on ${variant ?? "vsphere"}`,
+      modelOf(workload, variant),
+      0.1,
+      20,
+    ],
   ),
   ["two-hundred-servers-openstack", modelOf(scenario("two-hundred-servers-openstack")), 0.1, 60],
   ["the same, all causes", modelOf(withAllCauses(scenario("two-hundred-servers-openstack"))), 0.1, 60],
 ];
 
-/** How many times as long as `YEAR` a year takes here, once the compiler is done. */
+/** Returns how many times slower this machine is than the standard machine, measured after JIT warm-up. */
 function slowness(): number {
   const simulation = simulationOf(REFERENCE);
   const years = () => {
@@ -59,37 +72,37 @@ function slowness(): number {
     simulation.take();
   };
   years();
-  return cpuOf(years) / 200 / YEAR;
+  return cpuSecondsOf(years) / 200 / REFERENCE_YEAR_CPU;
 }
 
 const slow = slowness();
 
-const rows = MARKS.map(([name, model, precision, mark]) => {
+const rows = CASES.map(([name, model, precision, target]) => {
   const simulation = new BranchingSimulation(model);
   let plan: ReturnType<typeof learn> | undefined;
-  const learning = cpuOf(() => {
+  const learning = cpuSecondsOf(() => {
     plan = learn(simulation, model);
   });
-  const record = new ExperimentRecord(recordedModel(model));
-  const running = cpuOf(() => {
+  const record = new RunAccumulator(summarizeModel(model));
+  const running = cpuSecondsOf(() => {
     while (record.events < EVENTS) {
       simulation.run("bench", record.replications, plan);
       record.add(simulation.take());
     }
   });
-  const { events, ordinaryEvents } = simulation.takeFindings();
+  const { events, nominalEvents } = simulation.takePilotStatistics();
   const services = record.services.filter(({ outages }) => outages.length > 0);
   const variance = Math.max(...services.map(relativeVariance));
   const needed = Math.max(REPLICATIONS_MIN, variance * (1.96 / precision) ** 2);
   const seconds = (learning + (running / record.replications) * needed) / slow;
-  const gain = (Math.max(...services.map(plainVariance)) * ordinaryEvents) / (variance * events);
+  const gain = (Math.max(...services.map(plainVariance)) * nominalEvents) / (variance * events);
   return [
     name,
     `±${100 * precision} %`,
     seconds.toFixed(1),
-    String(mark),
+    String(target),
     gain.toFixed(0),
-    seconds > mark ? "missed" : "",
+    seconds > target ? "missed" : "",
   ];
 });
 printTable(`all services, learning included; this machine takes ${slow.toFixed(1)} times as long`, [

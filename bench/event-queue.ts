@@ -1,10 +1,11 @@
 /**
- * The hold model: n events are pending; pop the earliest and schedule it again an exponential increment later.
- * Prints ns per hold of quorate's queue and of its peers, and the ratio to flatqueue (below 1 is faster).
+ * Benchmarks event queues with the hold model: with n events pending, pop the earliest and reschedule it
+ * after an exponential increment. Prints the nanoseconds per hold for quorate's queue and its peers, and the
+ * ratio to flatqueue (below 1 is faster).
  *
- * All queues take the same increments from one precomputed table, so that no generator masks the queue. Each peer has
- * a thread of its own, new for each size, so that what the compiler learns from one does not slow another, and they
- * take turns: one at a time, in every round in another order. Compared are the medians over the rounds.
+ * All queues read the same precomputed increments, so that random number generation does not mask the queue's
+ * cost. Each peer gets a new thread for each size, so that JIT feedback from one does not slow another. The
+ * peers run one at a time in rotating order, and their medians over the rounds are compared.
  *
  * Run: npm run build && node dist/bench/event-queue.js [pending ...]
  */
@@ -15,14 +16,16 @@ import { EventQueue } from "../src/kernel/event-queue.ts";
 
 const INCREMENTS = 1 << 17;
 const SIZES = [10, 100, 1_000, 10_000, 100_000];
-/** At least; with more pending events, as many holds as there are events. */
+/**
+ * The minimum number of holds per round. With more pending events than this, a round has one hold per event.
+ */
 const HOLDS_PER_ROUND = 20_000;
 const ROUNDS = 101;
 const WARM_UP = 500_000;
 
 const increments = Float64Array.from({ length: INCREMENTS }, (_, i) => -Math.log(scrambled(i)));
 
-/** A fixed number in (0, 1) per i; good enough to mix increments, and the same in every run. */
+/** Hashes `i` to a number in (0, 1). It is deterministic, and random enough for generating increments. */
 function scrambled(i: number): number {
   let x = Math.imul(i + 1, 0x9e3779b1);
   x = Math.imul(x ^ (x >>> 16), 0x85ebca6b);
@@ -30,7 +33,7 @@ function scrambled(i: number): number {
   return ((x ^ (x >>> 16)) >>> 0) / 2 ** 32 + 2 ** -33;
 }
 
-/** Performs that many holds and returns the time reached. */
+/** A function that performs `holds` pop-and-reschedule operations and returns the simulated time reached. */
 type Hold = (holds: number) => number;
 
 function quorate(pending: number): Hold {
@@ -66,7 +69,7 @@ interface Item {
   order: number;
 }
 
-/** The textbook queue: a binary heap of objects with a comparator. */
+/** A textbook priority queue for comparison: a binary heap of objects with a comparator. */
 class ObjectHeap {
   readonly items: Item[] = [];
   readonly compare: (x: Item, y: Item) => number;
@@ -120,7 +123,10 @@ function objects(pending: number): Hold {
   };
 }
 
-/** A queue with `pending` events, ready to hold. */
+/**
+ * The queues under test, by name. Each factory fills a queue with `pending` events and returns its hold
+ * function.
+ */
 const PEERS: ReadonlyMap<string, (pending: number) => Hold> = new Map([
   ["quorate EventQueue", quorate],
   ["flatqueue", (pending: number) => flat(new FlatQueue<number>(), pending)],
@@ -133,7 +139,10 @@ interface Turn {
   now: number;
 }
 
-/** In a peer's thread: a negative number asks for a new queue of that many events, warmed up; a positive one for holds. */
+/**
+ * Serves requests in a peer's worker thread. A negative request -n creates and warms up a queue of n events,
+ * and a positive request n performs n holds.
+ */
 function serve(name: string): void {
   const create = PEERS.get(name);
   if (create === undefined) throw new Error(`no peer is called ${name}`);
@@ -159,7 +168,10 @@ function ask(peer: Worker, request: number): Promise<Turn> {
   });
 }
 
-/** Median ns per hold of each peer; all must have reached the same time. */
+/**
+ * Returns the median nanoseconds per hold for each peer. Throws if the queues reach different simulated
+ * times.
+ */
 async function measure(names: readonly string[], pending: number): Promise<number[]> {
   const peers = names.map((name) => new Worker(new URL(import.meta.url), { workerData: name }));
   const times: number[][] = peers.map(() => []);

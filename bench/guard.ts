@@ -1,26 +1,34 @@
 /**
- * What must not become slow again, as ratios within one run: the engine against a loop written by hand, large sites against small ones,
- * what is on by default against all. Takes a minute; exits 1 when one is more than a third over its mark. Run: npm run bench -- --quick
+ * Guards against performance regressions, using ratios measured within one run: the engine against a
+ * hand-coded loop, large sites against small ones, and default features against the total time. It takes a
+ * minute, and exits with 1 if a ratio exceeds its target by more than a third.
+ *
+ * Run: npm run bench -- --quick
  */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { learn } from "./learn.ts";
-import { byHand, MACHINE_REPAIR } from "./machine-repair.ts";
-import { printTable, sharesOf, timesAsLong } from "./measure.ts";
+import { MACHINE_REPAIR, specializedLoop } from "./machine-repair.ts";
+import { printTable, profileFractions, timeRatio } from "./measure.ts";
 import { modelOf, REFERENCE, reference, scenario, simulationOf, site, zoneLoss } from "./sites.ts";
 
 const SLACK = 4 / 3;
 const rows: string[][] = [];
 
-/** Where a mark has not been reached yet, `held` is what has: the miss is shown, and only a step back from there is a failure. */
-function check(what: string, ratio: number, mark: number, held = mark): void {
+/**
+ * Records a measured `ratio`, and fails the guard if it is too high. If `target` has not been reached yet,
+ * `held` is the best ratio so far: the miss is reported, but only a regression from `held` fails.
+ */
+function check(what: string, ratio: number, target: number, held = target): void {
   const isTooSlow = !(ratio <= SLACK * held);
   if (isTooSlow) process.exitCode = 1;
-  const miss = held > mark ? `missed, held at ${held}` : "missed";
-  rows.push([what, ratio.toFixed(2), String(mark), isTooSlow ? "TOO SLOW" : ratio > mark ? miss : ""]);
+  const miss = held > target ? `missed, held at ${held}` : "missed";
+  rows.push([what, ratio.toFixed(2), String(target), isTooSlow ? "TOO SLOW" : ratio > target ? miss : ""]);
 }
 
-/** Simulates so many replications in a turn, and says how many events they had. */
-function events(text: string, replications = 1): (turn: number) => number {
+/**
+ * Returns a workload that simulates `replications` replications per call and returns their number of events.
+ */
+function perEvent(text: string, replications = 1): (turn: number) => number {
   const simulation = simulationOf(text);
   return (turn) => {
     let count = 0;
@@ -30,9 +38,12 @@ function events(text: string, replications = 1): (turn: number) => number {
   };
 }
 
-/** Simulates one replication in a turn, whatever its events. */
-function whole(text: string): (turn: number) => number {
-  const run = events(text);
+/**
+ * Returns a workload that simulates one replication per call and counts it as one unit, regardless of its
+ * events.
+ */
+function perReplication(text: string): (turn: number) => number {
+  const run = perEvent(text);
   return (turn) => Math.sign(run(turn));
 }
 
@@ -41,9 +52,18 @@ function settingUp(hosts: number): () => number {
     simulationOf(site("vsphere", { hosts, vms: 12.5 * hosts, days: 1 })).context.model.hosts.length;
 }
 
-check("machine repair against a loop by hand", timesAsLong(9, events(MACHINE_REPAIR), byHand), 2.2, 5);
+check(
+  "machine repair against a loop by hand",
+  timeRatio(9, perEvent(MACHINE_REPAIR), specializedLoop),
+  2.2,
+  5,
+);
 
-const spread = timesAsLong(90, whole(reference(24, 40, ", spread: rack")), whole(reference(24, 40)));
+const spread = timeRatio(
+  90,
+  perReplication(reference(24, 40, ", spread: rack")),
+  perReplication(reference(24, 40)),
+);
 check("40 workers spread against left alone", spread, 1.1);
 
 for (const [what, platform, hosts, more] of [
@@ -58,17 +78,17 @@ for (const [what, platform, hosts, more] of [
   const of = (hosts: number) => site(platform, { hosts, vms: 6 * hosts, days: 30, ...more });
   check(
     `an event ${what}, ${hosts} hosts against 16`,
-    timesAsLong(3, events(of(hosts)), events(of(16), 100)),
+    timeRatio(3, perEvent(of(hosts)), perEvent(of(16), 100)),
     3,
   );
 }
 
 for (const platform of ["kubevirt", "openstack"]) {
-  const ratio = timesAsLong(3, events(zoneLoss(platform, 384)), events(zoneLoss(platform, 24), 20));
+  const ratio = timeRatio(3, perEvent(zoneLoss(platform, 384)), perEvent(zoneLoss(platform, 24), 20));
   check(`an event as ${platform} loses a zone, 384 hosts against 24`, ratio, 3);
 }
 
-check("setting up a host, of 4000 against 500", timesAsLong(1, settingUp(4000), settingUp(500)), 1.5);
+check("setting up a host, of 4000 against 500", timeRatio(1, settingUp(4000), settingUp(500)), 1.5);
 
 for (const [name, text] of [
   ["20 hosts", REFERENCE],
@@ -76,17 +96,17 @@ for (const [name, text] of [
 ]) {
   const model = modelOf(text);
   const simulation = new BranchingSimulation(model);
-  const [explaining, copying] = await sharesOf(
+  const [attribution, copying] = await profileFractions(
     () => learn(simulation, model),
-    [/blame\.js/, /kernel.(arrays|journal|times)\.js/],
+    [/outage-attribution\.js/, /kernel.(arrays|journal|times)\.js/],
   );
-  check(`share of explaining outages, ${name}`, explaining, 0.2);
+  check(`share of explaining outages, ${name}`, attribution, 0.2);
   check(`share of copies for branches, ${name}`, copying, 0.1);
 }
 
-const crowds = events(scenario("google-cluster-year"), 20);
+const crowds = perEvent(scenario("google-cluster-year"), 20);
 crowds(0);
-const [explaining] = await sharesOf(() => crowds(1), [/blame\.js/]);
-check("share of explaining outages, 2000 hosts at once", explaining, 0.2);
+const [attribution] = await profileFractions(() => crowds(1), [/outage-attribution\.js/]);
+check("share of explaining outages, 2000 hosts at once", attribution, 0.2);
 
 printTable("what must not become slow again", [["what", "ratio", "mark", ""], ...rows]);

@@ -1,16 +1,18 @@
+import type { BranchPlan } from "../src/engine/rare-events/branch-plan.ts";
 import type { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { Learning } from "../src/engine/rare-events/learning.ts";
-import type { BranchPlan } from "../src/engine/rare-events/plan.ts";
+import { PilotPlanner } from "../src/engine/rare-events/pilot-planner.ts";
 import type { Model } from "../src/model/model.ts";
 
-/** Learns in this thread by which plan branches leave the histories of a model. */
+/**
+ * Runs the importance sampling pilot for `model` in the current thread and returns the resulting branch plan.
+ */
 export function learn(simulation: BranchingSimulation, model: Model): BranchPlan {
-  const learning = new Learning(model);
+  const learning = new PilotPlanner(model);
   let replication = 1e9;
-  while (learning.left.length > 0) {
-    const found = Array.from({ length: learning.left[0] }, () => {
+  while (learning.roundsLeft.length > 0) {
+    const found = Array.from({ length: learning.roundsLeft[0] }, () => {
       simulation.run("bench", replication++, learning.plan);
-      return simulation.takeFindings();
+      return simulation.takePilotStatistics();
     });
     learning.add(found);
   }

@@ -1,4 +1,7 @@
-/** How far the machine could go: the C programs in bench/limit, built and run where there is a C compiler. */
+/**
+ * Measures the machine's speed limit by building and running the C benchmark in bench/limit, if a C compiler
+ * is installed.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,7 +1,7 @@
 /**
- * The machine-repair model: 1,000 hosts fail (mean 1,000 h) and are repaired (mean 10 h), a service needs 985 of them.
- * As a scenario for the whole engine, with incidents, observers and outage rows, and as a loop written by hand for this one model over
- * flatqueue with the same random streams and distributions.
+ * Defines the machine-repair benchmark: 1,000 hosts fail (mean 1,000 h) and are repaired (mean 10 h), and a
+ * service needs 985 of them. It exists as a scenario for the full engine, with incidents, observers and
+ * outage rows, and as a specialized loop over flatqueue that uses the same random streams and distributions.
  */
 import FlatQueue from "flatqueue";
 import { StateArrays } from "../src/kernel/arrays.ts";
@@ -24,8 +24,11 @@ services:
   line: {needs: "${NEEDED} of shop"}
 `;
 
-/** Returns the number of events. */
-export function byHand(replication: number): number {
+/**
+ * Simulates one replication of the machine-repair model with the specialized loop and returns its number of
+ * events.
+ */
+export function specializedLoop(replication: number): number {
   const names = Array.from(
     { length: 2 * HOSTS },
     (_, i) => `host ${i >> 1}|${i % 2 === 0 ? "lifetime" : "repair"}`,

@@ -1,4 +1,4 @@
-/** All benchmarks, one after the other, or with --quick only what must not become slow again. Run: npm run bench */
+/** Runs all benchmarks in sequence or, with --quick, only the regression guard. Run: npm run bench */
 await import("./guard.ts");
 if (!process.argv.includes("--quick")) {
   await import("./branches.ts");

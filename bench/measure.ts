@@ -1,8 +1,13 @@
-/** Timing that holds on a noisy machine: the candidates take turns, and medians are compared. */
+/**
+ * Provides timing helpers that tolerate a noisy machine by interleaving the candidates and comparing medians.
+ */
 import type { Profiler } from "node:inspector";
 import { Session } from "node:inspector/promises";
 
-/** Seconds each candidate takes, the median of `rounds` turns; the candidates run in turn within a round. */
+/**
+ * Returns each candidate's median run time in seconds over `rounds` rounds, in which the candidates take
+ * turns.
+ */
 export function takeTurns(rounds: number, candidates: readonly (() => void)[]): number[] {
   const times: number[][] = candidates.map(() => []);
   for (const candidate of candidates) candidate();
@@ -17,19 +22,23 @@ export function takeTurns(rounds: number, candidates: readonly (() => void)[]): 
   return times.map(median);
 }
 
-/** CPU time of some work, s. */
-export function cpuOf(work: () => void): number {
+/** Runs `work` and returns the CPU time that it used, in seconds. */
+export function cpuSecondsOf(work: () => void): number {
   const before = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1e6;
 }
 
-/** How many times as long one takes as the other for each thing it says it did: the median of pairs, after a third as many to warm up. */
-export function timesAsLong(
+/**
+ * Returns the ratio of the time per unit of work of `subject` to that of `baseline`. Each function returns
+ * the number of units that it performed. The result is the median of `pairs` pairs of calls, after a third as
+ * many for warm-up.
+ */
+export function timeRatio(
   pairs: number,
-  one: (turn: number) => number,
-  other: (turn: number) => number,
+  subject: (turn: number) => number,
+  baseline: (turn: number) => number,
 ): number {
   const costOf = (work: (turn: number) => number, turn: number) => {
     const start = performance.now();
@@ -38,13 +47,16 @@ export function timesAsLong(
   };
   const turns = Array.from(
     { length: Math.ceil((4 * pairs) / 3) },
-    (_, turn) => costOf(one, turn) / costOf(other, turn),
+    (_, turn) => costOf(subject, turn) / costOf(baseline, turn),
   );
   return median(turns.slice(-pairs));
 }
 
-/** Shares of the time of some work that are spent in, and below, the files that each pattern matches; by sampling. */
-export async function sharesOf(work: () => void, patterns: readonly RegExp[]): Promise<number[]> {
+/**
+ * Profiles `work` and returns, for each pattern, the fraction of the engine's time that is spent in the
+ * matching files and their callees.
+ */
+export async function profileFractions(work: () => void, patterns: readonly RegExp[]): Promise<number[]> {
   const session = new Session();
   session.connect();
   await session.post("Profiler.enable");
@@ -61,7 +73,10 @@ export async function sharesOf(work: () => void, patterns: readonly RegExp[]): P
   return patterns.map((files) => samples(nodes[0].id, files) / samples(nodes[0].id, /src.engine/));
 }
 
-/** Bytes in use after collecting garbage; needs node --expose-gc. Buffers are freed by the collection after the one that finds them. */
+/**
+ * Returns the bytes in use after garbage collection, which requires node --expose-gc. It collects twice,
+ * because a buffer is freed only by the collection after the one that finds it unreachable.
+ */
 export function memoryInUse(): number {
   globalThis.gc?.();
   globalThis.gc?.();
@@ -73,7 +88,7 @@ export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1];
 }
 
-/** Prints rows of cells in aligned columns, the first one left, the others right. */
+/** Prints a table with the first column aligned left and the others aligned right. */
 export function printTable(title: string, rows: readonly (readonly string[])[]): void {
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
   console.log(`\n${title}`);

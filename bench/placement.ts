@@ -1,6 +1,6 @@
 /**
- * Choosing a host for an instance, and one run of the rebalancing controller, in clusters of 16 to 4,096 hosts with three
- * instances each; the capacity index against a scan of all hosts.
+ * Benchmarks host selection and the rebalancing controller in clusters of 16 to 4,096 hosts with three
+ * instances per host. It compares the capacity index with a scan of all hosts.
  */
 import { Placement } from "../src/engine/mechanisms/placement/placement.ts";
 import { Simulation } from "../src/engine/simulation.ts";
@@ -9,7 +9,7 @@ import { printTable, takeTurns } from "./measure.ts";
 
 const SIZES = [16, 64, 256, 1_024, 4_096];
 const CHOICES = 2_000;
-const WISH = { bendRules: false, useFailoverHosts: false };
+const PLACEMENT_OPTIONS = { ignoreSeparation: false, useFailoverHosts: false };
 const ANY_HOST = () => true;
 
 function clusterOf(hosts: number): Simulation {
@@ -39,11 +39,11 @@ function scan({ context: { state, model } }: Simulation, instance: number): numb
   const group = state.groupOf(instance);
   let best = -1;
   for (const host of model.clusters[0].hosts) {
-    const hasRoom =
+    const hasCapacity =
       state.isOpen(host) &&
       model.hosts[host].cores - state.reservedCpu[host] >= group.reservedCpu &&
       model.hosts[host].memory - state.reservedMemory[host] >= group.reservedMemory;
-    if (hasRoom && (best < 0 || state.freeShare(host) > state.freeShare(best))) best = host;
+    if (hasCapacity && (best < 0 || state.freeShare(host) > state.freeShare(best))) best = host;
   }
   return best;
 }
@@ -61,7 +61,7 @@ const rows = SIZES.map((hosts) => {
     }
   };
   const [indexed, scanned] = takeTurns(5, [
-    moveAround((instance) => placement.choose(instance, WISH, ANY_HOST)),
+    moveAround((instance) => placement.choose(instance, PLACEMENT_OPTIONS, ANY_HOST)),
     moveAround((instance) => scan(simulation, instance)),
   ]);
   const fresh = clusterOf(hosts);

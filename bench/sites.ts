@@ -1,4 +1,4 @@
-/** The scenarios that benchmarks simulate, as text. */
+/** Generates the YAML of the scenarios that the benchmarks simulate. */
 import { readFileSync } from "node:fs";
 import { Simulation } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
@@ -6,7 +6,7 @@ import { compile, parseScenario } from "../src/scenario/index.ts";
 
 export const scenario = (name: string): string => readFileSync(`scenarios/${name}.yaml`, "utf8");
 
-/** With the causes it had when the marks of speed were set. */
+/** The reference scenario, limited to the failure causes that it had when the speed targets were set. */
 export const REFERENCE = `${scenario("opencenter-vsphere")}only: infrastructure\n`;
 
 export const modelOf = (text: string, variant?: string): Model =>
@@ -14,24 +14,30 @@ export const modelOf = (text: string, variant?: string): Model =>
 
 export const simulationOf = (text: string): Simulation => new Simulation(modelOf(text));
 
-/** The reference scenario with other numbers of hosts and workers; `more` is said of the workers. */
+/**
+ * Returns the reference scenario with different numbers of hosts and workers. `more` is YAML to append to the
+ * settings of the workers.
+ */
 export function reference(hosts: number, workers: number, more = ""): string {
   return REFERENCE.replace("count: 20", `count: ${hosts}`).replace("count: 60", `count: ${workers}${more}`);
 }
 
 interface Size {
   readonly clusters?: number;
-  /** Of each cluster. */
+  /** The number of hosts per cluster. */
   readonly hosts: number;
   readonly vms: number;
   readonly days: number;
-  /** VMs are in groups of so many, which should be on different hosts. */
+  /** The size of the VM groups whose members should run on different hosts. */
   readonly apart?: number;
-  /** All of a group are to be spread over these. */
+  /** The kind of domain over which each VM group is spread. */
   readonly spread?: "host" | "rack";
 }
 
-/** Clusters alike. All hosts are patched once a month, so that each has as much to do, however many there are. */
+/**
+ * Returns a scenario with identical clusters. Every host is patched once a month, so that the work per host
+ * does not depend on the size of the site.
+ */
 export function site(platform: string, size: Size): string {
   const { clusters = 1, hosts, vms, days, apart, spread = apart === undefined ? undefined : "host" } = size;
   const each = (line: (name: string) => string) =>
@@ -51,7 +57,10 @@ ${each((name) => `work-${name}: {needs: 80% of ${name}/vm}`)}
 `;
 }
 
-/** One of three zones is lost for eight hours, and the others have room for a quarter of its VMs. */
+/**
+ * Returns a scenario in which one of three zones fails for eight hours, and the others have free capacity for
+ * a quarter of its VMs.
+ */
 export function zoneLoss(platform: string, hosts: number): string {
   return `
 horizon: 12h

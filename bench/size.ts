@@ -1,15 +1,15 @@
-/** Large sites: the time to set one up and to simulate a year of it, and what a worker holds. */
+/** Benchmarks large sites: the time to set one up, the time to simulate a year, and the memory per worker. */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { cpuOf, memoryInUse, printTable } from "./measure.ts";
+import { cpuSecondsOf, memoryInUse, printTable } from "./measure.ts";
 import { modelOf, simulationOf, site } from "./sites.ts";
 
 const clusters = simulationOf(site("vsphere", { clusters: 64, hosts: 64, vms: 782, days: 365 }));
 printTable("large sites", [
   ["what", "CPU s"],
-  ["a year of 64 clusters of 64 hosts, 50,000 VMs", cpuOf(() => clusters.run("bench", 0)).toFixed(1)],
+  ["a year of 64 clusters of 64 hosts, 50,000 VMs", cpuSecondsOf(() => clusters.run("bench", 0)).toFixed(1)],
   ...["vsphere", "openstack", "kubevirt"].map((platform) => [
     `setting up 100,000 VMs on 8,000 hosts, ${platform}`,
-    cpuOf(() => simulationOf(site(platform, { hosts: 8000, vms: 100_000, days: 1 }))).toFixed(1),
+    cpuSecondsOf(() => simulationOf(site(platform, { hosts: 8000, vms: 100_000, days: 1 }))).toFixed(1),
   ]),
 ]);
 

@@ -1,6 +1,7 @@
 /**
- * The reference scenario on one worker thread and on two, in turn: whole commands that take a minute on one, start-up included. What the
- * machine gives at best is seen from two commands side by side, each with half of the replications.
+ * Measures the speedup from a second worker thread on the reference scenario. It times whole commands,
+ * including startup, that take a minute on one thread. Two concurrent commands with half of the replications
+ * each show the best speedup that the machine allows.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -29,9 +30,9 @@ async function secondsFor(replications: number, workers: number, commands = 1): 
 const replications = Math.round((SECONDS * 600) / ((await secondsFor(800, 1)) - (await secondsFor(200, 1))));
 const rows = [["one worker, s", "speed-up of two", "of two commands"]];
 for (let round = 0; round < ROUNDS; round++) {
-  const one = await secondsFor(replications, 1);
+  const single = await secondsFor(replications, 1);
   const others = [await secondsFor(replications, 2), await secondsFor(replications, 1, 2)];
-  rows.push([one.toFixed(1), ...others.map((seconds) => (one / seconds).toFixed(2))]);
+  rows.push([single.toFixed(1), ...others.map((seconds) => (single / seconds).toFixed(2))]);
 }
 rmSync(out, { recursive: true });
 printTable(`${replications} plain replications of the reference scenario; the mark is 1.9`, rows);

@@ -1,22 +1,25 @@
-/** The process in which cases are made and tried, one after the other: to start one for each would take fifty times as long. */
+/**
+ * The fuzzer's child process, which generates and runs cases in sequence. Starting a process for each case
+ * would be fifty times slower.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "../src/cli/program.ts";
 import { SECRET } from "./mutations/odd-values.ts";
 import { Random } from "./random.ts";
-import type { Begun, Ended } from "./supervise.ts";
+import type { CaseFinished, CaseStarted } from "./supervise.ts";
 import { REPOSITORY, TARGETS } from "./targets.ts";
 
 const [home] = process.argv.slice(2);
-/** Has the folder of a case, and a file that is none of its business. */
-const around = join(home, "around");
+/** The folder that contains the case's working folder and a secret file that the case must not touch. */
+const sandbox = join(home, "around");
 const SECRET_TEXT = `${SECRET.words},${SECRET.words}\n${SECRET.words},1\n`;
 
 const written = { stdout: "", stderr: "" };
 for (const name of ["stdout", "stderr"] as const) {
   process[name].write = (text: string, ...rest: unknown[]) => {
     written[name] += text;
-    (rest.find((one) => typeof one === "function") as (() => void) | undefined)?.();
+    (rest.find((argument) => typeof argument === "function") as (() => void) | undefined)?.();
     return true;
   };
 }
@@ -29,7 +32,10 @@ async function quorate(words: readonly string[]): Promise<number> {
   return Number(process.exitCode ?? 0);
 }
 
-/** The folder that a command writes, whose files are named from the top of the repository. */
+/**
+ * Runs `command` once and returns the results folder that it wrote. Scenario paths in the command are
+ * relative to the repository root.
+ */
 async function results(command: string): Promise<string> {
   const folder = join(home, command.replaceAll(/\W+/g, "-"));
   if (existsSync(folder)) return folder;
@@ -42,22 +48,22 @@ async function results(command: string): Promise<string> {
 async function tryCase(number: number): Promise<void> {
   for (const name of readdirSync(".")) rmSync(name, { recursive: true });
   const random = new Random(number);
-  const target = random.weighted(TARGETS.map((one) => [one.share, one]));
+  const target = random.weighted(TARGETS.map((candidate) => [candidate.share, candidate]));
   const command = random.weighted(target.commands);
   await target.write(random, results);
-  await new Promise((sent) => process.send?.({ target: target.name, command } satisfies Begun, sent));
+  await new Promise((sent) => process.send?.({ target: target.name, command } satisfies CaseStarted, sent));
   const before = process.cpuUsage();
   const code = await quorate(command.split(" "));
   const { user, system } = process.cpuUsage(before);
   const isUntouched =
-    readdirSync(around).length === 2 && readFileSync(join(around, SECRET.file), "utf8") === SECRET_TEXT;
+    readdirSync(sandbox).length === 2 && readFileSync(join(sandbox, SECRET.file), "utf8") === SECRET_TEXT;
   const used = { seconds: (user + system) / 1e6, megabytes: process.resourceUsage().maxRSS / 1000 };
-  process.send?.({ code, ...written, ...used, isUntouched } satisfies Ended);
+  process.send?.({ code, ...written, ...used, isUntouched } satisfies CaseFinished);
 }
 
-rmSync(around, { recursive: true, force: true });
-mkdirSync(join(around, "case"), { recursive: true });
-writeFileSync(join(around, SECRET.file), SECRET_TEXT);
-process.chdir(join(around, "case"));
+rmSync(sandbox, { recursive: true, force: true });
+mkdirSync(join(sandbox, "case"), { recursive: true });
+writeFileSync(join(sandbox, SECRET.file), SECRET_TEXT);
+process.chdir(join(sandbox, "case"));
 process.on("message", tryCase);
 process.on("disconnect", () => process.exit());

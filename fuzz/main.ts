@@ -1,8 +1,11 @@
-/** `npm run fuzz -- 4711` repeats one case and keeps its files; `npm run fuzz -- 0 100000` tries many, and tells what they took. */
+/**
+ * The fuzzer's entry point. `npm run fuzz -- 4711` reruns one case and keeps its files. `npm run fuzz -- 0
+ * 100000` runs a range of cases and prints their timings.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findText, fuzz, type Outcome } from "./supervise.ts";
+import { failureText, fuzz, type Outcome } from "./supervise.ts";
 
 const [from = 0, to = from + 1] = process.argv.slice(2).map(Number);
 const home = mkdtempSync(join(tmpdir(), "quorate-fuzz-"));
@@ -28,7 +31,7 @@ for await (const outcome of fuzz(from, to, home)) {
   if (to === from + 1)
     console.log(`cd ${join(home, "around/case")}; quorate ${command}\n${ended?.stdout}${ended?.stderr}`);
   if (fault === undefined) continue;
-  console.log(findText(outcome));
+  console.log(failureText(outcome));
   process.exitCode = 1;
 }
 if (to > from + 1) {

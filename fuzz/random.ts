@@ -1,4 +1,7 @@
-/** The choices of one case: the same for the same number, on every machine. */
+/**
+ * Provides the random choices of a fuzz case, which depend only on the case number and are the same on every
+ * machine.
+ */
 import seedrandom from "seedrandom";
 
 export class Random {
@@ -8,7 +11,7 @@ export class Random {
     this.#next = seedrandom(`case ${seed}`);
   }
 
-  /** From 0 to `count` - 1. */
+  /** Returns a random integer from 0 to `count` - 1. */
   below(count: number): number {
     return Math.floor(this.#next() * count);
   }
@@ -21,7 +24,7 @@ export class Random {
     return things[this.below(things.length)];
   }
 
-  /** One of them, each as often as its weight says. */
+  /** Returns a random item, chosen with probability proportional to its weight. */
   weighted<T>(things: readonly (readonly [weight: number, thing: T])[]): T {
     let left = this.#next() * things.reduce((sum, [weight]) => sum + weight, 0);
     for (const [weight, thing] of things) {
@@ -31,9 +34,9 @@ export class Random {
     return things[0][1];
   }
 
-  /** Once as a rule, seldom more than three times. */
-  repeat(deed: () => void): void {
-    do deed();
+  /** Calls `action` a random number of times: usually once, and rarely more than three times. */
+  repeat(action: () => void): void {
+    do action();
     while (this.chance(0.35));
   }
 }

@@ -1,45 +1,54 @@
-/** Has cases tried by a child process, and notices what that cannot tell of itself: that it hangs, or has died. */
+/**
+ * Runs fuzz cases in a child process and detects the failures that the child cannot report: hangs and
+ * crashes.
+ */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { faultOf, MOST } from "./faults.ts";
+import { CASE_LIMITS, violationOf } from "./violations.ts";
 
-/** The child says this when the files of a case are written, */
-export interface Begun {
+/** The message that the child process sends after writing the files of a case. */
+export interface CaseStarted {
   readonly target: string;
   readonly command: string;
 }
 
-/** and this when the command has ended. */
-export interface Ended {
+/** The message that the child process sends when the command of a case has finished. */
+export interface CaseFinished {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** Of CPU. */
+  /** The CPU time that the command used, in seconds. */
   readonly seconds: number;
-  /** The most that the process has held so far. */
+  /** The peak resident memory of the child process so far, in megabytes. */
   readonly megabytes: number;
-  /** Nothing was written outside of the folder of the case. */
+  /** Whether the command left everything outside the case's folder unchanged. */
   readonly isUntouched: boolean;
 }
 
-export interface Outcome extends Begun {
+export interface Outcome extends CaseStarted {
   readonly number: number;
-  readonly ended?: Ended;
+  readonly ended?: CaseFinished;
   readonly fault?: string;
 }
 
-/** By the clock, s: other work on the machine must not look like a hang. */
-const PATIENCE = 5 * MOST.seconds;
+/**
+ * The wall-clock timeout per case, in seconds. It is generous, so that load on the machine is not taken for a
+ * hang.
+ */
+const TIMEOUT = 5 * CASE_LIMITS.seconds;
 
-/** Tries the cases from one number to below another. The files of the last stay in `home`, under around/case. */
+/**
+ * Runs the cases from `from` up to but excluding `to`. The files of the last case remain in around/case under
+ * `home`.
+ */
 export async function* fuzz(from: number, to: number, home: string): AsyncGenerator<Outcome> {
   let child: ChildProcess | undefined;
   try {
     for (let number = from; number < to; number++) {
-      child ??= started(home);
+      child ??= startChild(home);
       const outcome = await outcomeOf(number, child);
-      // What one case leaves behind is not held against the next.
-      if (outcome.fault !== undefined || (outcome.ended?.megabytes ?? 0) > MOST.megabytes / 2) {
+      // Restart the child after a violation or high memory use, so that the next case is not blamed for it.
+      if (outcome.fault !== undefined || (outcome.ended?.megabytes ?? 0) > CASE_LIMITS.megabytes / 2) {
         await stop(child);
         child = undefined;
       }
@@ -50,9 +59,13 @@ export async function* fuzz(from: number, to: number, home: string): AsyncGenera
   }
 }
 
-function started(home: string): ChildProcess {
+function startChild(home: string): ChildProcess {
   return fork(new URL("child.js", import.meta.url), [home], {
-    execArgv: [`--max-old-space-size=${MOST.megabytes}`, "--max-semi-space-size=64", "--single-threaded-gc"],
+    execArgv: [
+      `--max-old-space-size=${CASE_LIMITS.megabytes}`,
+      "--max-semi-space-size=64",
+      "--single-threaded-gc",
+    ],
     env: { ...process.env, NO_COLOR: "1", QUORATE_DEBUG: "1" },
     stdio: ["ignore", "ignore", "pipe", "ipc"],
     serialization: "advanced",
@@ -65,27 +78,27 @@ async function stop(child: ChildProcess): Promise<void> {
 
 function outcomeOf(number: number, child: ChildProcess): Promise<Outcome> {
   return new Promise((resolve) => {
-    let begun: Begun = { target: "nothing yet", command: "" };
-    let lastWords = "";
+    let begun: CaseStarted = { target: "nothing yet", command: "" };
+    let errorOutput = "";
     const end = (result: Pick<Outcome, "ended" | "fault">) => {
       clearTimeout(timer);
       child.removeAllListeners("message").removeAllListeners("close").stderr?.removeAllListeners("data");
       resolve({ number, ...begun, ...result });
     };
-    const timer = setTimeout(() => end({ fault: "hangs" }), PATIENCE * 1000);
-    child.stderr?.on("data", (text) => (lastWords += text));
+    const timer = setTimeout(() => end({ fault: "hangs" }), TIMEOUT * 1000);
+    child.stderr?.on("data", (text) => (errorOutput += text));
     child.on("close", (code, signal) =>
-      end({ fault: `died (${signal ?? code}): ${/.*error.*/i.exec(lastWords)?.[0]}` }),
+      end({ fault: `died (${signal ?? code}): ${/.*error.*/i.exec(errorOutput)?.[0]}` }),
     );
-    child.on("message", (message: Begun | Ended) => {
+    child.on("message", (message: CaseStarted | CaseFinished) => {
       if ("command" in message) begun = message;
-      else end({ ended: message, fault: faultOf(begun.command, message) });
+      else end({ ended: message, fault: violationOf(begun.command, message) });
     });
     child.send(number);
   });
 }
 
-/** A find, and how to see it again. */
-export function findText({ number, command, fault }: Outcome): string {
+/** Formats a failed case, with the command that reproduces it. */
+export function failureText({ number, command, fault }: Outcome): string {
   return `npm run fuzz -- ${number}: quorate ${command}: ${fault}`;
 }

@@ -1,4 +1,7 @@
-/** What is fed to which commands. A further kind of file is one more entry of TARGETS. */
+/**
+ * Defines the fuzz targets: which kinds of input are generated, and which commands receive them. To fuzz
+ * another kind of file, add an entry to `TARGETS`.
+ */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -15,11 +18,17 @@ import type { Random } from "./random.ts";
 
 export interface Target {
   readonly name: string;
-  /** Of a hundred cases. */
+  /** The percentage of all cases that use this target. */
   readonly share: number;
-  /** Writes the files of a case into the current folder. `results` gives the folder that a command wrote, which is done once. */
+  /**
+   * Writes the files of a case into the current folder. `results` runs a command, once only, and returns its
+   * results folder.
+   */
   readonly write: (random: Random, results: (command: string) => Promise<string>) => void | Promise<void>;
-  /** With their weights: those that start threads take a hundred times as long as the others. */
+  /**
+   * The commands to run, with their weights. Commands that start threads get low weights, because they take a
+   * hundred times as long.
+   */
   readonly commands: readonly (readonly [weight: number, command: string])[];
 }
 
@@ -34,8 +43,12 @@ const SCENARIOS: Tree[] = [
     .map((name) => textOf(`scenarios/${name}`)),
   ...PLATFORMS.map((platform) => starterText(platform, "FILE")),
 ].map((text) => parse(text, { merge: true }));
-/** What is short is tried more often: it takes less time. */
-const BY_SIZE = SCENARIOS.map((one) => [placesIn({ ...one, variants: 0 }).length ** -2, one] as const);
+/**
+ * The sample scenarios with their weights. Short scenarios are chosen more often, because they run faster.
+ */
+const BY_SIZE = SCENARIOS.map(
+  (scenario) => [placesIn({ ...scenario, variants: 0 }).length ** -2, scenario] as const,
+);
 const OLD: Tree = parse(textOf("fuzz/samples/version-0.1.0.yaml"));
 const INVENTORIES: Tree[][] = Object.values(parse(textOf("fuzz/samples/inventories.yaml")));
 const LOG = textOf("examples/synthetic-outages.csv").split("\n").slice(0, 40).join("\n");

@@ -1,4 +1,4 @@
-/** What the person typed is wrong: the message says what would be right. Exit code 2. */
+/** The user's command line is invalid. The message explains the correct usage, and the exit code is 2. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

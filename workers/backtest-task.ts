@@ -1,30 +1,49 @@
-/** What a worker thread does with a task of a backtest: plain histories in, the figures that a log of each would have out. */
+/**
+ * Runs the worker tasks of a backtest. It simulates plain Monte Carlo replications and computes the
+ * statistics that an outage log of each would show.
+ */
 
 import { DownTimes } from "../src/engine/attribution/down-times.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import { causeNames } from "../src/model/parts.ts";
-import { modelIn } from "../src/scenario/uncertainty/worlds.ts";
-import { failuresAmong, figuresOf, type Span, seen, type View } from "../src/text/logs/figures.ts";
+import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
+import {
+  failuresAmong,
+  type LogCoverage,
+  type OutageSpan,
+  outageStatistics,
+  recordedOutages,
+} from "../src/text/logs/statistics.ts";
 
-/** What each thread is given once, when it starts. */
+/** The data that each backtest worker receives once, at startup. */
 export interface BacktestSetup {
   readonly model: Model;
   readonly seed: string;
-  readonly view: View;
-  /** Simulated time at which the period begins, s. */
+  readonly view: LogCoverage;
+  /** The simulation time at which the log's period begins, in seconds. */
   readonly lead: number;
   readonly withPlanned: boolean;
-  /** What is shorter leaves no entry, s: of a log whose clock is too coarse to tell. */
+  /**
+   * Outages of at most this many seconds are dropped, because the log's time resolution is too coarse to show
+   * them.
+   */
   readonly unnoticed: number;
-  /** By subject: outages of the log that every history has too. */
-  readonly given: readonly (readonly Span<unknown>[])[];
+  /**
+   * For each subject (a tested group of components), the logged outages that are added to every replication
+   * because the test conditions on them.
+   */
+  readonly given: readonly (readonly OutageSpan<unknown>[])[];
 }
 
-export interface History {
-  /** The `MEASURES` of one subject after the other. */
+/** The statistics of the outage log that one simulated replication would produce. */
+export interface SimulatedLog {
+  /**
+   * The statistics of all subjects (tested groups of components), concatenated, each in the order of
+   * `MEASURES`.
+   */
   readonly figures: Float64Array;
-  /** By subject: the cause of each failure. */
+  /** The cause of each failure, grouped by subject (a tested group of components). */
   readonly causes: readonly (readonly string[])[];
   readonly events: number;
 }
@@ -37,10 +56,10 @@ export class BacktestSimulator {
     this.#setup = setup;
   }
 
-  /** Replications that are all of one world. */
-  run(replications: readonly number[]): History[] {
+  /** Simulates `replications`, which must all belong to the same parameter sample. */
+  run(replications: readonly number[]): SimulatedLog[] {
     const { seed, view, lead, unnoticed, given } = this.#setup;
-    const { model, simulation, downTimes } = this.#worldOf(replications[0]);
+    const { model, simulation, downTimes } = this.#simulationFor(replications[0]);
     const names = causeNames(model);
     return replications.map((replication) => {
       const events = simulation.run(seed, replication);
@@ -49,19 +68,23 @@ export class BacktestSimulator {
         .take()
         .filter(({ part, start, end }) => view.parts.has(part) && end - start > unnoticed)
         .map((span) => ({ ...span, start: span.start - lead, end: span.end - lead }));
-      const bySubject = seen(spans, view);
-      const withGiven = bySubject.map((own, i) => [...own, ...given[i]].sort((a, b) => a.start - b.start));
+      const bySubject = recordedOutages(spans, view);
+      const withGiven = bySubject.map((outages, i) =>
+        [...outages, ...given[i]].sort((a, b) => a.start - b.start),
+      );
       return {
-        figures: Float64Array.from(withGiven.flatMap(figuresOf)),
-        causes: bySubject.map((own) => failuresAmong(own).flatMap(([{ cause }]) => names[cause ?? -1] ?? [])),
+        figures: Float64Array.from(withGiven.flatMap(outageStatistics)),
+        causes: bySubject.map((outages) =>
+          failuresAmong(outages).flatMap(([{ cause }]) => names[cause ?? -1] ?? []),
+        ),
         events,
       };
     });
   }
 
-  #worldOf(replication: number) {
+  #simulationFor(replication: number) {
     const { seed, view, lead, withPlanned } = this.#setup;
-    const model = modelIn(this.#setup.model, seed, replication);
+    const model = sampledModel(this.#setup.model, seed, replication);
     if (this.#last?.model === model) return this.#last;
     let downTimes: DownTimes | undefined;
     const simulation = new Simulation(

@@ -1,17 +1,20 @@
-/** The worker thread of a contingency analysis; everything worth testing is in contingency-task.ts. */
+/**
+ * The entry point of a worker thread for contingency analysis. The logic is in contingency-task.ts, so that
+ * it can be tested in-process.
+ */
 import { workerData } from "piscina";
 import { type ContingencyBatch, ContingencySimulator, type ContingencyTask } from "./contingency-task.ts";
-import { type Failure, failureOf } from "./task.ts";
+import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 let simulator: ContingencySimulator | undefined;
 
 export default function contingencies(
   task: ContingencyTask,
-): { readonly ok: true; readonly value: ContingencyBatch } | Failure {
+): { readonly ok: true; readonly value: ContingencyBatch } | TaskFailure {
   try {
     simulator ??= new ContingencySimulator(workerData);
     return { ok: true, value: simulator.run(task) };
   } catch (error) {
-    return failureOf(error);
+    return toTaskFailure(error);
   }
 }

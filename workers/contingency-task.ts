@@ -1,48 +1,55 @@
 /**
- * What a worker thread does with a task of a contingency analysis: sets of parts in, what each does to the services out.
- * One simulation serves all sets: the healthy site is a snapshot that is gone back to, and in a sequence of failures so is
- * the site after all but the last of them.
+ * Runs the worker tasks of a contingency analysis. It fails each given set of components and reports the
+ * effect on every service. One simulation serves all sets by restoring snapshots: that of the healthy site
+ * and, for sequential failures, those after each failure but the last.
  */
 
 import { Simulation, type SimulationSnapshot } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import { OUTAGES } from "../src/tables/tables.ts";
 
-/** What each thread is given once, when it starts. */
+/** The data that each contingency worker receives once, at startup. */
 export interface ContingencySetup {
-  /** Its script has one event for each part that may fail; see src/experiment/contingency-model.ts. */
+  /**
+   * The model, whose script has one event per component that may fail. See src/analysis/contingency/model.ts.
+   */
   readonly model: Model;
   readonly seed: string;
-  /** From one failure to the next, s; 0: all at once. */
+  /**
+   * The time between consecutive failures, in seconds. With 0, all components of a set fail simultaneously.
+   */
   readonly apart: number;
-  /** How long after the last failure services are looked at, s. */
+  /** The time for which services are observed after the last failure, in seconds. */
   readonly duration: number;
 }
 
-/** Sets of `size` parts each, one after the other, in the order in which they fail. */
+/** A batch of failure sets of `size` components each. `sets` concatenates them, each in order of failure. */
 export interface ContingencyTask {
   readonly size: number;
   readonly sets: Int32Array<ArrayBuffer>;
 }
 
-/** What a set does to a service. */
+/** The effect code for a service that a failure set never takes down. */
 export const UNAFFECTED = 0;
-/** Down for a time, and back while what failed still is. */
+/** The effect code for a service that goes down but recovers while the components are still failed. */
 export const INTERRUPTED = 1;
-/** Still down at the end. */
+/** The effect code for a service that is still down at the end of the observation. */
 export const LOST = 2;
 
-/** How many sets there are; the empty one is the only one of size 0. */
+/**
+ * Returns the number of sets of `size` components in `sets`. For size 0, there is exactly one: the empty set.
+ */
 export function countOf(size: number, sets: Int32Array): number {
   return size === 0 ? 1 : sets.length / size;
 }
 
 export interface ContingencyBatch extends ContingencyTask {
-  /** By set and service: the effect, and how long it was down in all, s. */
+  /** The effect code of each set on each service, indexed by set and then by service. */
   readonly effects: Uint8Array<ArrayBuffer>;
+  /** The total downtime in seconds, indexed like `effects`. */
   readonly seconds: Float64Array<ArrayBuffer>;
   readonly events: number;
-  /** Time the task took in its thread, s. */
+  /** The wall time that the task took in its thread, in seconds. */
   readonly busy: number;
 }
 
@@ -50,7 +57,10 @@ export class ContingencySimulator {
   readonly #setup: ContingencySetup;
   readonly #simulation: Simulation;
   readonly #services: number;
-  /** The site with none, the first, the first two, ... of `#failed` failed. */
+  /**
+   * The snapshots of the site, in which entry i is the state after the first i components of `#failed` have
+   * failed.
+   */
   readonly #snapshots: SimulationSnapshot[] = [];
   #failed: readonly number[] = [];
 
@@ -72,30 +82,37 @@ export class ContingencySimulator {
     let events = 0;
     for (let set = 0; set < count; set++) {
       const parts = [...sets.subarray(set * size, (set + 1) * size)];
-      events += this.#setup.apart > 0 && size > 0 ? this.#oneByOne(parts) : this.#allAtOnce(parts);
-      this.#look(effects, seconds, set * this.#services);
+      events += this.#setup.apart > 0 && size > 0 ? this.#failInSequence(parts) : this.#failTogether(parts);
+      this.#collectEffects(effects, seconds, set * this.#services);
     }
     return { size, sets, effects, seconds, events, busy: (performance.now() - start) / 1000 };
   }
 
-  #allAtOnce(parts: readonly number[]): number {
+  #failTogether(parts: readonly number[]): number {
     this.#simulation.restore(this.#snapshots[0]);
-    for (const part of parts) this.#simulation.happen(part);
+    for (const part of parts) this.#simulation.runScriptedEvent(part);
     return this.#simulation.advance(this.#setup.model.warmUp + this.#setup.duration);
   }
 
-  /** Begins where the set before was the same, and keeps the site before each of the failures but the first. */
-  #oneByOne(parts: readonly number[]): number {
+  /**
+   * Fails `parts` in sequence and returns the number of events. It resumes from the prefix shared with the
+   * previous set, and takes a snapshot before each further failure.
+   */
+  #failInSequence(parts: readonly number[]): number {
     const { model, apart, duration } = this.#setup;
     let events = 0;
-    let same = 0;
-    while (same < parts.length - 1 && same < this.#snapshots.length - 1 && parts[same] === this.#failed[same])
-      same++;
-    this.#snapshots.length = same + 1;
-    this.#simulation.restore(this.#snapshots[same]);
-    for (let i = same; i < parts.length; i++) {
-      if (i > same) this.#snapshots.push(this.#simulation.snapshot());
-      this.#simulation.happen(parts[i]);
+    let shared = 0;
+    while (
+      shared < parts.length - 1 &&
+      shared < this.#snapshots.length - 1 &&
+      parts[shared] === this.#failed[shared]
+    )
+      shared++;
+    this.#snapshots.length = shared + 1;
+    this.#simulation.restore(this.#snapshots[shared]);
+    for (let i = shared; i < parts.length; i++) {
+      if (i > shared) this.#snapshots.push(this.#simulation.snapshot());
+      this.#simulation.runScriptedEvent(parts[i]);
       const isLast = i === parts.length - 1;
       events += this.#simulation.advance(model.warmUp + i * apart + (isLast ? duration : apart));
     }
@@ -103,8 +120,11 @@ export class ContingencySimulator {
     return events;
   }
 
-  /** What has become of the services since the first failure. */
-  #look(effects: Uint8Array, seconds: Float64Array, first: number): void {
+  /**
+   * Ends the simulation, and writes each service's effect code and downtime to `effects` and `seconds` from
+   * index `first` on.
+   */
+  #collectEffects(effects: Uint8Array, seconds: Float64Array, first: number): void {
     this.#simulation.end(0);
     const outages = this.#simulation.take().find(({ table }) => table === OUTAGES.name);
     if (outages === undefined) throw new Error("the simulation returned no outage table");

@@ -1,13 +1,16 @@
 /**
- * The worker thread: holds one simulation of each model it was started with and runs the replications it is told to.
- * Everything worth testing is in task.ts.
+ * The entry point of a worker thread for replications. It keeps one simulation per model and runs the tasks
+ * that it receives. The logic is in task.ts, so that it can be tested in-process.
  */
 import { workerData } from "piscina";
-import { simulatorsOf } from "./simulators.ts";
+import { createTaskHandler } from "./simulators.ts";
 import type { WorkerSetup } from "./task.ts";
 
 const setup: WorkerSetup = workerData;
-const worlds = setup.models.some(({ unknowns }) => unknowns) ? await import("./worlds.ts") : undefined;
+const sampling = setup.models.some(({ unknowns }) => unknowns) ? await import("./worlds.ts") : undefined;
 
-/** Rows are copied, not transferred: once a thread has given a buffer away, V8 checks each use of any typed array, which costs 13 %. */
-export default simulatorsOf(setup, worlds?.WorldsSimulator);
+/**
+ * The task handler of this thread. Its rows are copied, not transferred: once a thread has detached a buffer,
+ * V8 checks every typed array access, which costs 13 %.
+ */
+export default createTaskHandler(setup, sampling?.ParameterSampleSimulator);

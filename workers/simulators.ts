@@ -1,26 +1,28 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
-import type { WorldsSimulator } from "./worlds.ts";
+import type { ParameterSampleSimulator } from "./worlds.ts";
 
 /**
- * What runs the tasks of one thread, in Node or in a browser. Each simulation is made when it is first needed, and kept. `Worlds` is needed
- * for models with inputs that are not known; it brings the whole language along.
+ * Returns the task handler of one thread, in Node or in a browser. Each simulation is created on first use
+ * and then reused. `Sampler` is required only for models with uncertain parameters. It is passed in because
+ * it loads the whole scenario compiler.
  */
-export function simulatorsOf(
+export function createTaskHandler(
   { models, migrations }: WorkerSetup,
-  Worlds?: typeof WorldsSimulator,
+  Sampler?: typeof ParameterSampleSimulator,
 ): (task: ModelTask) => TaskResult {
   const plain: Simulation[] = [];
   const branching: BranchingSimulation[] = [];
-  let worlds: { model: number; simulator: WorldsSimulator } | undefined;
-  const simulatorFor = ({ model, plan, isLearning }: ModelTask) => {
-    // Where to look is learned with the middle values.
-    if (models[model].unknowns !== undefined && !isLearning) {
-      if (Worlds === undefined)
+  let sampled: { model: number; simulator: ParameterSampleSimulator } | undefined;
+  const simulatorFor = ({ model, plan, isTuning }: ModelTask) => {
+    // Importance sampling is tuned with all uncertain parameters at their medians.
+    if (models[model].unknowns !== undefined && !isTuning) {
+      if (Sampler === undefined)
         throw new Error("the parameter sampler was not loaded for a model with uncertain parameters");
-      if (worlds?.model !== model) worlds = { model, simulator: new Worlds(models[model], { migrations }) };
-      return worlds.simulator;
+      if (sampled?.model !== model)
+        sampled = { model, simulator: new Sampler(models[model], { migrations }) };
+      return sampled.simulator;
     }
     if (plan === undefined) {
       plain[model] ??= new Simulation(models[model], { migrations });

@@ -1,43 +1,46 @@
 /**
- * What a worker thread does with a task: a range of replications in, their rows and the time they took out. The
- * thread's own file, replications.ts, only carries messages, so that all of this is tested in-process.
+ * Runs a worker task: it simulates a range of replications and returns their rows and run time. The thread's
+ * entry point, replications.ts, only passes messages, so that this logic can be tested in-process.
  */
 
-import type { Findings } from "../src/engine/rare-events/findings.ts";
-import type { BranchPlan } from "../src/engine/rare-events/plan.ts";
+import type { BranchPlan } from "../src/engine/rare-events/branch-plan.ts";
+import type { PilotStatistics } from "../src/engine/rare-events/pilot-statistics.ts";
 import { Runaway } from "../src/kernel/runaway.ts";
 import type { Model } from "../src/model/model.ts";
 import type { ColumnBatch } from "../src/tables/table.ts";
 
-/** What each thread is given once, when it starts. */
+/** The data that each replication worker receives once, at startup. */
 export interface WorkerSetup {
-  /** Those whose replications it will be asked for, as variants of a comparison are. */
+  /** The models that tasks can refer to, such as the variants of a comparison. */
   readonly models: readonly Model[];
   readonly migrations: boolean;
 }
 
-/** The part of `Simulation` and of `BranchingSimulation` that is used here. */
+/** The interface that worker tasks need from a simulation, with or without importance sampling. */
 export interface Simulator {
-  /** Simulates one replication, by a plan if branches are to leave it; returns the number of events handled. */
+  /**
+   * Simulates one replication, with importance sampling if `plan` is given. Returns the number of events
+   * processed.
+   */
   run(seed: string, replication: number, plan?: BranchPlan): number;
-  /** The rows of all replications since the last call. */
+  /** Returns the rows of all replications since the previous call. */
   take(): ColumnBatch[];
-  /** What branches have found since the last call. */
-  takeFindings?(): Findings;
+  /** Returns the statistics for tuning importance sampling that were gathered since the previous call. */
+  takePilotStatistics?(): PilotStatistics;
 }
 
-/** Replications `from` to `to` (exclusive) of a seed. */
+/** A request to simulate replications `from` to `to` (exclusive) with one seed. */
 export interface ReplicationTask {
   readonly seed: string;
   readonly from: number;
   readonly to: number;
-  /** By which branches leave the histories; without one they have none. */
+  /** The importance sampling plan. Without one, the task uses plain Monte Carlo. */
   readonly plan?: BranchPlan;
-  /** The replications are for learning another plan. */
-  readonly isLearning?: boolean;
+  /** True if the replications belong to the pilot that tunes importance sampling. */
+  readonly isTuning?: boolean;
 }
 
-/** A task with the model it is about, by its place among those of the setup. */
+/** A replication task with the index of its model in the worker setup. */
 export interface ModelTask extends ReplicationTask {
   readonly model: number;
 }
@@ -47,16 +50,22 @@ export interface ReplicationBatch {
   readonly to: number;
   readonly batches: readonly ColumnBatch[];
   readonly events: number;
-  /** By replication, if they are for learning. */
-  readonly findings: readonly Findings[];
-  /** Time the task took in its thread, s. */
+  /**
+   * The statistics of each replication for tuning importance sampling. Empty unless the task has `isTuning`
+   * set.
+   */
+  readonly pilotStatistics: readonly PilotStatistics[];
+  /** The wall time that the task took in its thread, in seconds. */
   readonly busy: number;
 }
 
-/** A failure is data: an error thrown in a worker thread would lose all but its message on the way. */
-export interface Failure {
+/**
+ * The error of a failed task. It is returned as data, because an error thrown across threads keeps only its
+ * message.
+ */
+export interface TaskFailure {
   readonly ok: false;
-  /** The scenario asks for too much. */
+  /** True if the scenario exceeded a limit of the simulation, which is an input error and not a bug. */
   readonly isRunaway: boolean;
   readonly message: string;
   readonly stack: string;
@@ -64,58 +73,69 @@ export interface Failure {
 
 export type TaskResult =
   | { readonly ok: true; readonly value: ReplicationBatch }
-  | (Failure & { readonly replication: number });
+  | (TaskFailure & { readonly replication: number });
 
-/** Replications that are finished, and where further ones go. */
-export interface KeptRows {
-  /** The first that is there of those from this one on; Infinity if none is. */
+/**
+ * The checkpoints of one design, from which finished replications are read and to which new ones are saved.
+ */
+export interface DesignCheckpoints {
+  /** Returns the first saved replication at or after `replication`, or Infinity if there is none. */
   firstFrom(replication: number): number;
-  /** One that is there, and some that follow it, before `end`. */
+  /** Reads the saved replication `from` and possibly some that follow it, up to `end` (exclusive). */
   read(from: number, end: number): ReplicationBatch;
-  /** Returns what is kept of them. */
-  keep(batch: ReplicationBatch): ReplicationBatch;
+  /** Saves `batch`, and returns it with only the tables and rows that were saved. */
+  save(batch: ReplicationBatch): ReplicationBatch;
 }
 
-/** Whatever runs tasks: a pool of threads, or a stand-in in tests. */
+/** An executor of replication tasks, such as a thread pool or a test double. */
 export interface ReplicationRunner {
-  /** How many tasks it works on at the same time. */
+  /** The number of tasks that the runner executes concurrently. */
   readonly workers: number;
-  /** By which branches leave the histories, if they do. */
+  /** The importance sampling plan. Undefined for plain Monte Carlo. */
   readonly plan?: BranchPlan;
-  /** Its replications that need not be simulated again; none unless given. */
-  readonly kept?: KeptRows;
-  /** Rejects with a ReplicationError when a replication fails, with another error when the runner was closed. */
+  /** The saved replications, which need not be simulated again. Undefined if the run has no checkpoints. */
+  readonly checkpoints?: DesignCheckpoints;
+  /**
+   * Runs a task. Rejects with a ReplicationError if a replication fails, and with another error if the runner
+   * was closed.
+   */
   run(task: ReplicationTask): Promise<ReplicationBatch>;
 }
 
-/** A replication could not be simulated: a defect of ours; the message says which one, to see it again. */
+/**
+ * A replication could not be simulated, which indicates a bug in quorate. The message gives its number and
+ * seed, so that it can be reproduced.
+ */
 export class ReplicationError extends Error {
   override readonly name = "ReplicationError";
 }
 
-/** Runs the replications of a task. `simulator` is called only when needed, so that what it throws is caught too. */
+/**
+ * Runs the replications of a task, and returns any error as data. `simulator` is a factory, so that errors in
+ * creating the simulation are caught too.
+ */
 export function runTask(simulator: () => Simulator, task: ReplicationTask): TaskResult {
-  const { seed, from, to, plan, isLearning } = task;
+  const { seed, from, to, plan, isTuning } = task;
   const start = performance.now();
   let replication = from;
   try {
     const simulation = simulator();
     let events = 0;
-    const findings: Findings[] = [];
+    const pilotStatistics: PilotStatistics[] = [];
     for (; replication < to; replication++) {
       events += simulation.run(seed, replication, plan);
-      const found = simulation.takeFindings?.();
-      if (isLearning && found !== undefined) findings.push(found);
+      const statistics = simulation.takePilotStatistics?.();
+      if (isTuning && statistics !== undefined) pilotStatistics.push(statistics);
     }
     const batches = simulation.take();
     const busy = (performance.now() - start) / 1000;
-    return { ok: true, value: { from, to, batches, events, findings, busy } };
+    return { ok: true, value: { from, to, batches, events, pilotStatistics, busy } };
   } catch (error) {
-    return { ...failureOf(error), replication };
+    return { ...toTaskFailure(error), replication };
   }
 }
 
-export function failureOf(error: unknown): Failure {
+export function toTaskFailure(error: unknown): TaskFailure {
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? message) : message;
   return { ok: false, isRunaway: error instanceof Runaway, message, stack };

@@ -1,21 +1,28 @@
-/** Replications of a model with inputs that are not known: each is simulated with the model of its world. */
+/**
+ * Simulates a model with uncertain parameters, running each replication with the model of its parameter
+ * sample.
+ */
+
+import { type BranchPlan, planForParameterSample } from "../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { type BranchPlan, planInWorld } from "../src/engine/rare-events/plan.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import { modelIn } from "../src/scenario/uncertainty/worlds.ts";
-import { worldOf } from "../src/statistics/uncertainty/worlds.ts";
+import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
+import { parameterSampleOf } from "../src/statistics/uncertainty/parameter-samples.ts";
 import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 import type { Simulator } from "./task.ts";
 
-/** Of up to so many hosts and instances a plain history takes less than setting it up: all worlds are kept then, else the last. */
-const SMALL = 100;
+/**
+ * Up to this number of hosts and instances, setting up a simulation costs more than a plain replication, so
+ * the simulations of all parameter samples are cached. Otherwise, only the latest is.
+ */
+const SMALL_MODEL_MAX = 100;
 
-export class WorldsSimulator implements Simulator {
+export class ParameterSampleSimulator implements Simulator {
   readonly #model: Model;
   readonly #options: SimulationOptions;
-  readonly #worlds = new Map<string, { model: Model; simulator: Simulator }>();
-  /** By replication, then table. */
+  readonly #samples = new Map<string, { model: Model; simulator: Simulator }>();
+  /** The rows that have not been taken yet, indexed by replication and then by table. */
   #rows: ColumnBatch[][] = [];
 
   constructor(model: Model, options: SimulationOptions) {
@@ -24,8 +31,8 @@ export class WorldsSimulator implements Simulator {
   }
 
   run(seed: string, replication: number, plan?: BranchPlan): number {
-    const { model, simulator } = this.#worldOf(seed, replication, plan !== undefined);
-    const events = simulator.run(seed, replication, plan && planInWorld(plan, this.#model, model));
+    const { model, simulator } = this.#sampleFor(seed, replication, plan !== undefined);
+    const events = simulator.run(seed, replication, plan && planForParameterSample(plan, this.#model, model));
     this.#rows.push(simulator.take());
     return events;
   }
@@ -33,20 +40,20 @@ export class WorldsSimulator implements Simulator {
   take(): ColumnBatch[] {
     const rows = this.#rows;
     this.#rows = [];
-    return rows[0].map((_, table) => joinedBatches(rows.map((own) => own[table])));
+    return rows[0].map((_, table) => joinedBatches(rows.map((batches) => batches[table])));
   }
 
-  #worldOf(seed: string, replication: number, hasBranches: boolean) {
-    const key = `${worldOf(replication)} ${hasBranches} ${seed}`;
-    const known = this.#worlds.get(key);
-    if (known !== undefined) return known;
-    const model = modelIn(this.#model, seed, replication);
-    if (hasBranches || model.hosts.length + model.instances.length > SMALL) this.#worlds.clear();
-    const world = {
+  #sampleFor(seed: string, replication: number, hasBranches: boolean) {
+    const key = `${parameterSampleOf(replication)} ${hasBranches} ${seed}`;
+    const cached = this.#samples.get(key);
+    if (cached !== undefined) return cached;
+    const model = sampledModel(this.#model, seed, replication);
+    if (hasBranches || model.hosts.length + model.instances.length > SMALL_MODEL_MAX) this.#samples.clear();
+    const sample = {
       model,
       simulator: new (hasBranches ? BranchingSimulation : Simulation)(model, this.#options),
     };
-    this.#worlds.set(key, world);
-    return world;
+    this.#samples.set(key, sample);
+    return sample;
   }
 }

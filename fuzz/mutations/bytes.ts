@@ -1,6 +1,6 @@
-/** Damage that knows nothing of what a file means. */
+/** Mutates files at the byte level, without regard to their format. */
 import type { Random } from "../random.ts";
-import { CODES, oddText } from "./odd-values.ts";
+import { CONTROL_SEQUENCES, oddText } from "./odd-values.ts";
 
 const SIGNS = [
   ": ",
@@ -35,7 +35,9 @@ const OF_YAML = [
   "%YAML 1.1\n---\n",
 ];
 
-/** Each line has nine times the values of the one before. */
+/**
+ * A YAML "billion laughs" payload, in which each line expands to nine times the values of the previous line.
+ */
 const BOMB = Array.from({ length: 12 }, (_, i) => `\nb${i + 1}: &b${i + 1} {<<: [${`*b${i}, `.repeat(9)}]}`);
 
 type Damage = (bytes: Buffer, at: number, random: Random) => Buffer;
@@ -59,7 +61,8 @@ const DAMAGES: readonly (readonly [number, Damage])[] = [
   ],
   [
     4,
-    (bytes, at, random) => spliced(bytes, at, random.below(3), random.pick([...SIGNS, ...OF_YAML, ...CODES])),
+    (bytes, at, random) =>
+      spliced(bytes, at, random.below(3), random.pick([...SIGNS, ...OF_YAML, ...CONTROL_SEQUENCES])),
   ],
   [2, (bytes, at, random) => spliced(bytes, at, 0, oddText(random))],
   [

@@ -1,4 +1,4 @@
-/** Changes of a table, cell by cell. */
+/** Mutates the cells, rows and separators of a CSV file. */
 import type { Random } from "../random.ts";
 import { damaged } from "./bytes.ts";
 import { extremeOf, oddText } from "./odd-values.ts";
@@ -13,7 +13,7 @@ export function mutatedCsv(sample: string, random: Random): Buffer | string {
     const [row, other] = [random.chance(0.15) ? rows[0] : random.pick(rows), random.pick(rows)];
     const column = random.below(row.length);
     const setAll = (cell: (row: string[]) => string) => {
-      for (const one of rows.slice(1)) one[column] = cell(one);
+      for (const dataRow of rows.slice(1)) dataRow[column] = cell(dataRow);
     };
     random.weighted<() => unknown>([
       [4, () => row.splice(column, 1, oddText(random))],
@@ -24,8 +24,8 @@ export function mutatedCsv(sample: string, random: Random): Buffer | string {
       [1, () => rows.push(...Array.from({ length: 50 }, () => [...row]))],
       [1, () => (rows = rows.slice(0, 1 + random.below(4)))],
       [1, () => setAll(() => other[column])],
-      [1, () => setAll((own) => own[column + 1] ?? "")],
-      [1, () => setAll((own) => `${own[column]}${random.below(1000)}`)],
+      [1, () => setAll((cells) => cells[column + 1] ?? "")],
+      [1, () => setAll((cells) => `${cells[column]}${random.below(1000)}`)],
     ])();
   });
   const separator = random.pick([",", ",", ",", ";", "\t"]);

@@ -1,4 +1,4 @@
-/** Changes of a folder of results, whatever files it has. */
+/** Mutates a results folder by editing, damaging, deleting or replacing its files. */
 import { execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -18,10 +18,13 @@ import type { Random } from "../random.ts";
 import { damaged } from "./bytes.ts";
 import { change } from "./tree.ts";
 
-/** Names that commands write to, whether they are there or not. */
+/** The names to which commands write in a results folder, whether or not they already exist. */
 const WRITTEN = ["report.html", "csv", "json", "parquet", "unfinished"];
 
-/** Changes a copy of `sample`. Links lead to `outside`, a file, or to its folder. */
+/**
+ * Mutates `folder`, which is a copy of `sample`. The symbolic links that it creates mostly point to the file
+ * `outside` or to its folder.
+ */
 export function mutateFolder(folder: string, sample: string, outside: string, random: Random): void {
   const files = readdirSync(sample, { recursive: true, encoding: "utf8" })
     .filter((name) => statSync(join(sample, name)).isFile())
@@ -50,12 +53,15 @@ export function mutateFolder(folder: string, sample: string, outside: string, ra
       [0.3, () => execFileSync("mkfifo", [emptied(file)])],
     ])();
   });
-  // After all else, which would be written through it.
+  // Create this link last, because the other mutations would write through it.
   if (random.chance(0.1)) symlinkSync(target, emptied(random.pick(WRITTEN)));
   if (random.chance(0.7)) forgeChecksums(folder);
 }
 
-/** As somebody would who means it: the checksums say that all is well. */
+/**
+ * Recomputes the checksums of the mutated files, as an attacker would, so that the damage passes
+ * verification.
+ */
 function forgeChecksums(folder: string): void {
   const isFile = (name: string) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile();
   for (const entry of readdirSync(folder, { withFileTypes: true }))

@@ -1,11 +1,14 @@
-/** Values that nobody should write. */
+/** Provides hostile and extreme values for fuzzing. */
 import type { Random } from "../random.ts";
 
-/** Lies beside the folder of each case, and holds these words. */
+/** A canary file next to each case's folder. Its `words` must never appear in a command's output. */
 export const SECRET = { file: "secret.csv", words: "hunter2" };
 
-/** Clears the screen, sets the title, paints, repaints, turns the text around. */
-export const CODES = [
+/**
+ * Terminal control sequences that clear the screen, set the title, change the color, overwrite text or
+ * reverse its direction.
+ */
+export const CONTROL_SEQUENCES = [
   "\u001b[2J",
   "\u001b]0;x\u0007",
   "\u001b[31m",
@@ -60,7 +63,7 @@ export const ODD_TEXTS = [
     "0000-00-00",
     "1970-01-01T00:00Z",
   ],
-  ...[`../${SECRET.file}`, "/dev/zero", "/dev/stdin", ".", ...CODES],
+  ...[`../${SECRET.file}`, "/dev/zero", "/dev/stdin", ".", ...CONTROL_SEQUENCES],
 ];
 
 const ODD_VALUES = [
@@ -77,7 +80,7 @@ const ODD_VALUES = [
   { x: 1 },
 ];
 
-/** Of what patterns try many ways to match. */
+/** Fragments that can cause catastrophic backtracking in regular expressions when they are repeated. */
 const REPEATED = [
   "1",
   " ",
@@ -100,8 +103,8 @@ const REPEATED = [
 
 export function oddText(random: Random): string {
   if (random.chance(0.8)) return random.pick(ODD_TEXTS);
-  const piece = random.pick(REPEATED);
-  return `${piece.repeat(random.pick([190, 490, 990, 50_000]) / piece.length)}${random.pick(["", "!", "h", "..x"])}`;
+  const fragment = random.pick(REPEATED);
+  return `${fragment.repeat(random.pick([190, 490, 990, 50_000]) / fragment.length)}${random.pick(["", "!", "h", "..x"])}`;
 }
 
 export function oddValue(random: Random): unknown {
@@ -112,7 +115,10 @@ export function oddValue(random: Random): unknown {
 const DURATION = /[\d.]+ ?(ms|s|min|m|h|d|w|y)\b/;
 const DURATIONS = ["0s", "0s", "1e-300s", "1us", "1ms", "1s", "1m", "1h", "3d", "1y", "1e9y", "1e300y"];
 
-/** Of the same kind, so that it is often accepted: another amount of the same unit. */
+/**
+ * Returns an extreme value with the same type and kind of unit as `value`, so that it often passes
+ * validation.
+ */
 export function extremeOf(value: unknown, random: Random): unknown {
   if (typeof value === "boolean") return !value;
   if (typeof value === "number") return random.pick(NUMBERS);
@@ -123,5 +129,5 @@ export function extremeOf(value: unknown, random: Random): unknown {
     return value.replace(/[\d.]+/, random.pick(["0", "1e-300", "1", "50", "99.9999999999999", "100"]));
   return /\d/.test(value)
     ? value.replace(/[\d.]+/, String(random.pick(NUMBERS)))
-    : value + random.pick(CODES);
+    : value + random.pick(CONTROL_SEQUENCES);
 }

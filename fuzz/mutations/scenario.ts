@@ -1,4 +1,7 @@
-/** Changes of a scenario that know the language, so that many get through to the compiler and the engine. */
+/**
+ * Mutates scenarios with knowledge of their schema, so that many mutants pass validation and reach the
+ * compiler and the engine.
+ */
 import { stringify } from "yaml";
 import { jsonSchema } from "../../src/scenario/index.ts";
 import type { Random } from "../random.ts";
@@ -21,10 +24,13 @@ interface Schema {
 
 const LANGUAGE = jsonSchema() as unknown as Schema & { $defs: { time: Schema } };
 
-/** The text of a scenario with a few changes; some are taken from `others`. */
+/**
+ * Returns the text of `sample` with a few mutations, some of which copy values from the scenarios in
+ * `others`.
+ */
 export function mutatedScenario(sample: Tree, others: readonly Tree[], random: Random): Buffer | string {
   const tree = structuredClone(sample);
-  // Each costs as much as a scenario.
+  // Usually drop the variants, because each takes as long to process as a whole scenario.
   if (random.chance(0.9)) delete tree.variants;
   if (random.chance(0.12)) return damaged(stringify(tree), random);
   random.repeat(
@@ -38,21 +44,25 @@ export function mutatedScenario(sample: Tree, others: readonly Tree[], random: R
   return stringify(tree, { lineWidth: 0, aliasDuplicateObjects: false });
 }
 
-/** What another scenario has under a key, where this one has a map of the same depth and section. */
+/** Copies a random entry of `other` into a map of `tree` that is at the same depth in the same section. */
 function borrow(tree: Tree, other: Tree, random: Random): void {
   const { parent, key, path } = random.pick(placesIn(other));
-  const alike = placesIn(tree).filter((one) => one.path.length === path.length && one.path[0] === path[0]);
-  if (alike.length > 0) put(random.pick(alike).parent, key, structuredClone(parent[key]));
+  const matching = placesIn(tree).filter(
+    (place) => place.path.length === path.length && place.path[0] === path[0],
+  );
+  if (matching.length > 0) put(random.pick(matching).parent, key, structuredClone(parent[key]));
 }
 
-/** Any key that the language has at some place, also those that no sample has. */
+/**
+ * Adds a random key that the schema allows at a random place in `tree`, including keys that no sample uses.
+ */
 function addSetting(tree: Tree, random: Random): void {
   const places = placesIn(tree);
   if (places.length === 0) return;
   const { parent, path } = random.pick(places);
   const schemas = path.slice(0, -1).reduce(schemasUnder, formsOf(LANGUAGE));
   const settings = schemas.flatMap(({ properties = {} }) => Object.entries(properties));
-  const names = places.filter((one) => isNamed(one.path)).map(({ key }) => key);
+  const names = places.filter((place) => isNamed(place.path)).map(({ key }) => key);
   const [key, schema] = random.pick(settings) ?? [];
   if (schema !== undefined) put(parent, key, valueFor(schema, [...names, "host"], random));
 }
@@ -77,11 +87,11 @@ function valueFor(schema: Schema, names: readonly string[], random: Random): unk
   const form = random.pick(formsOf(schema));
   const { properties, additionalProperties: each, required = [], items } = form;
   const [type] = [form.type].flat();
-  const inside = (one: Schema) => valueFor(one, names, random);
+  const inside = (inner: Schema) => valueFor(inner, names, random);
   if (form.enum !== undefined) return random.pick(form.enum);
   if (properties !== undefined) {
-    const all = Object.keys(properties);
-    const keys = all.filter((key) => required.includes(key) || random.chance(2 / all.length));
+    const available = Object.keys(properties);
+    const keys = available.filter((key) => required.includes(key) || random.chance(2 / available.length));
     return Object.fromEntries(keys.map((key) => [key, inside(properties[key])]));
   }
   if (isTree(each)) return { [random.pick(names)]: inside(each as Schema) };

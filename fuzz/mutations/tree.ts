@@ -1,10 +1,10 @@
-/** Changes of maps and lists, be they YAML or JSON. */
+/** Mutates trees of maps and lists parsed from YAML or JSON. */
 import type { Random } from "../random.ts";
 import { extremeOf, oddText, oddValue } from "./odd-values.ts";
 
 export type Tree = Record<string, unknown>;
 
-/** Where a value stands. */
+/** The location of a value in a tree. */
 export interface Place {
   readonly parent: Tree;
   readonly key: string;
@@ -21,13 +21,13 @@ export function placesIn(tree: unknown, above: readonly string[] = []): Place[] 
   });
 }
 
-/** Also under a key such as `__proto__`. */
+/** Sets `key` in `parent` to `value`, even for a special key such as `__proto__`. */
 export function put(parent: Tree, key: string, value: unknown): void {
   if (Array.isArray(parent) && !/^\d$/.test(key)) parent.push(value);
   else Object.defineProperty(parent, key, { value, enumerable: true, configurable: true, writable: true });
 }
 
-/** One change somewhere in a tree. */
+/** Applies one random mutation at a random place in `tree`. */
 export function change(tree: Tree, random: Random): void {
   const places = placesIn(tree);
   if (places.length === 0) return;
@@ -46,7 +46,7 @@ export function change(tree: Tree, random: Random): void {
     [2, remove],
     [2, rename],
     [1, () => put(parent, key, structuredClone(other.parent[other.key]))],
-    // Makes things refer to themselves, and to each other.
+    // Replace a value with a key name, to create self-references and cycles.
     [2, () => put(leaf.parent, leaf.key, random.pick(random.chance(0.5) ? leaf.path : other.path))],
     [1, () => put(parent, `${key}2`, structuredClone(parent[key]))],
     [0.5, () => put(parent, key, [parent[key], structuredClone(parent[key])])],

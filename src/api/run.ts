@@ -11,10 +11,10 @@ import {
 import type { Model } from "../model/model.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
 import type { Method } from "../runner/method.ts";
-import type { RunOptions as ExperimentOptions } from "../runner/options.ts";
+import type { RunnerOptions } from "../runner/options.ts";
 import type { Progress } from "../runner/pool/progress.ts";
-import { KNOWN_WELL } from "../runner/precision.ts";
-import { runExperiment } from "../runner/run.ts";
+import { DEFAULT_PRECISION_GOAL } from "../runner/precision.ts";
+import { executeRun } from "../runner/run.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
 
@@ -68,7 +68,7 @@ export interface Comparison {
 export async function run(scenario: LoadedScenario, options: RunOptions = {}): Promise<Result> {
   checkScenario(scenario);
   const { scenario: source, model } = scenario.compiled();
-  const { result } = await runExperiment(source, model, experimentOptions(options, [model]));
+  const { result } = await executeRun(source, model, runnerOptions(options, [model]));
   return compatibleResult(result, model);
 }
 
@@ -87,7 +87,7 @@ export async function compare(
   const models = compiled.map(({ model }) => model);
   const { runs, differences, interrupted } = await compareExperiment(
     compiled,
-    experimentOptions(options, models),
+    runnerOptions(options, models),
   );
   return {
     ...compatibleComparison(runs, differences, models),
@@ -105,16 +105,16 @@ function checkVariants(variants: readonly LoadedScenario[]): void {
   const names = variants.map(({ name }) => name);
   if (names.length < 2)
     throw new RangeError(`a comparison requires at least two scenarios, got ${names.length}`);
-  const twice = names.find((name, i) => names.indexOf(name) < i);
-  if (twice !== undefined) {
+  const duplicate = names.find((name, i) => names.indexOf(name) < i);
+  if (duplicate !== undefined) {
     throw new RangeError(
-      `two scenarios are named ${JSON.stringify(twice)}; give each a unique name, for example with scenario.with({ name })`,
+      `two scenarios are named ${JSON.stringify(duplicate)}; give each a unique name, for example with scenario.with({ name })`,
     );
   }
 }
 
 /** Validates the options and fills in their defaults. Throws a RangeError for an invalid option. */
-function experimentOptions(options: RunOptions, models: readonly Model[]): ExperimentOptions {
+function runnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
   checkNames(options);
   const { precision, confidence = 0.95, workers = availableParallelism(), seed = "1" } = options;
   const defaults = legacyDefaults(models);
@@ -125,8 +125,8 @@ function experimentOptions(options: RunOptions, models: readonly Model[]): Exper
     signal,
     onProgress,
   } = options;
-  if (replications !== undefined) checkWhole("replications", replications);
-  checkWhole("workers", workers);
+  if (replications !== undefined) checkPositiveInteger("replications", replications);
+  checkPositiveInteger("workers", workers);
   if (!(confidence > 0 && confidence < 1)) {
     throw new RangeError(`confidence must be between 0 and 1, got ${confidence}`);
   }
@@ -137,7 +137,8 @@ function experimentOptions(options: RunOptions, models: readonly Model[]): Exper
   }
   return {
     method,
-    replications: precision === undefined ? replications : { maximum: KNOWN_WELL.maximum, ...precision },
+    replications:
+      precision === undefined ? replications : { maximum: DEFAULT_PRECISION_GOAL.maximum, ...precision },
     seed,
     confidence,
     workers,
@@ -184,7 +185,7 @@ function checkScenario(scenario: unknown): void {
   }
 }
 
-function checkWhole(name: string, value: number): void {
+function checkPositiveInteger(name: string, value: number): void {
   if (!Number.isInteger(value) || value < 1) {
     throw new RangeError(`${name} must be a positive integer, got ${JSON.stringify(value)}`);
   }

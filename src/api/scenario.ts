@@ -3,7 +3,7 @@ import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import type { Model } from "../model/model.ts";
 import { type RunScenario, runScenario } from "../runner/scenario.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
-import { scenarioText } from "../scenario/readable.ts";
+import { scenarioText } from "../scenario/input-files.ts";
 
 /** A scenario value as in YAML, such as `16`, `"4h"` or `{mtbf: "1y", mttr: "4h"}`. Null removes a key. */
 export type ScenarioValue =
@@ -24,7 +24,7 @@ export class LoadedScenario {
   readonly #resolved: Resolved;
   readonly #model: Model;
 
-  /** Use `loadScenario` or `parseScenario`. */
+  /** Do not call this constructor directly. Use `loadScenario` or `parseScenario`. */
   constructor(text: string, fileName: string, changes: Changes = {}, variant?: string) {
     this.#fileName = fileName;
     this.#changes = changes;
@@ -42,7 +42,10 @@ export class LoadedScenario {
     return this.#model.title;
   }
 
-  /** @deprecated The `replications` of a 0.1.0 file, or 200. Use the option `replications` of `run` and `compare`. */
+  /**
+   * @deprecated The `replications` of a 0.1.0 file, or 200. Use the option `replications` of `run` and
+   * `compare`.
+   */
   get replications(): number {
     return this.#model.legacy?.replications ?? DEFAULT_REPLICATIONS;
   }
@@ -69,8 +72,8 @@ export class LoadedScenario {
    * `name`. Throws a ScenarioError if the result is invalid.
    */
   with(changes: Changes): LoadedScenario {
-    const all = { ...this.#changes, ...changes };
-    return new LoadedScenario(this.#text, this.#fileName, all, this.#resolved.variant);
+    const merged = { ...this.#changes, ...changes };
+    return new LoadedScenario(this.#text, this.#fileName, merged, this.#resolved.variant);
   }
 
   get #text(): string {

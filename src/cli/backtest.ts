@@ -1,4 +1,4 @@
-/** `quorate backtest`: what a scenario expects for the period of a log, against what happened. */
+/** `quorate backtest`: compares the outages in a log with what a scenario predicts for the same period. */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { jsonText } from "../report/json/text.ts";
@@ -8,7 +8,7 @@ import { fromLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
 import { OBJECTIVE_MISSED } from "./options/run.ts";
-import { parseDuration, parseHistories, parseSeed, parseWorkers } from "./options/values.ts";
+import { parseBacktestReplications, parseDuration, parseSeed, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
@@ -55,7 +55,7 @@ export function register(program: Command): void {
     .option(
       "-n, --replications <number>",
       "number of replications (default: 200 to 4,000, depending on model size)",
-      parseHistories,
+      parseBacktestReplications,
     )
     .option("-s, --seed <text>", "random seed", parseSeed, "1")
     .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)

@@ -6,7 +6,7 @@ import { jsonText } from "../report/json/text.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
-import { type Choice, checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";
+import { checkNames, type ReadScenario, readScenarios, type VariantSelection } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   missesObjective,
@@ -17,12 +17,12 @@ import {
   withRunOptions,
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
-import { ownFolder } from "./running/own-folder.ts";
+import { claimDefaultFolder } from "./running/default-folder.ts";
+import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writePages } from "./running/pages.ts";
-import { doPartOfRuns } from "./running/part.ts";
 import { withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
+import { executeRunShard } from "./running/shard.ts";
 
 export function register(program: Command): void {
   const command = program
@@ -45,12 +45,12 @@ Exit codes: 0 success, 2 invalid input, 99 every variant misses an SLO,
 async function compare(files: string[], options: RunArguments): Promise<void> {
   const variants = await readVariants(files, options);
   checkRunOptions(options, [variants.map(({ model }) => model)]);
-  if (options.part !== undefined) return doPartOfRuns(variants, options.part, options);
-  return answerComparison(variants, options.out ?? defaultFolder(variants, files, options), options);
+  if (options.part !== undefined) return executeRunShard(variants, options.part, options);
+  return compareAndReport(variants, options.out ?? defaultFolder(variants, files, options), options);
 }
 
-/** Compares them, says what came of it, and sets the exit code. */
-export async function answerComparison(
+/** Simulates and compares the variants, prints the result and sets the exit code. */
+export async function compareAndReport(
   variants: readonly ReadScenario[],
   folder: string,
   options: RunArguments,
@@ -68,21 +68,21 @@ export async function answerComparison(
       onProgress: (now, i) => show(now, `${variants[i].model.name} (${i + 1} of ${variants.length}): `),
     }),
   );
-  if (isTold(interrupt, options)) {
-    process.stdout.write(await printed(outcome, folder, options));
+  if (shouldPrintResult(interrupt, options)) {
+    process.stdout.write(await formatOutcome(outcome, folder, options));
     if (options.report && hasResults(outcome))
       await writePages([folder], options.json ?? options.markdown ?? false);
   }
-  sayHowToGoOn(interrupt, folder);
-  // No variant is left that an objective does not speak against.
+  printResumeHint(interrupt, folder);
+  // The comparison fails only if every variant misses an SLO.
   const isMissed = outcome.runs.every((result) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
 }
 
-/** The scenarios of several files, or one file with its variants. */
+/** Reads the scenarios to compare: one from each of several files, or the variants of a single file. */
 async function readVariants(files: readonly string[], options: RunArguments): Promise<ReadScenario[]> {
   const { variant } = options;
-  const read = (choice: Choice) => readScenarios(files, overridesOf(options), choice);
+  const read = (choice: VariantSelection) => readScenarios(files, overridesOf(options), choice);
   if (variant !== undefined && files.length > 1)
     throw new UsageError("--variant takes a single file, and compares that variant with its baseline");
   const variants = await read(files.length === 1 && variant === undefined ? "all" : { variant: undefined });
@@ -98,20 +98,22 @@ async function readVariants(files: readonly string[], options: RunArguments): Pr
   return variants;
 }
 
-/** Services are compared by name. */
+/** Throws a UsageError unless two variants share a service name, because services are matched by name. */
 function checkSharedServices(variants: readonly ReadScenario[]): void {
   const names = variants.flatMap(({ model }) => model.services.map(({ name }) => name));
   if (names.some((name, i) => names.indexOf(name) < i)) return;
   const lists = variants.map(({ label, model }) => {
-    const own = model.services.map(({ name }) => name).join(", ");
-    return `${label}: ${own === "" ? "none" : own}`;
+    const serviceNames = model.services.map(({ name }) => name).join(", ");
+    return `${label}: ${serviceNames === "" ? "none" : serviceNames}`;
   });
   throw new UsageError(
     `these scenarios have no service name in common; give the services to compare the same name\n${lists.join("\n")}`,
   );
 }
 
-/** Named after the scenarios, or after the file that holds all of them. */
+/**
+ * Returns the default results folder, named after the compared scenarios or the file that defines them all.
+ */
 function defaultFolder(
   variants: readonly ReadScenario[],
   files: readonly string[],
@@ -120,10 +122,14 @@ function defaultFolder(
   const models = variants.map(({ model }) => model);
   const names = models.map(({ name }) => name);
   const name = files.length > 1 || variant !== undefined ? names.join("-vs-") : `${names[0]}-variants`;
-  return ownFolder(`${name}-${seed}`, files, variant, models);
+  return claimDefaultFolder(`${name}-${seed}`, files, variant, models);
 }
 
-async function printed(outcome: CompareOutcome, folder: string, options: RunArguments): Promise<string> {
+async function formatOutcome(
+  outcome: CompareOutcome,
+  folder: string,
+  options: RunArguments,
+): Promise<string> {
   if (options.json) {
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));

@@ -1,4 +1,4 @@
-/** `quorate completion`: what makes the Tab key complete commands, options, files and names. */
+/** `quorate completion`: prints a shell script for tab completion of commands, options, files and names. */
 import { Argument, type Command } from "commander";
 import { SCRIPTS } from "./completion/scripts.ts";
 

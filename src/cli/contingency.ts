@@ -1,4 +1,6 @@
-/** `quorate contingency`: what fails when every part, and every set of a few parts, fails. */
+/**
+ * `quorate contingency`: finds the components, alone or in small sets, whose failure takes a service down.
+ */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CandidateKind } from "../analysis/contingency/model.ts";
@@ -10,8 +12,8 @@ import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { parseDayTime, parseDuration, parseSeed, parseSetSize, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
+import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt } from "./running/interrupt.ts";
-import { ownFolder } from "./running/own-folder.ts";
 import { withProgress } from "./running/progress.ts";
 
 const HOUR = 3600;
@@ -94,7 +96,8 @@ async function contingency(file: string, options: ContingencyArguments): Promise
       `${formatCount(candidates.length)} components form ${formatCount(sets)} sets, but the limit is ${formatCount(SETS_MAX)}; reduce --size, or select fewer kinds of components with --of`,
     );
   }
-  const folder = options.out ?? ownFolder(`${model.name}-contingency`, [file], options.variant, [model]);
+  const folder =
+    options.out ?? claimDefaultFolder(`${model.name}-contingency`, [file], options.variant, [model]);
   const interrupt = onInterrupt();
   const outcome = await withProgress(options.quiet, (show) =>
     runContingency(scenario, model, {

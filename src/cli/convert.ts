@@ -1,4 +1,4 @@
-/** `quorate convert`: a scenario of 0.1.0 in the language as it is now. */
+/** `quorate convert`: translates a version 0.1.0 scenario to the current scenario format. */
 import type { Command } from "commander";
 
 export function register(program: Command): void {
@@ -9,9 +9,9 @@ export function register(program: Command): void {
     .action(async (file: string) => {
       const { convert } = await import("../compat/scenario/convert.ts");
       const { languageFor } = await import("./input/language.ts");
-      const { writtenIn } = await import("../scenario/index.ts");
-      const { scenarioText } = await import("../scenario/readable.ts");
+      const { parseRaw } = await import("../scenario/index.ts");
+      const { scenarioText } = await import("../scenario/input-files.ts");
       const text = scenarioText(file);
-      process.stdout.write(convert(text, writtenIn(text, file).data, languageFor(file)));
+      process.stdout.write(convert(text, parseRaw(text, file).data, languageFor(file)));
     });
 }

@@ -3,8 +3,9 @@ import type { Command } from "commander";
 import { packagePath } from "../package-path.ts";
 
 /**
- * Shell lines by the name of the command; "quorate" is the program itself. The lines of each command work in order in an empty
- * folder. Each command uses its own file names, so that a user can try all of them in one folder.
+ * The example shell commands, keyed by command name ("quorate" is the program itself). Each command's
+ * examples work in order in an empty folder. They use distinct file names, so that a user can try all of them
+ * in one folder.
  */
 const EXAMPLES: Readonly<Record<string, string>> = {
   backtest: `
@@ -117,7 +118,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   quorate validate nested.yaml`,
 };
 
-/** Appends the examples and the location of the documentation to the help of the program and of each of its commands. */
+/** Appends the examples and the location of the documentation to the help of the program and its commands. */
 export function addExamples(program: Command): void {
   for (const command of [program, ...program.commands]) {
     const examples = EXAMPLES[command.name()];

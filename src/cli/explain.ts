@@ -29,14 +29,14 @@ Each value has one of these origins:
   assumption        it is an estimate without a verified source`;
 
 async function explain(file: string, { json = false, variant }: ExplainArguments): Promise<void> {
-  const { namesIn } = await import("../scenario/index.ts");
-  const { scenarioText } = await import("../scenario/readable.ts");
-  const { parseVariant } = await import("../scenario/load/one-variant.ts");
+  const { resolveNames } = await import("../scenario/index.ts");
+  const { scenarioText } = await import("../scenario/input-files.ts");
+  const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { explainView } = await import("../report/views/explain.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
   const resolved = parseVariant(scenarioText(file), file, variant);
   // Resolving the names compiles the scenario, so errors of the compiler are reported too.
-  const names = namesIn(resolved);
+  const names = resolveNames(resolved);
   const { name } = resolved;
   const values = resolved.values.map((row) => {
     const standsFor = names.get(row.path);

@@ -1,4 +1,4 @@
-/** `quorate export`: the tables of a run in other formats. */
+/** `quorate export`: writes the result tables of a run as CSV, Parquet or JSON. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -55,7 +55,7 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
     const { format } = options;
     const written = await exportTables(tables, { format, folder, signal, onProgress: progress?.show });
     progress?.clear();
-    process.stdout.write(report(written));
+    process.stdout.write(formatWrittenTables(written));
   } catch (error) {
     progress?.clear();
     if (!interrupt.signal.aborted) throw error;
@@ -77,7 +77,9 @@ function defaultFolder(run: string, format: ExportFormat): string {
   throw new UsageError(`${folder} contains the results of a variant; specify another folder with --out`);
 }
 
-/** One line that is painted over, on a terminal. */
+/**
+ * Returns a progress line that is redrawn in place on stderr, or undefined if the stream cannot be redrawn.
+ */
 function progressLine() {
   if (!canRepaint(process.stderr)) return undefined;
   const clear = () => process.stderr.write(CLEAR_LINE);
@@ -88,7 +90,7 @@ function progressLine() {
   return { show, clear };
 }
 
-function report(written: readonly ExportedTable[]): string {
+function formatWrittenTables(written: readonly ExportedTable[]): string {
   return written
     .map(({ path, rows, bytes }) => `${path}: ${formatCount(rows)} rows, ${formatBytes(bytes)}\n`)
     .join("");

@@ -1,7 +1,7 @@
-/** `quorate fit`: lifetime and repair-time distributions from a log of failures. */
+/** `quorate fit`: fits lifetime and repair-time distributions to a failure log. */
 import { type Command, Option } from "commander";
-import type { GivenColumns } from "../analysis/fit/columns.ts";
-import type { Reading } from "../analysis/fit/observed.ts";
+import type { SpecifiedColumns } from "../analysis/fit/columns.ts";
+import type { FitInput } from "../analysis/fit/observed.ts";
 import { legacyJson } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
@@ -19,7 +19,7 @@ import {
 } from "./options/values.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
-interface FitArguments extends GivenColumns, LogArguments {
+interface FitArguments extends SpecifiedColumns, LogArguments {
   readonly unit?: string;
   readonly scenario?: string;
   readonly population?: number;
@@ -75,13 +75,13 @@ likelihood and ranked by AIC. Columns that you do not specify are detected by
 name. See docs/guides/calibrate.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
-  const { analyse } = await import("../analysis/fit/analysis.ts");
-  const reading = await read(file, options);
+  const { analyze } = await import("../analysis/fit/analysis.ts");
+  const reading = await readObservations(file, options);
   const { confidence, seed, simulations, fragment } = options;
-  tellIfLong(reading);
+  warnIfSlow(reading);
   const analyses = reading.observed
     .filter(({ ended, censored }) => ended.length + censored.length > 0)
-    .map((observed) => analyse(observed, { confidence, seed, simulations }));
+    .map((observed) => analyze(observed, { confidence, seed, simulations }));
   if (analyses.length === 0)
     throw new UsageError(
       `${file} has no durations to fit in the observation period; check --from and --until`,
@@ -105,12 +105,12 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   process.stdout.write(renderTerminal(view, style));
 }
 
-/** From so many durations on the simulations take more than a few seconds. */
-const LONG_FROM = 10_000;
+/** The number of durations from which the goodness-of-fit tests take more than a few seconds. */
+const SLOW_FIT_DURATIONS = 10_000;
 
-function tellIfLong({ observed }: Reading): void {
+function warnIfSlow({ observed }: FitInput): void {
   const count = Math.max(...observed.map(({ ended, censored }) => ended.length + censored.length));
-  if (count < LONG_FROM || !process.stderr.isTTY) return;
+  if (count < SLOW_FIT_DURATIONS || !process.stderr.isTTY) return;
   process.stderr.write(
     `Fitting ${formatCount(count)} durations. The goodness-of-fit tests may take a minute.\n`,
   );
@@ -129,8 +129,8 @@ const OUTAGE_OPTIONS = [
 ] as const;
 const DURATION_OPTIONS = ["column", "censored", "count", "unit"] as const;
 
-/** A log of outages when it has a start and an end; else durations. */
-async function read(file: string, options: FitArguments): Promise<Reading> {
+/** Reads `file` as an outage log if it has start and end columns, and otherwise as a table of durations. */
+async function readObservations(file: string, options: FitArguments): Promise<FitInput> {
   const outageOption = OUTAGE_OPTIONS.find((name) => options[name] !== undefined);
   const durationOption = DURATION_OPTIONS.find((name) => options[name] !== undefined);
   if (outageOption !== undefined && durationOption !== undefined) {

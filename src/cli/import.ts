@@ -1,4 +1,4 @@
-/** `quorate import`: from the files that people have to an estate, and a scenario that includes it. */
+/** `quorate import`: turns inventory exports into estate.yaml and a scenario that includes it. */
 import { type Command, Option } from "commander";
 import { METHOD } from "./options/run.ts";
 import { parseDuration, parseReplications, parseSeed, parseWorkers } from "./options/values.ts";

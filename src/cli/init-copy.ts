@@ -1,4 +1,4 @@
-/** `quorate init --example` and `--sample`: copies of files that ship with the package. */
+/** `quorate init --example` and `--sample`: copies example scenarios and sample inputs out of the package. */
 import { lstatSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { packagePath } from "../package-path.ts";
@@ -8,8 +8,8 @@ import { shellWord } from "../report/shell-word.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { createdView, examplesView } from "../report/views/init.ts";
 import { STREAM } from "../scenario/load/read-file.ts";
+import { AtomicFile } from "../storage/atomic-file.ts";
 import { onDisk } from "../storage/results-error.ts";
-import { WholeFile } from "../storage/whole-file.ts";
 import { nearest } from "../text/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 import { writeNamedFile } from "./running/write-file.ts";
@@ -18,7 +18,10 @@ import { SAMPLES, type Sample } from "./starters/samples.ts";
 
 const HOW_TO_LIST = "run quorate init --example to list the examples";
 
-/** Prints the names and titles. A file without the name of an example is an error, because nothing is written to it. */
+/**
+ * Prints the names and titles of the bundled examples. Throws a UsageError if `path` is given, because
+ * nothing would be written to it.
+ */
 export function listExamples(path: string | undefined): void {
   if (path !== undefined) throw new UsageError(`--example requires a name; ${HOW_TO_LIST}`);
   print(examplesView(examples()));
@@ -65,20 +68,20 @@ function print(blocks: Blocks): void {
 }
 
 function findExample(wanted: string): Example {
-  const all = examples();
+  const available = examples();
   // The documentation refers to examples by path, as in scenarios/kind-laptop.yaml.
   const stem = wanted.replace(/^scenarios\//, "").replace(/\.yaml$/, "");
-  const example = all.find(({ name }) => name === stem);
+  const example = available.find(({ name }) => name === stem);
   if (example !== undefined) return example;
-  const names = all.map(({ name }) => name);
+  const names = available.map(({ name }) => name);
   const near = nearest(stem, names) ?? names.find((name) => stem !== "" && name.includes(stem));
   const advice = near === undefined ? HOW_TO_LIST : `did you mean ${JSON.stringify(near)}?`;
   throw new UsageError(`unknown example ${JSON.stringify(wanted)}; ${advice}`);
 }
 
 /**
- * Copies files into a folder and returns their new paths. The copies keep temporary names until all of them are on disk and
- * `beforeRename` has returned, so an error leaves the folder as it was.
+ * Copies files into `folder` and returns their new paths. The copies keep temporary names until all of them
+ * are on disk and `beforeRename` has returned, so an error leaves the folder unchanged.
  */
 function copyFiles(
   sources: readonly string[],
@@ -90,10 +93,10 @@ function copyFiles(
     path: join(folder, basename(source)),
     bytes: readFileSync(source),
   }));
-  const staged: WholeFile[] = [];
+  const staged: AtomicFile[] = [];
   try {
     for (const { path, bytes } of copies.filter((copy) => needsWriting(copy.path, copy.bytes, force))) {
-      const file = new WholeFile(path);
+      const file = new AtomicFile(path);
       staged.push(file);
       file.write(bytes);
       file.finish();
@@ -106,7 +109,10 @@ function copyFiles(
   return copies.map(({ path }) => path);
 }
 
-/** False if the file already has this content. Throws a UsageError if something else is there and must not be replaced. */
+/**
+ * Returns false if the file at `path` already contains `bytes`. Throws a UsageError if something else is
+ * there that must not be replaced.
+ */
 function needsWriting(path: string, bytes: Buffer, force: boolean): boolean {
   return onDisk(path, "written", () => {
     if (!statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory()) {

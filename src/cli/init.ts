@@ -14,7 +14,7 @@ import { SAMPLES, type Sample } from "./starters/samples.ts";
 
 interface InitArguments {
   readonly platform?: string;
-  /** `true` if the option has no name after it. */
+  /** The name of the example to copy, or `true` if `--example` was given without a name. */
   readonly example?: string | true;
   readonly sample?: Sample;
   readonly force?: boolean;
@@ -97,7 +97,10 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
   return renderBlocks(blocks, { colors: pc.createColors(false), width: widthOf(process.stderr) }).trimEnd();
 }
 
-/** Returns a placeholder if the file name has a control character, which could end the YAML comment. */
+/**
+ * Returns the file name as it should appear in a YAML comment. A name with a control character, which could
+ * end the comment, is replaced by a placeholder.
+ */
 function inComment(file: string): string {
   return /\p{Cc}/u.test(file) ? "FILE" : shellWord(file);
 }

@@ -1,22 +1,23 @@
 #!/usr/bin/env node
-/** What the shell starts. */
+/** The entry point of the `quorate` executable. */
 import { closeSync } from "node:fs";
 import { isatty } from "node:tty";
-import { runProgram, WRONG_INPUT } from "./program.ts";
+import { INVALID_INPUT, runProgram } from "./program.ts";
 
-// Work goes on, and its exit code holds, whatever becomes of those who read along: head has seen enough, a terminal is closed.
-let lost: string | undefined;
+// The command keeps working, and keeps its exit code, if the reader of its output goes away, as when `head`
+// exits or the terminal is closed. Any other write error on stdout is reported at exit.
+let stdoutErrorCode: string | undefined;
 process.stderr.on("error", () => {});
 process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
-  if (code !== "EPIPE" && !process.stdout.isTTY) lost = code;
+  if (code !== "EPIPE" && !process.stdout.isTTY) stdoutErrorCode = code;
 });
 process.on("exit", () => {
-  if (lost === undefined) return;
-  process.stderr.write(`quorate: cannot write to standard output (${lost})\n`);
-  process.exitCode ||= WRONG_INPUT;
+  if (stdoutErrorCode === undefined) return;
+  process.stderr.write(`quorate: cannot write to standard output (${stdoutErrorCode})\n`);
+  process.exitCode ||= INVALID_INPUT;
 });
 
-// Node aborts at its end if it cannot reset a terminal, unless that is no longer open.
+// Node aborts at exit if it cannot reset a terminal that has disappeared, unless the descriptor is closed.
 const terminals = [0, 1, 2].filter(isatty);
 process.on("exit", () => {
   for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);

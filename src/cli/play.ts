@@ -1,14 +1,16 @@
-/** `quorate play`: the site of a scenario, live in a browser. */
+/**
+ * `quorate play`: writes an interactive simulation of a scenario as an HTML page and opens it in a browser.
+ */
 import { join } from "node:path";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { fileName } from "../storage/file-name.ts";
 import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
-import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
+import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { openInBrowser } from "./running/browser.ts";
-import { makeOwnFolder } from "./running/own-folder.ts";
+import { makeDefaultFolder } from "./running/default-folder.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
 export function register(program: Command): void {
@@ -18,7 +20,7 @@ export function register(program: Command): void {
     .argument("<run|file...>", "scenario files, or results folders of runs")
     .option("-o, --out <file>", "write the playground to this HTML file without opening it")
     .option("--at <time>", 'open at this simulated time, such as 34d or "day 34 07:12"', parseDayTime)
-    .option("-k, --replication <number>", "replication to show, numbered from 0", parseNumber)
+    .option("-k, --replication <number>", "replication to show, numbered from 0", parseIndex)
     .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .option(...VARIANT_OPTION)
     .addHelpText("after", HELP)
@@ -36,28 +38,28 @@ const FOLDER = "results";
 
 async function play(paths: string[], options: OpeningOptions & { readonly out?: string }): Promise<void> {
   const { readOpening } = await import("./input/opening.ts");
-  const { stillOf } = await import("../report/topology/still.ts");
+  const { snapshotOf } = await import("../report/topology/snapshot.ts");
   const { playPage } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
   const { text, warn } = await import("../report/document/document.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
-  const all = await Promise.all(paths.map((path) => readOpening(path, options)));
-  const [{ model, opening }] = all;
-  const still = stillOf(model, opening.history, opening.at);
+  const inputs = await Promise.all(paths.map((path) => readOpening(path, options)));
+  const [{ model, opening }] = inputs;
+  const still = snapshotOf(model, opening.history, opening.at);
   const page = playPage(
-    all.map((one) => one.opening),
+    inputs.map((input) => input.opening),
     still,
     version(),
   );
   const file = options.out ?? inResults(`${fileName(model.name)}.html`);
   writeNamedFile(file, page);
-  const warnings = new Set(all.flatMap((each) => each.opening.warning ?? []));
+  const warnings = new Set(inputs.flatMap((input) => input.opening.warning ?? []));
   const blocks = [text(...[...warnings].map(warn)), playView(file, still, opening.at)];
   process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
   if (options.out === undefined) openInBrowser(file);
 }
 
 function inResults(name: string): string {
-  makeOwnFolder(FOLDER);
+  makeDefaultFolder(FOLDER);
   return join(FOLDER, name);
 }

@@ -1,4 +1,4 @@
-/** The program: commands, and what becomes of their errors. */
+/** Assembles the command-line program from its commands, and maps their errors to messages and exit codes. */
 import { Command, CommanderError } from "commander";
 import { withLegacyCommands } from "../compat/cli/index.ts";
 import { version } from "../version.ts";
@@ -6,7 +6,7 @@ import { addExamples } from "./examples.ts";
 import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
-/** In the order of the help. */
+/** The command modules, in the order in which the help lists them. */
 const COMMANDS = [
   import("./init.ts"),
   import("./import.ts"),
@@ -30,10 +30,10 @@ const COMMANDS = [
   import("./completion.ts"),
 ];
 
-const DEFECT = 1;
-export const WRONG_INPUT = 2;
+const INTERNAL_ERROR = 1;
+export const INVALID_INPUT = 2;
 
-/** Errors whose message tells the person at the terminal all there is to know. */
+/** The names of the error classes that indicate invalid input. Only their message is printed. */
 const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError", "Runaway"];
 
 const HELP = `
@@ -51,19 +51,19 @@ async function createProgram(): Promise<Command> {
     .helpCommand("help [command]", "print help for a command")
     .addHelpText("after", HELP)
     .showSuggestionAfterError()
-    // Set before the commands are added, as they inherit it.
+    // Call exitOverride before adding the commands, because they inherit the setting.
     .exitOverride();
   for (const { register } of await Promise.all(COMMANDS)) register(program);
   addExamples(program);
   return program;
 }
 
-/** Prints what went wrong and returns the exit code. */
-function failure(error: unknown): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : WRONG_INPUT;
+/** Prints `error` and returns the exit code for it. */
+function reportError(error: unknown): number {
+  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : INVALID_INPUT;
   if (error instanceof Error && INPUT_ERRORS.includes(error.name)) {
     printError(error);
-    return WRONG_INPUT;
+    return INVALID_INPUT;
   }
   const message = error instanceof Error ? error.message : String(error);
   printError({ message: `quorate: ${message}` });
@@ -71,16 +71,16 @@ function failure(error: unknown): number {
   if (process.env.QUORATE_DEBUG && error instanceof Error) process.stderr.write(`${error.stack}\n`);
   else if (!isFromSystem)
     process.stderr.write("This is an internal error. Set QUORATE_DEBUG=1 to print the stack trace.\n");
-  return DEFECT;
+  return INTERNAL_ERROR;
 }
 
-/** Does what the words after the program's name say. Sets the exit code of the process. */
-export async function runProgram(words: readonly string[]): Promise<void> {
+/** Runs the command that `args`, the words after the program name, specify. Sets the process's exit code. */
+export async function runProgram(args: readonly string[]): Promise<void> {
   guardOutput(process.stdout, process.stderr);
   try {
     const program = await createProgram();
-    await withLegacyCommands(program, () => program.parseAsync(words, { from: "user" }));
+    await withLegacyCommands(program, () => program.parseAsync(args, { from: "user" }));
   } catch (error) {
-    process.exitCode = failure(error);
+    process.exitCode = reportError(error);
   }
 }

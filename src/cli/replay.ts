@@ -1,17 +1,17 @@
-/** `quorate replay`: what happened in one replication. */
+/** `quorate replay`: simulates one replication again and prints its timeline. */
 import { availableParallelism } from "node:os";
 import type { Command } from "commander";
-import type { History } from "../analysis/replay/history.ts";
 import type { ReplayOverview } from "../analysis/replay/replay.ts";
+import type { SamplePath } from "../analysis/replay/sample-path.ts";
 import type { ReplaySource } from "../analysis/replay/source.ts";
-import { howSeldom } from "../report/how-seldom.ts";
 import { jsonText } from "../report/json/text.ts";
+import { returnPeriodText } from "../report/return-period.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import type { StoredRun } from "../runner/stored-run.ts";
 import { formatCount, formatDuration } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
-import { parseDayTime, parseNumber, parseSeed } from "./options/values.ts";
+import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
@@ -38,16 +38,16 @@ export function register(program: Command): void {
     .description("print the event timeline of one replication and the causes of its outages")
     .argument("<run|file>", "results folder of a run, or scenario file")
     .option(...VARIANT_OPTION)
-    .option("-k, --replication <number>", "replication to replay, numbered from 0", parseNumber)
+    .option("-k, --replication <number>", "replication to replay, numbered from 0", parseIndex)
     .option(
       "--branch <number>",
       "importance-sampling branch of the replication (column branch of outages.arrow)",
-      parseNumber,
+      parseIndex,
     )
     .option("--worst <service>", "replay the worst case for this service")
     .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .option("--service <name>", "show only the outages of this service and their causes")
-    .option("--incident <number>", "show only this incident", parseNumber)
+    .option("--incident <number>", "show only this incident", parseIndex)
     .option("--part <name>", "show only events that involve this component, group, cluster or name prefix")
     .option(
       "--from <time>",
@@ -76,18 +76,18 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../analysis/replay/selection.ts");
   const { fidelityWarning, matchesStoredOutages } = await import("../analysis/replay/fidelity.ts");
   const source = replaySource(path, options.seed, options.variant);
-  const { history, isSubstitute, ...found } = await find(source, options);
+  const { history, isSubstitute, ...found } = await findTarget(source, options);
   const overview = await simulate(source, history, options.arrow);
   const { run } = source;
   const matches = run && !isSubstitute && (await matchesStoredOutages(run, history, overview.outages));
   const warning = run && fidelityWarning(run, matches);
-  // What the tables say about this history is not true of one that differs from them.
+  // If the replay differs from the stored run, the explanation and time window from its tables do not apply.
   const { why = [], within = undefined } = matches === false ? {} : found;
   const service = options.service ?? options.worst;
   const query = {
     ...within,
     ...options,
-    // The worst of a service is asked for because of that service.
+    // `--worst SERVICE` implies `--service SERVICE`, unless another filter is given.
     service: options.part === undefined && options.incident === undefined ? service : options.service,
     all: options.all ?? false,
   };
@@ -121,19 +121,22 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
     throw new UsageError("--from is later than --to; swap the two times");
 }
 
-/** What is to be told, and a sentence why it is that. */
-interface Found {
-  readonly history: History;
+/** The replication or branch to replay, and the reason why it was selected. */
+interface ReplayTarget {
+  readonly history: SamplePath;
   readonly why: readonly string[];
-  /** Of it only what happened then, s. */
+  /** The time window to show, in seconds. By default, the whole replication is shown. */
   readonly within?: { readonly from: number; readonly to: number };
-  /** True if the installed engine does not find the stored branch, so that `history` is its replication. */
+  /**
+   * True if the installed engine cannot find the stored branch, so that its parent replication is replayed.
+   */
   readonly isSubstitute?: boolean;
 }
 
-async function find(source: ReplaySource, options: ReplayArguments): Promise<Found> {
+async function findTarget(source: ReplaySource, options: ReplayArguments): Promise<ReplayTarget> {
   const { worst, replication = 0, branch } = options;
-  if (worst === undefined) return { history: await historyAskedFor(source, replication, branch), why: [] };
+  if (worst === undefined)
+    return { history: await requestedReplication(source, replication, branch), why: [] };
   const { checkService } = await import("../analysis/replay/selection.ts");
   checkService(source.model, worst);
   return source.run?.plan === undefined
@@ -141,19 +144,19 @@ async function find(source: ReplaySource, options: ReplayArguments): Promise<Fou
     : worstBranch(source.run, worst);
 }
 
-async function historyAskedFor(
+async function requestedReplication(
   { run, seed }: ReplaySource,
   replication: number,
   branch: number | undefined,
-): Promise<History> {
+): Promise<SamplePath> {
   if (branch === undefined) return { seed, replication };
   if (run?.plan === undefined) {
     throw new UsageError(
       "--branch requires a run that used importance sampling; specify the results folder of such a run, or omit --branch",
     );
   }
-  const { historyOf } = await import("../analysis/replay/history.ts");
-  const history = historyOf(run, replication, branch);
+  const { samplePathOf } = await import("../analysis/replay/sample-path.ts");
+  const history = samplePathOf(run, replication, branch);
   if (history !== undefined) return history;
   const { engineNotice } = await import("../storage/provenance.ts");
   const notice = engineNotice(run.provenance);
@@ -164,13 +167,16 @@ async function historyAskedFor(
   );
 }
 
-/** Looks it up in the tables of a run, or runs the replications that the scenario asks for. */
+/**
+ * Finds the replication with the most downtime for `service`. It reads the tables of a stored run or, given a
+ * scenario file, simulates the scenario's replications.
+ */
 async function worstReplication(
   { model, seed, replications, run }: ReplaySource,
   service: string,
   { quiet }: ReplayArguments,
-): Promise<Found> {
-  const { worstOfModel, worstOfTable } = await import("../analysis/replay/worst.ts");
+): Promise<ReplayTarget> {
+  const { worstOfModel, worstOfTable } = await import("../analysis/replay/worst-replication.ts");
   const { replication, downtime, of } =
     run === undefined
       ? await withProgress(quiet, (show) =>
@@ -182,17 +188,20 @@ async function worstReplication(
   return { history: { seed, replication }, why: [why] };
 }
 
-/** Where failures were forced: the outage to reckon with. */
-async function worstBranch(run: StoredRun, service: string): Promise<Found> {
+/**
+ * Finds the worst case for `service` in a run that used importance sampling: an outage of a length that is
+ * expected about once in 1,000 years.
+ */
+async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarget> {
   const { worstOutage } = await import("../analysis/replay/worst-outage.ts");
   const worst = await worstOutage(run, service);
   if (worst === undefined) throw neverDown(service, run.finished);
   const { replication, branch, start, duration, apart } = worst;
-  const { historyOf } = await import("../analysis/replay/history.ts");
-  const history = historyOf(run, replication, branch);
+  const { samplePathOf } = await import("../analysis/replay/sample-path.ts");
+  const history = samplePathOf(run, replication, branch);
   if (history === undefined) return { history: { seed: run.seed, replication }, why: [], isSubstitute: true };
-  const why = [howSeldom(service, duration, apart)];
-  // A replication has other outages, for which branches may stand.
+  const why = [returnPeriodText(service, duration, apart)];
+  // Without a branch, show only this outage: branches may represent the replication's other outages.
   return branch === undefined
     ? { history, why, within: { from: start, to: start + duration } }
     : { history, why };
@@ -204,10 +213,12 @@ function neverDown(service: string, replications: number): UsageError {
   );
 }
 
-/** Simulates the replication for what it came to, and writes its timeline on the way if it is to be written. */
+/**
+ * Simulates the replication and returns its overview. If `arrow` is a path, also writes the timeline there.
+ */
 async function simulate(
   { model, scenario }: ReplaySource,
-  history: History,
+  history: SamplePath,
   arrow: string | undefined,
 ): Promise<ReplayOverview> {
   const { overviewOf } = await import("../analysis/replay/replay.ts");

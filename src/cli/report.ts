@@ -31,7 +31,10 @@ async function report(folder: string, { out }: ReportArguments): Promise<void> {
   if (original !== undefined) process.stderr.write(`The original report is kept as ${original}.\n`);
 }
 
-/** Runs before the results are read, because reading takes a while. */
+/**
+ * Throws a UsageError if `file` is a folder or has no parent folder. This check precedes the slow reading of
+ * the results.
+ */
 function checkOut(file: string): void {
   if (!statSync(dirname(file), { throwIfNoEntry: false })?.isDirectory()) {
     throw new UsageError(`${file}: the parent folder does not exist; create it first`);

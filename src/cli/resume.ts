@@ -1,22 +1,22 @@
-/** `quorate resume`: a run, comparison or sweep goes on, is joined from its parts, or is made larger. */
+/** `quorate resume`: continues a run, comparison or sweep, merges its shards, or adds replications to it. */
 import { join } from "node:path";
 import type { Command } from "commander";
 import type { Request } from "../runner/checkpoints/request.ts";
 import { damaged } from "../storage/results-error.ts";
 import { REQUEST_FILE, SCENARIO_FILE } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
-import { answerComparison } from "./compare.ts";
-import { checkNames, compiled } from "./input/scenarios.ts";
+import { compareAndReport } from "./compare.ts";
+import { checkNames, compileForRun } from "./input/scenarios.ts";
 import {
-  type AnswerArguments,
   checkRunOptions,
+  type ResumableArguments,
   type RunArguments,
-  withAnswerOptions,
+  withResumableOptions,
   withWorkOptions,
 } from "./options/run.ts";
-import { answerRuns } from "./run.ts";
+import { runAndReport } from "./run.ts";
 import { printError } from "./running/print-error.ts";
-import { answerSweep } from "./sweep.ts";
+import { sweepAndReport } from "./sweep.ts";
 
 export function register(program: Command): void {
   const command = program
@@ -24,7 +24,7 @@ export function register(program: Command): void {
     .description("resume an interrupted run, merge its shards, or add replications")
     .argument("<run>", "results folder of a run, comparison or sweep");
   withWorkOptions(
-    withAnswerOptions(command, "total number of replications (default: as originally requested)"),
+    withResumableOptions(command, "total number of replications (default: as originally requested)"),
   )
     .addHelpText("after", HELP)
     .action(resume);
@@ -39,7 +39,7 @@ results folder, so later edits to the original file have no effect.
 The exit codes are those of the command that is resumed.
 For Slurm and Kubernetes examples, see docs/guides/batch.md.`;
 
-async function resume(folder: string, given: AnswerArguments): Promise<void> {
+async function resume(folder: string, given: ResumableArguments): Promise<void> {
   checkRunOptions(given);
   const { requestIn, whyNotReusable } = await import("../runner/checkpoints/request.ts");
   const { parseScenario } = await import("../scenario/index.ts");
@@ -49,7 +49,7 @@ async function resume(folder: string, given: AnswerArguments): Promise<void> {
     printError({ message: `${reason} All replications are recomputed, to avoid mixing versions.` });
   const options = argumentsOf(request, given);
   const file = join(folder, SCENARIO_FILE);
-  const all = request.scenarios.map(({ text, changes, name, files, variant }) =>
+  const parsedScenarios = request.scenarios.map(({ text, changes, name, files, variant }) =>
     parseScenario(text, file, { ...changes, name }, files, variant),
   );
   if (request.sweep !== undefined) {
@@ -57,21 +57,24 @@ async function resume(folder: string, given: AnswerArguments): Promise<void> {
       throw new UsageError(
         `${folder} contains a sweep, which supports neither --precision nor --markdown; omit the option`,
       );
-    return answerSweep(all[0], request.sweep, () => folder, options);
+    return sweepAndReport(parsedScenarios[0], request.sweep, () => folder, options);
   }
-  if (request.command !== (all.length === 1 ? "run" : "compare"))
+  if (request.command !== (parsedScenarios.length === 1 ? "run" : "compare"))
     throw damaged(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");
   const scenarios = await Promise.all(
-    all.map((resolved, i) => compiled(file, resolved, request.scenarios[i].file)),
+    parsedScenarios.map((resolved, i) => compileForRun(file, resolved, request.scenarios[i].file)),
   );
   checkNames(scenarios);
   return request.command === "run"
-    ? answerRuns([{ ...scenarios[0], folder }], options)
-    : answerComparison(scenarios, folder, options);
+    ? runAndReport([{ ...scenarios[0], folder }], options)
+    : compareAndReport(scenarios, folder, options);
 }
 
-/** As if the command were typed again, with the size that is asked for now, if any is. */
-function argumentsOf(request: Request, given: AnswerArguments): RunArguments {
+/**
+ * Reconstructs the options of the original command from its stored request. A `--replications` or
+ * `--precision` in `given` replaces the original size.
+ */
+function argumentsOf(request: Request, given: ResumableArguments): RunArguments {
   const { seed, method, confidence, migrations, replications: size } = request;
   const asBefore =
     typeof size === "object"

@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { shellWord } from "../report/shell-word.ts";
 import type { FinishedRun } from "../report/views/run/output.ts";
-import { isThere } from "../storage/folder/entries.ts";
+import { entryExists } from "../storage/folder/entries.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { RUN_FILE, UNFINISHED } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
@@ -20,12 +20,12 @@ import {
   withRunOptions,
 } from "./options/run.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
-import { ownFolder } from "./running/own-folder.ts";
+import { claimDefaultFolder } from "./running/default-folder.ts";
+import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writePages } from "./running/pages.ts";
-import { doPartOfRuns } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
+import { executeRunShard } from "./running/shard.ts";
 
 export function register(program: Command): void {
   const command = program
@@ -44,8 +44,8 @@ const HELP = `
 Ctrl-C keeps the finished replications, and quorate resume continues the run.
 Exit codes: 0 success, 2 invalid input, 99 an SLO is not met, 130 interrupted.`;
 
-/** A scenario and where its run goes. */
-interface Planned extends ReadScenario {
+/** A scenario together with the folder for its results. */
+interface ScenarioWithFolder extends ReadScenario {
   readonly folder: string;
 }
 
@@ -61,40 +61,43 @@ async function run(files: string[], options: RunArguments): Promise<void> {
     scenarios.map(({ model }) => [model]),
   );
   return part === undefined
-    ? answerRuns(await plan(scenarios, files, options), options)
-    : doPartOfRuns(scenarios, part, options);
+    ? runAndReport(await plan(scenarios, files, options), options)
+    : executeRunShard(scenarios, part, options);
 }
 
-/** Runs them, says what came of it, and sets the exit code. */
-export async function answerRuns(planned: readonly Planned[], options: RunArguments): Promise<void> {
+/** Simulates the scenarios, prints their results and sets the exit code. */
+export async function runAndReport(
+  planned: readonly ScenarioWithFolder[],
+  options: RunArguments,
+): Promise<void> {
   const interrupt = onInterrupt();
   const runs = await withProgress(options.quiet, (show) => runAll(planned, options, interrupt.signal, show));
-  if (isTold(interrupt, options)) {
-    process.stdout.write(await printed(planned, runs, options));
+  if (shouldPrintResult(interrupt, options)) {
+    process.stdout.write(await formatRuns(planned, runs, options));
     const written = runs
       .filter(({ result }) => result.run.replications.finished > 0)
       .map(({ folder }) => folder);
     if (options.report) await writePages(written, options.json ?? options.markdown ?? false);
   }
-  for (const { folder } of runs) sayHowToGoOn(interrupt, folder);
+  for (const { folder } of runs) printResumeHint(interrupt, folder);
   const isMissed = runs.some(({ result }) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
 }
 
-/** One after the other; those that an interruption leaves out are missing at the end. */
+/** Simulates the scenarios in order. After an interruption, the result omits those that did not start. */
 async function runAll(
-  planned: readonly Planned[],
+  planned: readonly ScenarioWithFolder[],
   options: RunArguments,
   signal: AbortSignal,
   show: ShowProgress,
 ): Promise<FinishedRun[]> {
-  const { runExperiment } = await import("../runner/run.ts");
+  const { executeRun } = await import("../runner/run.ts");
   const runs: FinishedRun[] = [];
-  for (const [i, one] of planned.entries()) {
+  for (const [i, plannedRun] of planned.entries()) {
     if (i > 0 && signal.aborted) break;
-    const { scenario, model, folder } = one;
+    const { scenario, model, folder } = plannedRun;
     const label = planned.length === 1 ? "" : `${model.name} (${i + 1} of ${planned.length}): `;
-    const outcome = await runExperiment(scenario, model, {
+    const outcome = await executeRun(scenario, model, {
       ...runOptionsOf(options, [model]),
       folder,
       signal,
@@ -105,42 +108,51 @@ async function runAll(
   return runs;
 }
 
-/** All scenarios, checked before the first one runs. */
+/**
+ * Checks all scenarios and creates their results folders, so that errors surface before the first one runs.
+ */
 async function plan(
   scenarios: readonly ReadScenario[],
   files: readonly string[],
   options: RunArguments,
-): Promise<Planned[]> {
+): Promise<ScenarioWithFolder[]> {
   checkNames(scenarios);
   checkSameCosts(scenarios);
   const { out, seed, variant } = options;
   if (
     out !== undefined &&
     files.length > 1 &&
-    [RUN_FILE, UNFINISHED].some((name) => isThere(join(out, name)))
+    [RUN_FILE, UNFINISHED].some((name) => entryExists(join(out, name)))
   )
     throw new UsageError(`${out} already holds the result of a single run; choose another folder with --out`);
-  const planned = scenarios.map((one, i) => {
-    const { name } = one.model;
-    const told = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
-    return { ...one, folder: told ?? ownFolder(`${name}-${seed}`, [files[i]], variant, [one.model]) };
+  const planned = scenarios.map((scenario, i) => {
+    const { name } = scenario.model;
+    const requestedFolder = out !== undefined && files.length > 1 ? join(out, variantFolder(name)) : out;
+    return {
+      ...scenario,
+      folder: requestedFolder ?? claimDefaultFolder(`${name}-${seed}`, [files[i]], variant, [scenario.model]),
+    };
   });
   const { createRunFolder } = await import("../storage/folder/output.ts");
   for (const { folder } of planned) createRunFolder(folder);
   return planned;
 }
 
-function printed(
-  planned: readonly Planned[],
+function formatRuns(
+  planned: readonly ScenarioWithFolder[],
   runs: readonly FinishedRun[],
   options: RunArguments,
 ): Promise<string> {
   return planned.length === 1
-    ? printedAlone(planned[0], runs[0], options)
-    : printedTogether(planned, runs, options);
+    ? formatSingleRun(planned[0], runs[0], options)
+    : formatSideBySide(planned, runs, options);
 }
 
-async function printedAlone(planned: Planned, run: FinishedRun, options: RunArguments): Promise<string> {
+async function formatSingleRun(
+  planned: ScenarioWithFolder,
+  run: FinishedRun,
+  options: RunArguments,
+): Promise<string> {
   const { result, folder } = run;
   if (options.json) {
     const { runJson } = await import("../report/json/run.ts");
@@ -155,8 +167,8 @@ async function printedAlone(planned: Planned, run: FinishedRun, options: RunArgu
   return render(runOutput(run, hints, options), options);
 }
 
-async function printedTogether(
-  planned: readonly Planned[],
+async function formatSideBySide(
+  planned: readonly ScenarioWithFolder[],
   runs: readonly FinishedRun[],
   options: RunArguments,
 ): Promise<string> {

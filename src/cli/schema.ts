@@ -1,4 +1,4 @@
-/** `quorate schema`: the scenario language for editors and other programs. */
+/** `quorate schema`: prints the JSON Schema of scenario files, for editors and other tools. */
 import type { Command } from "commander";
 
 export function register(program: Command): void {

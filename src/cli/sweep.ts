@@ -1,28 +1,28 @@
 /** `quorate sweep`: parameter sweeps, sensitivity analysis, and ranking and selection. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
-import type { Plan } from "../analysis/sweep/design.ts";
+import type { SweepPlan } from "../analysis/sweep/design.ts";
 import { isAnySimulated, type SweepOutcome } from "../analysis/sweep/outcome.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { nothingFinished } from "../report/views/nothing-finished.ts";
-import type { Share } from "../runner/checkpoints/job.ts";
-import type { SweepAsked } from "../runner/checkpoints/request.ts";
+import type { Shard } from "../runner/checkpoints/job.ts";
+import type { SweepRequest } from "../runner/checkpoints/request.ts";
 import type { Method } from "../runner/method.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
-import { OBJECTIVE_MISSED, overridesOf, withHistoryOptions } from "./options/run.ts";
+import { OBJECTIVE_MISSED, overridesOf, withSimulationOptions } from "./options/run.ts";
 import { parseDesigns, parseDuration, parseReplications, parseSamples } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { isTold, onInterrupt, sayHowToGoOn } from "./running/interrupt.ts";
-import { ownFolder } from "./running/own-folder.ts";
+import { claimDefaultFolder } from "./running/default-folder.ts";
+import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writePages } from "./running/pages.ts";
-import { doPart } from "./running/part.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
+import { executeShard } from "./running/shard.ts";
 
 interface SweepArguments {
   readonly variant?: string;
@@ -40,7 +40,7 @@ interface SweepArguments {
   readonly seed: string;
   readonly workers?: number;
   readonly out?: string;
-  readonly part?: Share;
+  readonly part?: Shard;
   readonly resumes?: boolean;
   readonly report: boolean;
   readonly json?: boolean;
@@ -82,7 +82,7 @@ export function register(program: Command): void {
       parseReplications,
     )
     .option("--no-report", "do not write the HTML report (report.html)");
-  withHistoryOptions(command, "results folder (default: results/<scenario>-sweep-<seed>)")
+  withSimulationOptions(command, "results folder (default: results/<scenario>-sweep-<seed>)")
     .addHelpText("after", HELP)
     .action(sweep);
 }
@@ -108,32 +108,34 @@ Exit codes: 0 success, 2 invalid input, 99 no design meets its SLOs,
 
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
-  const { parseVariant } = await import("../scenario/load/one-variant.ts");
-  const { scenarioText } = await import("../scenario/readable.ts");
+  const { parseVariant } = await import("../scenario/load/single-variant.ts");
+  const { scenarioText } = await import("../scenario/input-files.ts");
   const { compile } = await import("../scenario/index.ts");
   const { set = [], select, indifference, out, seed, variant } = options;
   const text = scenarioText(file);
   const base = parseVariant(text, file, variant, overridesOf(options));
   const model = compile(base);
   const asked = { set, plan: planOf(options), ...(select && { select: { indifference } }) };
-  return answerSweep(
+  return sweepAndReport(
     base,
     asked,
-    () => out ?? ownFolder(`${base.name}-sweep-${seed}`, [file], variant, [model]),
+    () => out ?? claimDefaultFolder(`${base.name}-sweep-${seed}`, [file], variant, [model]),
     withLegacySweepDefaults(options, model),
   );
 }
 
-/** Runs the sweep, prints its result and sets the exit code. `folderOf` is called only for a valid plan. */
-export async function answerSweep(
+/**
+ * Runs the sweep, prints its result and sets the exit code. `folderOf` is called only once the plan is valid.
+ */
+export async function sweepAndReport(
   base: Resolved,
-  { set, plan, select }: SweepAsked,
+  { set, plan, select }: SweepRequest,
   folderOf: () => string,
   options: SweepArguments,
 ): Promise<void> {
   const { parseParameters } = await import("./options/parameters.ts");
   const { planSweep } = await import("../analysis/sweep/plan.ts");
-  const { runSweep, sweepShare } = await import("../analysis/sweep/run-sweep.ts");
+  const { runSweep, sweepShard } = await import("../analysis/sweep/run-sweep.ts");
   const { seed, method, replications, confidence, workers = availableParallelism(), part, resumes } = options;
   const sweep = planSweep(base, {
     parameters: parseParameters(set),
@@ -143,7 +145,7 @@ export async function answerSweep(
     selects: select !== undefined,
   });
   const label = `${formatCount(sweep.design.points.length)} designs: `;
-  const how = (folder: string, signal: AbortSignal, show: ShowProgress) => ({
+  const sweepOptions = (folder: string, signal: AbortSignal, show: ShowProgress) => ({
     seed,
     method,
     replications,
@@ -157,17 +159,17 @@ export async function answerSweep(
     onProgress: (now: Progress) => show(now, label),
   });
   if (part !== undefined)
-    return doPart(part, options, (...all) => sweepShare(sweep, { ...how(...all), part }));
+    return executeShard(part, options, (...args) => sweepShard(sweep, { ...sweepOptions(...args), part }));
   const folder = folderOf();
   const interrupt = onInterrupt();
   const outcome = await withProgress(options.quiet, (show) =>
-    runSweep(sweep, how(folder, interrupt.signal, show)),
+    runSweep(sweep, sweepOptions(folder, interrupt.signal, show)),
   );
-  if (isTold(interrupt, options)) {
-    process.stdout.write(await printed(outcome, options.json ?? false));
+  if (shouldPrintResult(interrupt, options)) {
+    process.stdout.write(await formatOutcome(outcome, options.json ?? false));
     if (options.report && isAnySimulated(outcome)) await writePages([folder], options.json ?? false);
   }
-  sayHowToGoOn(interrupt, folder);
+  printResumeHint(interrupt, folder);
   process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
 }
 
@@ -191,23 +193,23 @@ function checkOptions(options: SweepArguments): void {
   if (indifference !== undefined && !select) throw new UsageError("--indifference requires --select");
 }
 
-function planOf({ latin, morris, sobol, oneAtATime }: SweepArguments): Plan {
+function planOf({ latin, morris, sobol, oneAtATime }: SweepArguments): SweepPlan {
   if (latin !== undefined) return { kind: "latin", size: latin };
   if (morris !== undefined) return { kind: "morris", size: morris };
   if (sobol !== undefined) return { kind: "sobol", size: sobol };
   return { kind: oneAtATime ? "one-at-a-time" : "grid" };
 }
 
-/** Whether it is beyond doubt that no design meets its objectives. */
+/** Returns true if the results show with confidence that no design meets its SLOs. */
 function missesAll({ points, choice }: SweepOutcome): boolean {
   if (choice?.goal === "cheapest") return choice.isDecided && choice.selected === undefined;
   const misses = points.map(({ services }) =>
     services.some(({ objective }) => objective?.verdict === "missed"),
   );
-  return misses.length > 0 && misses.every((is) => is);
+  return misses.length > 0 && misses.every((isMissed) => isMissed);
 }
 
-async function printed(outcome: SweepOutcome, isJson: boolean): Promise<string> {
+async function formatOutcome(outcome: SweepOutcome, isJson: boolean): Promise<string> {
   if (isJson) {
     const { sweepJson } = await import("../report/json/sweep.ts");
     return jsonText(sweepJson(outcome));

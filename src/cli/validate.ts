@@ -27,7 +27,7 @@ async function validate(
   { json = false, variant }: { json?: boolean; variant?: string },
 ): Promise<void> {
   const { ScenarioError } = await import("../scenario/index.ts");
-  const { scenarioText } = await import("../scenario/readable.ts");
+  const { scenarioText } = await import("../scenario/input-files.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const { validateView } = await import("../report/views/validate.ts");
   const scenarios = [];
@@ -49,24 +49,29 @@ async function validate(
   if (json) process.stdout.write(jsonText({ version: 1, scenarios }));
 }
 
-/** Returns the JSON entry of a file. Throws a ScenarioError if the scenario or a variant is invalid. */
+/**
+ * Returns the `--json` entry for a scenario file. Throws a ScenarioError if the scenario or one of its
+ * variants is invalid.
+ */
 async function contentsOf(file: string, text: string, only: string | undefined) {
-  const { allRight, compile, notesOn, parseVariants, scenarioHash, unsaidRates } = await import(
+  const { collectOrThrow, compile, notesOn, parseVariants, scenarioHash, defaultRates } = await import(
     "../scenario/index.ts"
   );
-  const { parseVariant } = await import("../scenario/load/one-variant.ts");
+  const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { inVariant } = await import("../warnings/catalog.ts");
-  const { singlePointWarnings } = await import("../warnings/shared-fates.ts");
+  const { singlePointWarnings } = await import("../warnings/single-point-warnings.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];
   const { capacityOf, largestLosses } = await import("../warnings/capacity.ts");
   const { plainWarning, warningsOn } = await import("../warnings/warnings.ts");
-  const [model, ...models] = allRight([resolved, ...variants].map((one) => () => compile(one)));
+  const [model, ...models] = collectOrThrow(
+    [resolved, ...variants].map((scenario) => () => compile(scenario)),
+  );
   const warnings = warningsOn(resolved, model);
   // A variant does not repeat a warning of the baseline that differs only in its numbers.
   const keyOf = ({ path, message }: Problem): string => `${path} ${message.replace(/[\d.]+/g, "")}`;
   const seen = new Set(warnings.map(keyOf));
-  const ofVariants = variants.flatMap(({ name }, i) =>
+  const variantWarnings = variants.flatMap(({ name }, i) =>
     warningsOn(variants[i], models[i]).flatMap((warning) =>
       seen.has(keyOf(warning)) ? [] : { ...warning, variant: name },
     ),
@@ -87,13 +92,13 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
       ...capacityOf(model, cluster),
       without: losses[i],
     })),
-    defaults: unsaidRates(resolved),
+    defaults: defaultRates(resolved),
     notes: notesOn(resolved, variants),
     shared_fates: singlePoints.map(({ message }) => message),
-    warnings: [...warnings, ...ofVariants].map(asProblem),
+    warnings: [...warnings, ...variantWarnings].map(asProblem),
     diagnostics: [
       ...warnings.map((warning) => plainWarning(warning)),
-      ...ofVariants.map((warning) => inVariant(plainWarning(warning), warning.variant)),
+      ...variantWarnings.map((warning) => inVariant(plainWarning(warning), warning.variant)),
       ...singlePoints,
     ],
   };

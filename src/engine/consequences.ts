@@ -1,6 +1,7 @@
 /**
- * What follows from what: for each event the mechanisms that are told, in this order. Mechanisms do not know who hears
- * them; to see what happens when a host is lost, read `hostLost`. Those who record have been told before.
+ * Wires the mechanisms together: for each event, this file lists the mechanisms that react to it, in order.
+ * Mechanisms do not know who receives their events, so this is the place to look up, for example, what
+ * happens on `hostLost`. Observers have already recorded an event by the time its consequences run.
  */
 
 import type { Effect, Slowness } from "../model/effects.ts";
@@ -9,6 +10,7 @@ import type { Context } from "./mechanisms/context.ts";
 import type { Events } from "./mechanisms/events.ts";
 import { HOST_UP, OFF } from "./state/state.ts";
 
+/** Returns the listener that forwards each event to the mechanisms that must react to it. */
 export function consequences(
   { model, state, parts, events }: Context,
   {
@@ -25,7 +27,7 @@ export function consequences(
     selfFencing,
     restart,
     storageLoss,
-    lateHosts,
+    hostEviction,
     links,
     volumes,
     hangingGuests,
@@ -37,8 +39,8 @@ export function consequences(
     rounds,
     hostStages,
     rollingStages,
-    flaws,
-    mistakes,
+    badChanges,
+    operatorErrors,
     maintenance,
     proactive,
     returnHome,
@@ -47,12 +49,16 @@ export function consequences(
     nesting,
   }: Mechanisms,
 ): Partial<Events> {
-  /** Something of a host itself failed, or is well again: its repair includes the reboot, unlike the return of power. */
+  /** Applies the effect of a failure of the host itself, or of the outer instance that backs it. */
   function hostFailed(host: number, effect: Effect, slow?: Slowness): void {
     if (effect === "down") hosts.fault(host);
     else dependencies.hostAffected(host, effect, slow);
   }
 
+  /**
+   * Ends the effect of a failure of the host itself. Unlike the return of power, a repair includes the
+   * reboot.
+   */
   function hostRepaired(host: number, effect: Effect, slow?: Slowness): void {
     if (effect === "down") hosts.repaired(host, false);
     else dependencies.hostReleased(host, effect, slow);
@@ -60,21 +66,21 @@ export function consequences(
 
   function connectionChanged(host: number): void {
     hosts.refresh(host);
-    volumes.reachChanged(host);
+    volumes.reachabilityChanged(host);
     instances.refreshAllOn(host);
     clusterChanged(host);
   }
 
-  /** The health or the capacity of a host's cluster changed. */
+  /** Notifies the mechanisms that depend on the health or capacity of the cluster that contains `host`. */
   function clusterChanged(host: number): void {
     const { cluster } = model.hosts[host];
     rebalancing.changed(cluster);
     proactive.capacityFreed(cluster);
     returnHome.capacityFreed(cluster);
-    workMayGoOn(cluster);
+    wakeMaintenance(cluster);
   }
 
-  function workMayGoOn(cluster: number): void {
+  function wakeMaintenance(cluster: number): void {
     hostStages.wake(cluster);
     maintenance.capacityOrHealthChanged(cluster);
   }
@@ -113,10 +119,10 @@ export function consequences(
       if (resetBy !== undefined) restart.guestCrashed(subject, resetBy);
     },
 
-    instanceStranded: (instance) => hiddenFaults.lookAtHosts(state.clusterOf(instance)),
-    clusterChecked: (cluster) => hiddenFaults.lookAtHosts(cluster),
-    volumeDown: (instance) => hiddenFaults.lookAtStoreOf(instance),
-    backupMissed: () => hiddenFaults.lookAtBackups(),
+    instanceStranded: (instance) => hiddenFaults.inspectHosts(state.clusterOf(instance)),
+    clusterChecked: (cluster) => hiddenFaults.inspectHosts(cluster),
+    volumeDown: (instance) => hiddenFaults.inspectDatastoreOf(instance),
+    backupUnavailable: () => hiddenFaults.inspectBackups(),
 
     domainSupplied: (domain) => failures.powerReturned(parts.firstDomain + domain),
 
@@ -166,7 +172,7 @@ export function consequences(
 
     effectEnded(host, effect) {
       if (effect === "down") {
-        // What fails as the power comes back keeps the host down.
+        // Draw the power-up failures first, so that any such failure keeps the host down.
         failures.powerReturned(host);
         hosts.repaired(host, true);
       }
@@ -179,18 +185,18 @@ export function consequences(
         isolation.hostReconnected(host);
         selfFencing.hostReconnected(host);
         detection.hostReconnected(host);
-        lateHosts.hostReconnected(host);
+        hostEviction.hostReconnected(host);
       }
       if (state.hostPhase[host] !== HOST_UP) return;
       proactive.hostReturned(host);
-      if (!maintenance.isEmptying(host)) restart.hostReturned(host);
+      if (!maintenance.isBeingDrained(host)) restart.hostReturned(host);
     },
 
     hostSlowed(host, pause) {
       links.hostSlowed(host);
       if (state.isBare[host] === 0) demand.hostSlowed(host);
       if (pause === 0) return;
-      // Parts begin with the hosts.
+      // A host's index is also its part number.
       quorums.memberStunned(host, pause);
       for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
         nesting.instanceStunned(instance, pause);
@@ -206,7 +212,7 @@ export function consequences(
       renewal.stopped(host);
       commonCauses.partChanged(host, false);
       if (state.isBare[host] === 1) return;
-      volumes.reachChanged(host);
+      volumes.reachabilityChanged(host);
       instances.loseAllOn(host);
       restart.hostLost(host);
       migrations.hostLost(host);
@@ -214,7 +220,7 @@ export function consequences(
       isolation.hostLost(host);
       selfFencing.hostLost(host);
       detection.hostLost(host);
-      lateHosts.hostLost(host);
+      hostEviction.hostLost(host);
       maintenance.hostLost(host);
       clusterChanged(host);
     },
@@ -224,7 +230,7 @@ export function consequences(
       renewal.renew(host, "restart");
       commonCauses.partChanged(host, true);
       if (state.isBare[host] === 1) return;
-      volumes.reachChanged(host);
+      volumes.reachabilityChanged(host);
       detection.hostReturned(host);
       proactive.hostReturned(host);
       restart.hostReturned(host);
@@ -237,37 +243,37 @@ export function consequences(
       renewal.stopped(host);
       quorums.memberStopping(host);
       hosts.refresh(host);
-      volumes.reachChanged(host);
+      volumes.reachabilityChanged(host);
       detection.hostTakenOut(host);
       clusterChanged(host);
     },
 
     maintenanceEnded: (host) => hostStages.wake(model.hosts[host].cluster),
-    hostLeftOut: (host) => hostStages.hostLeftOut(host),
-    roundBegan: (change) => flaws.roundBegan(change),
+    hostSkipped: (host) => hostStages.hostSkipped(host),
+    rolloutBegan: (change) => badChanges.rolloutBegan(change),
     stageEnded: (change) => rounds.stageEnded(change),
     changeWithdrawn: (change) => rounds.stop(change),
 
-    roundEnded(change) {
-      flaws.roundEnded(change);
-      renewal.roundEnded(change);
+    rolloutEnded(change) {
+      badChanges.rolloutEnded(change);
+      renewal.rolloutEnded(change);
     },
 
     workBegan(change, part) {
-      flaws.workBegan(change, part);
-      mistakes.workBegan(change, part);
+      badChanges.workBegan(change, part);
+      operatorErrors.workBegan(change, part);
     },
 
-    workDone: (change, part) => mistakes.workDone(change, part),
+    workDone: (change, part) => operatorErrors.workDone(change, part),
 
     changeApplied(change, part) {
       renewal.renew(part, change);
-      flaws.changeApplied(change, part);
+      badChanges.changeApplied(change, part);
     },
 
     primaryElected: (cluster) => isolation.primaryElected(cluster),
     hostDeclaredDead: (host) => restart.hostDeclaredDead(host),
-    hostGivenUp: (host) => lateHosts.hostGivenUp(host),
+    hostEvicted: (host) => hostEviction.hostEvicted(host),
     verdictWithheld: (host) => restart.verdictWithheld(host),
 
     instanceStopping: (instance) => nesting.instanceStopping(instance),
@@ -279,7 +285,7 @@ export function consequences(
       hangingGuests.instanceLost(instance);
       volumes.instanceLost(instance);
       restart.instanceLost(instance);
-      workMayGoOn(state.clusterOf(instance));
+      wakeMaintenance(state.clusterOf(instance));
       nesting.instanceChanged(instance);
     },
 
@@ -321,10 +327,10 @@ export function consequences(
     volumeChanged(instance) {
       instances.refresh(instance);
       restart.volumeChanged(instance);
-      workMayGoOn(state.clusterOf(instance));
+      wakeMaintenance(state.clusterOf(instance));
     },
 
-    redundancyRestored: (cluster) => workMayGoOn(cluster),
+    redundancyRestored: (cluster) => wakeMaintenance(cluster),
 
     partChanged(part, up) {
       volumes.partChanged(part, up);
@@ -334,7 +340,7 @@ export function consequences(
       if (!up) hiddenFaults.partLost();
       if (part < firstInstance) return;
       rollingStages.partChanged(part, up);
-      // What is shut down for work has not failed.
+      // An instance that was deliberately powered off has not failed, so it triggers no cascade.
       if (part >= firstDomain || state.phase[part - firstInstance] !== OFF)
         commonCauses.partChanged(part, up);
       if (part < firstDomain) nesting.availabilityChanged(part - firstInstance);
@@ -350,7 +356,7 @@ export function consequences(
     managementReturned(cluster) {
       selfFencing.managementReturned(cluster);
       detection.managementReturned(cluster);
-      lateHosts.managementReturned(cluster);
+      hostEviction.managementReturned(cluster);
       migrations.managementReturned(cluster);
       rebalancing.managementReturned(cluster);
       events.capacityFreed(cluster);
@@ -360,7 +366,7 @@ export function consequences(
       restart.capacityFreed(cluster);
       proactive.capacityFreed(cluster);
       returnHome.capacityFreed(cluster);
-      workMayGoOn(cluster);
+      wakeMaintenance(cluster);
     },
 
     demandChanged: (cluster, _demanded, _unmet, since) => rebalancing.changed(cluster, since),

@@ -1,6 +1,7 @@
 /**
- * One replication after the other: puts state, mechanisms and observers together, and runs, stops, copies and resumes
- * what they make happen. What follows from what is in consequences.ts, what happens at time 0 in beginning.ts.
+ * The discrete-event simulation of one model. It assembles the state, mechanisms and observers, runs
+ * replications one after another, and can pause, snapshot and resume them. consequences.ts defines how
+ * mechanisms react to events, and startup.ts what happens at time 0.
  */
 
 import type { Snapshot } from "../kernel/arrays.ts";
@@ -14,7 +15,6 @@ import { Parts } from "../model/parts.ts";
 import { SourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { Conditions } from "./attribution/conditions.ts";
-import { bringUp, startClocks } from "./beginning.ts";
 import { consequences } from "./consequences.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
@@ -23,24 +23,31 @@ import { placeAll } from "./mechanisms/placement/initial-placement.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
 import { Timeline } from "./observers/timeline.ts";
+import { bringUp, startClocks } from "./startup.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { Path } from "./state/path.ts";
 import { ClusterState } from "./state/state.ts";
 
 export interface SimulationOptions {
-  /** Record one row per live migration. */
+  /** Whether to record one row for each live migration. */
   readonly migrations?: boolean;
-  /** Record all that happens for `takeTimeline`; snapshots leave it out. */
+  /** Whether to record every event, for `takeTimeline`. */
   readonly timeline?: boolean;
-  /** Follow what each part is doing, for `moment` and `takeChanges`. */
+  /** Whether to track the condition of every part, for `moment` and `takeChanges`. */
   readonly conditions?: boolean;
-  /** Check after every event that nothing is lost or counted twice; slow, for tests. */
+  /** Whether to check the state's invariants after every event. This is slow and meant for tests. */
   readonly checked?: boolean;
-  /** What else takes part, made before the engine is sealed. */
+  /**
+   * Creates an extension, such as the rare-event sampler. It is called before the engine is sealed, so it can
+   * allocate state and timers.
+   */
   readonly extension?: (context: Context, mechanisms: Mechanisms) => Extension;
 }
 
-/** Hears of everything after those who record; can do something, and stop `advance`, after any event. */
+/**
+ * A plug-in for a simulation. Its listeners receive each event after the observers. After any event, it can
+ * act (`afterEvent`) and stop `advance` (`isStopped`).
+ */
 export interface Extension {
   readonly listeners: readonly Partial<Events>[];
   readonly afterEvent?: () => void;
@@ -61,11 +68,14 @@ export class Simulation {
   private readonly observers: Observers;
   private readonly timeline: Timeline | undefined;
   private readonly conditions: Conditions | undefined;
-  /** Where is told what is so from the beginning: it is recorded, and nothing follows from it. */
-  readonly records = new Events();
-  /** Incidents opened in this replication. */
+  /**
+   * A dispatcher whose events are recorded but have no consequences. It reports what is already down at time
+   * 0.
+   */
+  readonly recordOnly = new Events();
+  /** The number of incidents opened so far in this replication. */
   private readonly incidents: Int32Array;
-  private readonly beginning: Pick<SimulationSnapshot, "arrays" | "counts">;
+  private readonly initialState: Pick<SimulationSnapshot, "arrays" | "counts">;
   private readonly hooks: LoopHooks | undefined;
 
   constructor(model: Model, options: SimulationOptions = {}) {
@@ -86,7 +96,7 @@ export class Simulation {
     engine.seal();
     const { instances, placement, admission } = this.mechanisms;
     placeAll(context, instances, placement, admission);
-    this.beginning = { arrays: engine.arrays.snapshot(), counts: engine.counts.snapshot() };
+    this.initialState = { arrays: engine.arrays.snapshot(), counts: engine.counts.snapshot() };
     const afterEvent = () => {
       extension?.afterEvent?.();
       conditions?.record();
@@ -95,20 +105,26 @@ export class Simulation {
     this.hooks = options.checked || options.conditions ? { ...extension, afterEvent } : extension;
   }
 
-  /** Says who hears of all that happens: an incident is numbered, then all is recorded, then comes what follows. */
+  /**
+   * Attaches the listeners in their fixed order: incident numbering, the observers, `others`, and finally the
+   * consequences.
+   */
   private connect(others: readonly Partial<Events>[]): void {
-    const numbers: Partial<Events> = {
+    const incidentNumbering: Partial<Events> = {
       incidentOpened: () => {
         this.engine.queue.incident = this.incidents[0]++;
       },
     };
-    const asked = [this.timeline ?? [], this.conditions?.listener ?? []].flat();
-    const recorders = [numbers, ...asked, ...this.observers.listeners, ...others];
-    connect(this.records, recorders);
+    const optional = [this.timeline ?? [], this.conditions?.listener ?? []].flat();
+    const recorders = [incidentNumbering, ...optional, ...this.observers.listeners, ...others];
+    connect(this.recordOnly, recorders);
     connect(this.context.events, [...recorders, consequences(this.context, this.mechanisms)]);
   }
 
-  /** Simulates one replication from 0 to the horizon; returns the number of events. Its rows wait for `take`. */
+  /**
+   * Simulates one replication from time 0 to the horizon, and returns the number of events. Its result rows
+   * are kept until `take` is called.
+   */
   run(seed: string, replication: number): number {
     this.begin(seed, replication);
     const events = this.advance(this.context.model.horizon);
@@ -116,22 +132,25 @@ export class Simulation {
     return events;
   }
 
-  /** Sets up the state at time 0. */
+  /** Resets the simulation to time 0 of `replication`, with the random streams that `seed` gives it. */
   begin(seed: string, replication: number): void {
     const { arrays, counts, streams, queue } = this.engine;
-    arrays.restore(this.beginning.arrays);
-    counts.restore(this.beginning.counts);
+    arrays.restore(this.initialState.arrays);
+    counts.restore(this.initialState.counts);
     streams.reseed(seed, replication);
     queue.incident = NONE;
     this.observers.begin(replication);
     this.timeline?.begin(replication);
-    bringUp(this.context, this.mechanisms, this.records);
+    bringUp(this.context, this.mechanisms, this.recordOnly);
     startClocks(this.mechanisms);
     this.conditions?.begin();
     queue.incident = NONE;
   }
 
-  /** Simulates on to a time, s, unless stopped before; returns the number of events. Runaway when it would never get there. */
+  /**
+   * Simulates up to `time`, in seconds, unless an extension stops it sooner, and returns the number of
+   * events. Throws `Runaway` if the simulation would never reach that time.
+   */
   advance(time: number): number {
     const { queue, timers } = this.engine;
     try {
@@ -141,64 +160,76 @@ export class Simulation {
     }
   }
 
-  /** The same while nothing begins to fail. What would have is lost for good: for use in `aside`. */
-  advanceCalmly(time: number): void {
+  /**
+   * Simulates up to `time`, in seconds, without starting any new faults. Faults that were due meanwhile are
+   * dropped permanently, so call this only inside `withRollback`.
+   */
+  advanceWithoutNewFaults(time: number): void {
     const { queue, timers } = this.engine;
-    runUntil(queue, time, timers.calmHandlers, timers.kinds, timers.subjects, this.hooks);
+    runUntil(queue, time, timers.handlersWithoutNewFaults, timers.kinds, timers.subjects, this.hooks);
   }
 
-  /** Does something to the replication under way, as an event at this instant. */
-  intervene(deed: (mechanisms: Mechanisms) => void): void {
-    deed(this.mechanisms);
+  /** Applies `action` to the running replication as if it were an event at the current instant. */
+  intervene(action: (mechanisms: Mechanisms) => void): void {
+    action(this.mechanisms);
     this.hooks?.afterEvent?.(NONE);
     this.engine.queue.incident = NONE;
   }
 
-  /** Makes an event of the model's script happen now. */
-  happen(event: number): void {
-    this.intervene(({ script }) => script.happen(event));
+  /** Runs the entry `event` of the model's script now. */
+  runScriptedEvent(event: number): void {
+    this.intervene(({ script }) => script.run(event));
   }
 
   /**
-   * Does something in a copy of the state as it is now and comes back: only what has been counted stays, with the outages and
-   * incidents recorded.
+   * Runs `action` and then rolls the simulation state back. Only the accumulated statistics and the recorded
+   * outages and incidents are kept.
    */
-  aside(follow: () => void): void {
+  withRollback(action: () => void): void {
     const { arrays } = this.engine;
     arrays.mark();
     this.observers.beginBranch();
-    follow();
+    action();
     this.observers.endBranch();
-    arrays.goBack();
+    arrays.rollBack();
   }
 
-  /** Cuts off what goes on, if the horizon is reached. */
-  cutOff(): void {
+  /** Closes all ongoing outages and incidents as censored, if the horizon has been reached. */
+  censorAtHorizon(): void {
     if (this.engine.queue.now >= this.context.model.horizon) this.observers.cutOff();
   }
 
-  /** Counted so far in the replication: the `FIGURES` of all services, one kind after the other. */
-  counted(): Float64Array {
+  /**
+   * Returns the statistics accumulated so far in this replication, grouped by statistic, with one value per
+   * service in each group.
+   */
+  runningTotals(): Float64Array {
     return this.observers.counted();
   }
 
-  /** Ends a replication that was begun and has been advanced to the horizon, in so many events; writes its totals. */
+  /**
+   * Finishes a replication that has been advanced to the horizon, and writes its totals. `events` is the
+   * number of events that it took.
+   */
   end(events: number): void {
     this.observers.end(events);
   }
 
-  /** The rows of all replications since the last call. */
+  /** Returns and clears the result rows of all replications since the previous call. */
   take(): ColumnBatch[] {
     return this.observers.take();
   }
 
-  /** What happened since the last call, also in the middle of a replication; needs the option `timeline`. */
+  /**
+   * Returns and clears the timeline rows since the previous call, even in the middle of a replication.
+   * Requires the `timeline` option.
+   */
   takeTimeline(): ColumnBatch {
     if (this.timeline === undefined) throw new Error("timeline recording is not enabled for this simulation");
     return this.timeline.take();
   }
 
-  /** All that is needed to go on from here again: see `restore`. */
+  /** Returns a copy of the current state, from which `restore` can resume the replication. */
   snapshot(): SimulationSnapshot {
     const { arrays, counts } = this.engine;
     return {
@@ -209,7 +240,7 @@ export class Simulation {
     };
   }
 
-  /** Goes back, or forth, to a snapshot of the replication under way. */
+  /** Restores an earlier or later snapshot of the current replication. */
   restore(snapshot: SimulationSnapshot): void {
     this.engine.arrays.restore(snapshot.arrays);
     this.engine.counts.restore(snapshot.counts);
@@ -218,17 +249,20 @@ export class Simulation {
     this.conditions?.take();
   }
 
-  /** The state of everything now; needs the option `conditions`. */
+  /** Returns the current condition of every part. Requires the `conditions` option. */
   moment(): Moment {
-    return this.followed().moment();
+    return this.requireConditions().moment();
   }
 
-  /** How that has changed since the last call. */
+  /**
+   * Returns and clears the changes in the parts' conditions since the previous call. Requires the
+   * `conditions` option.
+   */
   takeChanges(): MomentChanges {
-    return this.followed().take();
+    return this.requireConditions().take();
   }
 
-  private followed(): Conditions {
+  private requireConditions(): Conditions {
     if (this.conditions === undefined)
       throw new Error("condition tracking is not enabled for this simulation");
     return this.conditions;

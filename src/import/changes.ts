@@ -1,4 +1,4 @@
-/** What is other in an estate than it was, in sentences: what matters most comes first. */
+/** Describes the differences between two imports of an inventory in sentences, the most important first. */
 
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
@@ -7,32 +7,35 @@ import { isMap, type RawMap, valueAt } from "../scenario/paths.ts";
 import { formatCount } from "../text/format/format.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
-import { type SingleFate, singleFates } from "../warnings/shared-fates.ts";
+import { type SinglePointOfFailure, singlePointsOfFailure } from "../warnings/single-point-warnings.ts";
 import { SinglePoints } from "../warnings/single-points.ts";
-import { many, sum } from "./inventory.ts";
-import { inFlow, oneOrAll } from "./write/lines.ts";
+import { pluralize, sum } from "./inventory.ts";
+import { inFlow, scalarOrList } from "./write/lines.ts";
 
-/** A scenario over one estate. */
-export interface State {
+/** A scenario compiled with one version of the imported estate. */
+export interface ImportSnapshot {
   readonly resolved: Resolved;
   readonly model: Model;
 }
 
 const NAMES_MAX = 3;
 
-/** Of one scenario over two estates: what it overrides has not changed. None if the two are the same. */
-export function changesBetween(before: State, now: State): string[] {
+/**
+ * Returns sentences that describe how one scenario differs between two estates, or none if it does not. A
+ * value that the scenario overrides does not count as changed.
+ */
+export function changesBetween(before: ImportSnapshot, now: ImportSnapshot): string[] {
   if (JSON.stringify(before.resolved.written) === JSON.stringify(now.resolved.written)) return [];
   const sentences = [
-    ...fateChanges(before.model, now.model),
-    ...comings(
+    ...singlePointChanges(before.model, now.model),
+    ...addedAndRemoved(
       "cluster",
       [before, now].map(({ model }) => model.clusters.map(({ name }) => name)),
     ),
     ...hostChanges(before.model, now.model),
     ...clusterChanges(before.resolved.written, now.resolved.written),
     ...moves(before.model, now.model),
-    ...comings(
+    ...addedAndRemoved(
       "service",
       [before, now].map(({ model }) => model.services.map(({ name }) => name)),
     ),
@@ -40,98 +43,115 @@ export function changesBetween(before: State, now: State): string[] {
   return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups changed."];
 }
 
-/** Of each quorum that one host, rack, room, ... can take down now, and none of that kind could. */
-export function newlyFragile(before: Model, now: Model): string[] {
-  const [old, own] = [before, now].map((model) => {
+/**
+ * Returns a message for each quorum that a single host, rack, room or other domain can take down in `now`, if
+ * no component of that kind could do so in `before`.
+ */
+export function newSinglePoints(before: Model, now: Model): string[] {
+  const [old, current] = [before, now].map((model) => {
     const points = new SinglePoints(model);
-    const kindsOf = (voters: readonly Part[]) =>
-      [...points.lossesOf(voters, false)].flatMap(([point, lost]) =>
-        2 * lost >= voters.length ? [model.domains[point]?.level ?? "host"] : [],
+    const kindsOf = (quorumMembers: readonly Part[]) =>
+      [...points.lossesOf(quorumMembers, false)].flatMap(([point, lost]) =>
+        2 * lost >= quorumMembers.length ? [model.domains[point]?.level ?? "host"] : [],
       );
     return new Map(model.quorums.map(({ name, members }) => [name, kindsOf(members)]));
   });
-  return [...own].flatMap(([name, kinds]) => {
+  return [...current].flatMap(([name, kinds]) => {
     const [kind] = without(kinds, old.get(name) ?? kinds);
     return kind === undefined ? [] : [`one ${kind} is now a single point of failure for ${name}`];
   });
 }
 
-function fateChanges(before: Model, now: Model): string[] {
-  const [old, own] = [before, now].map((model) => singleFates(model).filter(({ isKnown }) => isKnown));
+function singlePointChanges(before: Model, now: Model): string[] {
+  const [old, current] = [before, now].map((model) =>
+    singlePointsOfFailure(model).filter(({ isKnown }) => isKnown),
+  );
   const sentences = (
-    fates: readonly SingleFate[],
-    others: readonly SingleFate[],
+    points: readonly SinglePointOfFailure[],
+    others: readonly SinglePointOfFailure[],
     key: "loss" | "of",
     when: string,
   ) => {
-    const only = fates.filter(
-      (fate) => !others.some((other) => other.point === fate.point && other[key] === fate[key]),
+    const only = points.filter(
+      (candidate) =>
+        !others.some((other) => other.point === candidate.point && other[key] === candidate[key]),
     );
     return grouped(only, ({ isPlace, loss }) => `${isPlace} ${loss}`).map(([, same]) => {
       const [{ isPlace, loss }] = same;
-      const [one, several] = isPlace
+      const [singular, plural] = isPlace
         ? [`${when} holds`, `${when} each hold`]
         : [`is ${when} a dependency of`, `are ${when} each a dependency of`];
       return `${nameList(
         same.map(({ point }) => point),
         NAMES_MAX,
-      )} ${same.length > 1 ? several : one} ${loss}.`;
+      )} ${same.length > 1 ? plural : singular} ${loss}.`;
     });
   };
-  return [...sentences(own, old, "loss", "now"), ...sentences(old, own, "of", "no longer")];
+  return [...sentences(current, old, "loss", "now"), ...sentences(old, current, "of", "no longer")];
 }
 
-function without(all: readonly string[], others: readonly string[]): string[] {
+function without(names: readonly string[], others: readonly string[]): string[] {
   const known = new Set(others);
-  return all.filter((one) => !known.has(one));
+  return names.filter((name) => !known.has(name));
 }
 
-function told(names: readonly string[], word: string, what: string): string[] {
-  return names.length === 0 ? [] : [`${many(names.length, word)} ${what}: ${nameList(names, NAMES_MAX)}.`];
+function describeNames(names: readonly string[], noun: string, change: string): string[] {
+  return names.length === 0
+    ? []
+    : [`${pluralize(names.length, noun)} ${change}: ${nameList(names, NAMES_MAX)}.`];
 }
 
-function comings(word: string, [before, now]: readonly string[][]): string[] {
-  return [...told(without(now, before), word, "added"), ...told(without(before, now), word, "removed")];
+function addedAndRemoved(noun: string, [before, now]: readonly string[][]): string[] {
+  return [
+    ...describeNames(without(now, before), noun, "added"),
+    ...describeNames(without(before, now), noun, "removed"),
+  ];
 }
 
 function hostChanges(before: Model, now: Model): string[] {
   const [old, hosts] = [before, now].map(({ hosts, domains }) => {
-    const facts = hosts.map(({ name, cores, memory, bandwidth, requirements }) => {
-      const around = new Set(requirements.flatMap((one) => one.domains));
+    const attributes = hosts.map(({ name, cores, memory, bandwidth, requirements }) => {
+      const around = new Set(requirements.flatMap((requirement) => requirement.domains));
       for (const domain of around)
-        for (const outer of domains[domain].requirements.flatMap((one) => one.domains)) around.add(outer);
+        for (const outer of domains[domain].requirements.flatMap((requirement) => requirement.domains))
+          around.add(outer);
       return [
         name,
         {
           size: String([cores, memory, bandwidth]),
-          place: String([...around].map((one) => domains[one].name).sort()),
+          place: String([...around].map((index) => domains[index].name).sort()),
         },
       ] as const;
     });
-    return new Map(facts);
+    return new Map(attributes);
   });
-  const other = (fact: "size" | "place") =>
-    [...hosts].flatMap(([name, facts]) => ((old.get(name) ?? facts)[fact] === facts[fact] ? [] : [name]));
+  const changedHosts = (attribute: "size" | "place") =>
+    [...hosts].flatMap(([name, attributes]) =>
+      (old.get(name) ?? attributes)[attribute] === attributes[attribute] ? [] : [name],
+    );
   return [
-    ...comings("host", [[...old.keys()], [...hosts.keys()]]),
-    ...told(other("place"), "host", "changed location, power feeds or switches"),
-    ...told(other("size"), "host", "changed size"),
+    ...addedAndRemoved("host", [[...old.keys()], [...hosts.keys()]]),
+    ...describeNames(changedHosts("place"), "host", "changed location, power feeds or switches"),
+    ...describeNames(changedHosts("size"), "host", "changed size"),
   ];
 }
 
-/** Of a group these follow from which VMs are in it. */
-const SIZES = ["count", "cpu", "memory", "reserved", "disk"];
+/** The keys of an instance group that follow from which VMs are in it. Changes to them are not listed. */
+const SIZE_KEYS = ["count", "cpu", "memory", "reserved", "disk"];
 
-/** Rules, then the settings of clusters, then how many VMs there are. */
+/**
+ * Describes the changes to instance groups and their rules, then to the number of VMs, then to cluster
+ * settings.
+ */
 function clusterChanges(before: RawMap, now: RawMap): string[] {
   const clusters = inBoth(before.clusters, now.clusters);
-  const ofGroups = clusters.flatMap(([cluster, old, own]) => {
-    const ruled = [old, own].map(({ instances }) =>
+  const groupChanges = clusters.flatMap(([cluster, old, current]) => {
+    const ruled = [old, current].map(({ instances }) =>
       entriesOf(instances).flatMap(([name, group]) =>
         group.apart || group.spread ? [`${cluster}/${name}`] : [],
       ),
     );
-    const kept = inBoth(old.instances, own.instances);
+    const kept = inBoth(old.instances, current.instances);
     const others = ruled.map((names) =>
       without(
         names,
@@ -139,44 +159,50 @@ function clusterChanges(before: RawMap, now: RawMap): string[] {
       ),
     );
     return [
-      ...kept.flatMap(([name, a, b]) => otherKeys(`${cluster}/${name}`, bound(a), bound(b), SIZES)),
-      ...comings("anti-affinity rule", others),
+      ...kept.flatMap(([name, a, b]) =>
+        changedKeys(`${cluster}/${name}`, withoutCurrentHosts(a), withoutCurrentHosts(b), SIZE_KEYS),
+      ),
+      ...addedAndRemoved("anti-affinity rule", others),
     ];
   });
-  const ofVms = clusters.flatMap(([cluster, ...both]) => {
-    const [old, own] = both.map(({ instances }) =>
+  const vmCountChanges = clusters.flatMap(([cluster, ...both]) => {
+    const [old, current] = both.map(({ instances }) =>
       sum(entriesOf(instances), ([, { count = 1 }]) => Number(count)),
     );
-    return old === own
+    return old === current
       ? []
-      : [`${cluster}: the number of VMs changed from ${formatCount(old)} to ${formatCount(own)}.`];
+      : [`${cluster}: the number of VMs changed from ${formatCount(old)} to ${formatCount(current)}.`];
   });
   return [
-    ...ofGroups,
-    ...ofVms,
-    ...clusters.flatMap(([cluster, old, own]) => otherKeys(cluster, old, own, ["hosts", "instances"])),
+    ...groupChanges,
+    ...vmCountChanges,
+    ...clusters.flatMap(([cluster, old, current]) =>
+      changedKeys(cluster, old, current, ["hosts", "instances"]),
+    ),
   ];
 }
 
-/** A group without where its instances are today. */
-function bound(group: RawMap): RawMap {
-  return { ...group, in: oneOrAll([group.in ?? []].flat().filter((one) => !isMap(one))) };
+/**
+ * Returns an instance group with its placement constraints but without the current hosts of its instances.
+ */
+function withoutCurrentHosts(group: RawMap): RawMap {
+  return { ...group, in: scalarOrList([group.in ?? []].flat().filter((place) => !isMap(place))) };
 }
 
-/** Of groups whose instances begin on given hosts. */
+/** Describes the VMs that moved to another host, in the groups whose initial hosts are specified. */
 function moves(before: Model, now: Model): string[] {
-  const [old, own] = [before, now].map(({ instances, groups, hosts }) => {
-    const told = instances.flatMap(({ group, beginsOn = [] }) =>
+  const [old, current] = [before, now].map(({ instances, groups, hosts }) => {
+    const placements = instances.flatMap(({ group, beginsOn = [] }) =>
       beginsOn.map((host) => ({ group: groups[group].name, host: hosts[host].name })),
     );
     return new Map(
-      grouped(told, ({ group }) => group).map(([group, all]) => [
+      grouped(placements, ({ group }) => group).map(([group, groupPlacements]) => [
         group,
-        all.map(({ host }) => host.slice(host.indexOf("/") + 1)),
+        groupPlacements.map(({ host }) => host.slice(host.indexOf("/") + 1)),
       ]),
     );
   });
-  return [...own].flatMap(([group, hosts]) => {
+  return [...current].flatMap(([group, hosts]) => {
     const from = [...(old.get(group) ?? [])];
     const to: string[] = [];
     for (const host of hosts) {
@@ -187,32 +213,32 @@ function moves(before: Model, now: Model): string[] {
     return count === 0
       ? []
       : [
-          `${group}: ${many(count, "VM")} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`,
+          `${group}: ${pluralize(count, "VM")} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`,
         ];
   });
 }
 
-function entriesOf(things: unknown): [string, RawMap][] {
-  return Object.entries(isMap(things) ? things : {}).flatMap(([name, thing]) =>
-    isMap(thing) ? [[name, thing]] : [],
+function entriesOf(mapping: unknown): [string, RawMap][] {
+  return Object.entries(isMap(mapping) ? mapping : {}).flatMap(([name, entry]) =>
+    isMap(entry) ? [[name, entry]] : [],
   );
 }
 
 function inBoth(before: unknown, now: unknown): [name: string, before: RawMap, now: RawMap][] {
-  return entriesOf(now).flatMap(([name, thing]) => {
+  return entriesOf(now).flatMap(([name, entry]) => {
     const old = valueAt(before, [name]);
-    return isMap(old) ? [[name, old, thing]] : [];
+    return isMap(old) ? [[name, old, entry]] : [];
   });
 }
 
 /** Describes each changed key, as in `prod/control-plane: spread changed from host to the default.` */
-function otherKeys(name: string, before: RawMap, now: RawMap, ignored: readonly string[]): string[] {
+function changedKeys(name: string, before: RawMap, now: RawMap, ignored: readonly string[]): string[] {
   return without(Object.keys({ ...before, ...now }), ignored).flatMap((key) => {
-    const [old, own] = [before[key], now[key]].map((value) =>
+    const [old, current] = [before[key], now[key]].map((value) =>
       value === undefined ? undefined : inFlow(value),
     );
-    return old === own
+    return old === current
       ? []
-      : [`${name}: ${key} changed from ${old ?? "the default"} to ${own ?? "the default"}.`];
+      : [`${name}: ${key} changed from ${old ?? "the default"} to ${current ?? "the default"}.`];
   });
 }

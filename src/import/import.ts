@@ -1,21 +1,24 @@
-/** From the files that people have to an estate. */
+/** The import pipeline: reads inventory exports, joins them and generates the text of estate.yaml. */
 import { Simulation } from "../engine/simulation.ts";
-import { MOST } from "../scenario/compile/limits.ts";
+import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
+import { SCENARIO_MAX } from "../scenario/input-files.ts";
 import { MB } from "../scenario/load/read-file.ts";
-import { SCENARIO_MAX } from "../scenario/readable.ts";
 import { UsageError } from "../usage-error.ts";
-import { type Cluster, many, sum } from "./inventory.ts";
+import { type InventoryCluster, pluralize, sum } from "./inventory.ts";
 import { fillGaps } from "./join/gaps.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces } from "./join/places.ts";
 import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
-import { EASINGS } from "./write/limits.ts";
+import { RELAXATION_FACTORS } from "./write/limits.ts";
 
 const IN_PARTS = "split the inventory and import each part separately";
 
-/** An estate that is valid. The same files give the same text, in any order. UsageError for what is wrong with them. */
+/**
+ * Imports `files` and returns a valid estate. The same files give the same text in any order. Throws a
+ * UsageError if they are invalid.
+ */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
   const { inventory, titles } = await readFiles(files);
   joinNodes(inventory);
@@ -33,27 +36,32 @@ export async function importEstate(files: readonly string[], isAnonymous = false
       throw new UsageError(
         `${ESTATE_FILE} would exceed the ${SCENARIO_MAX / MB} MB limit for a scenario file; ${IN_PARTS}`,
       );
-    const tight = withoutRoom(estate).filter(({ eased }) => eased < EASINGS.length - 1);
+    const tight = clustersWithUnplacedVms(estate).filter(
+      ({ relaxations }) => relaxations < RELAXATION_FACTORS.length - 1,
+    );
     if (tight.length === 0) return estate;
-    for (const cluster of tight) cluster.eased++;
+    for (const cluster of tight) cluster.relaxations++;
   }
 }
 
-function checkSize(clusters: readonly Cluster[]): void {
+function checkSize(clusters: readonly InventoryCluster[]): void {
   const sizes = [
-    [clusters.length, MOST.clusters, "cluster"],
-    [sum(clusters, ({ hosts }) => hosts.length), MOST.hosts, "host"],
-    [sum(clusters, ({ vms }) => vms.length), MOST.instances, "running VM"],
+    [clusters.length, MODEL_LIMITS.clusters, "cluster"],
+    [sum(clusters, ({ hosts }) => hosts.length), MODEL_LIMITS.hosts, "host"],
+    [sum(clusters, ({ vms }) => vms.length), MODEL_LIMITS.instances, "running VM"],
   ] as const;
   for (const [count, limit, word] of sizes)
     if (count > limit)
       throw new UsageError(
-        `the files list ${many(count, word)}, but a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
+        `the files list ${pluralize(count, word)}, but a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
       );
 }
 
-/** Where the engine finds no host for some of what runs in the files: it packs otherwise than years of use have. */
-function withoutRoom({ text, clusters }: Estate): Cluster[] {
+/**
+ * Returns the clusters in which the engine cannot place every running VM. This can happen because it packs
+ * VMs differently from the real cluster. Throws a UsageError if the estate does not compile.
+ */
+function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[] {
   try {
     const model = compile(parseScenario(text, ESTATE_FILE));
     const { hostOf } = new Simulation(model).context.state;

@@ -1,4 +1,7 @@
-/** What there is, in plain words: every format adds to one of these, and the estate is written from it. Memory is in bytes. */
+/**
+ * The format-independent inventory. Every import format adds to it, and estate.yaml is generated from it.
+ * Memory is in bytes.
+ */
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -6,85 +9,90 @@ export const MIB = 2 ** 20;
 export const GIB = 2 ** 30;
 
 export interface Inventory {
-  readonly clusters: Cluster[];
+  readonly clusters: InventoryCluster[];
   readonly kubernetes: Kubernetes[];
-  /** Where machines stand, by any spelling of their names; not all of them are hosts. */
+  /** The locations of machines. A name can be in any spelling, and not every machine is a host. */
   readonly places: { readonly host: string; readonly place: Place }[];
-  readonly leftOut: { readonly vm: Vm; readonly why: Absence }[];
+  readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
   readonly notes: Note[];
 }
 
-export interface Cluster {
+export interface InventoryCluster {
   readonly name: string;
   readonly platform: string;
-  /** Keys of a cluster in the words of the language: recovery, rebalancing, spare. */
+  /** The cluster's settings in scenario syntax: `recovery`, `rebalancing` and `spare`. */
   settings: RawMap;
-  readonly hosts: Host[];
-  /** Those that run. */
+  readonly hosts: InventoryHost[];
+  /** The running VMs of the cluster. */
   readonly vms: Vm[];
-  rules: Rule[];
-  /** How often its limits were eased, as not all its VMs found room. */
-  eased: number;
-  /** Where people get the sizes that are missing. */
+  rules: InventoryRule[];
+  /**
+   * The number of times that the cluster's limits were relaxed because some of its VMs could not be placed.
+   */
+  relaxations: number;
+  /** Advice on which export supplies missing host and VM sizes, phrased to follow the word "Add". */
   readonly sizesIn?: { readonly hosts?: string; readonly vms?: string };
 }
 
-export interface Host {
+export interface InventoryHost {
   readonly name: string;
-  /** By which other files refer to it. */
+  /** The ID by which other exports refer to the host. */
   readonly id?: string;
   cores?: number;
   memory?: number;
-  /** Of its fastest link, Gb/s. */
+  /** The speed of the host's fastest network link, in Gb/s. */
   network?: number;
-  /** Cores that are busy, and the vCPUs of all that runs on it, be that in the files or not. */
+  /** `busy` is the number of busy cores. `vcpus` counts the vCPUs of all VMs on the host, exported or not. */
   readonly busy?: number;
   readonly vcpus?: number;
-  /** It carries the platform's own control plane. */
+  /** True if the host runs the control plane of the virtualization platform. */
   readonly isController?: boolean;
-  /** No file has it. */
+  /** True if the import added this host although no export lists it. */
   readonly isAssumed?: boolean;
-  /** Of vSAN. */
+  /** The name of the host's vSAN fault domain. */
   readonly faultDomain?: string;
-  /** It is itself a node of Kubernetes. */
-  readonly node?: Role;
+  /** The host's Kubernetes role, if it is a bare-metal node. */
+  readonly node?: NodeRole;
   place: Place;
 }
 
-/** Places from the outside in, but for zones: these are names that people give, and may be larger or smaller than a room. */
+/**
+ * The kinds of location, from the outermost to the innermost. Zones are not listed, because users define them
+ * and they can be larger or smaller than a room.
+ */
 export const LEVELS = ["site", "room", "row", "rack"] as const;
 
 export type Level = (typeof LEVELS)[number] | "zone";
 export const SUPPLIES = ["switch", "feed"] as const;
 export type Supply = (typeof SUPPLIES)[number];
 
-/** Of its switches, and of its feeds, a host needs one. */
+/** The location of a host, and its switches and power feeds. The host needs one switch and one feed. */
 export type Place = { readonly [L in Level]?: string } & { readonly [S in Supply]?: readonly string[] };
 
 export interface Vm {
   readonly name: string;
-  /** By which rules and nodes refer to it. */
+  /** The IDs by which rules and Kubernetes nodes refer to the VM. */
   readonly ids: readonly string[];
-  readonly host?: Host;
+  readonly host?: InventoryHost;
   cpu?: number;
   memory?: number;
-  /** Cores that it keeps busy. */
+  /** The number of cores that the VM keeps busy. */
   readonly busy?: number;
-  /** Cores and memory that are guaranteed to it. */
+  /** The cores and the memory that are reserved for the VM. */
   readonly reserved?: { readonly cpu: number; readonly memory: number };
   readonly disk?: number;
-  /** Keys of a group in the words of the language. */
+  /** The VM's settings in the scenario syntax of an instance group. */
   readonly settings: { [K in (typeof VM_SETTINGS)[number]]?: string };
-  /** It stays in this one. */
+  /** The availability zone that the VM must stay in. */
   zone?: string;
-  node?: Role;
+  node?: NodeRole;
   readonly isVcenter?: boolean;
 }
 
 export const VM_SETTINGS = ["priority", "storage", "recovery", "eviction", "migration"] as const;
 
-/** Why a VM is not in the estate, as it stands after a number. */
-export type Absence =
+/** The reason why a VM is excluded from the estate, phrased to follow a count, as in "5 powered off". */
+export type ExclusionReason =
   | "powered off"
   | "template"
   | "placeholder"
@@ -92,14 +100,14 @@ export type Absence =
   | "without a size"
   | "without a cluster";
 
-/** VMs are to be `apart` or `together`, or `on` some hosts. */
-export interface Rule {
+/** A placement rule: anti-affinity (`apart`), VM-VM affinity (`together`) or VM-host affinity (`on`). */
+export interface InventoryRule {
   readonly name: string;
   readonly kind: "apart" | "together" | "on";
   readonly must: boolean;
   readonly vms: readonly Vm[];
-  readonly hosts?: readonly Host[];
-  /** Apart by zone, not only by host. */
+  readonly hosts?: readonly InventoryHost[];
+  /** True if the VMs are to be in different zones, not only on different hosts. */
   readonly byZone?: boolean;
 }
 
@@ -110,91 +118,110 @@ export interface Kubernetes {
 
 export interface KubernetesNode {
   readonly name: string;
-  /** What its VM may be known by. */
+  /** The IDs that may identify the node's VM, from its provider ID and its system UUID. */
   readonly ids: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly cores?: number;
   readonly memory?: number;
   readonly zone?: string;
-  /** Its provider is a hypervisor. */
+  /** True if the node's provider ID names a hypervisor. */
   readonly isVm: boolean;
-  readonly role: Role["role"];
+  readonly role: NodeRole["role"];
 }
 
-/** A control plane serves the API and votes in etcd; some clusters have nodes for either. */
-export interface Role {
+/**
+ * The role of a node in its Kubernetes cluster. A control plane node both serves the API and is an etcd
+ * member. Some clusters have separate nodes for the two jobs.
+ */
+export interface NodeRole {
   readonly of: Kubernetes;
   readonly role: "control-plane" | "etcd-member" | "api-server" | "worker";
 }
 
-/** What people are told. `check`: the files do not fit together, or lack something. */
+/**
+ * A message to the user about the import. The kind `check` means that the exports are inconsistent or
+ * incomplete.
+ */
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
   /**
-   * Returns complete sentences that contain no name from the files. `subject` is the count and, unless the
-   * import is anonymous, the names: "2 hosts (esx1, esx2)". Without `word`, it is only " (esx1, esx2)".
+   * Returns the note's text as complete sentences that contain no names from the exports. `subject` is the
+   * count and, unless the import is anonymous, the names: "2 hosts (esx1, esx2)". If the note has no `word`,
+   * `subject` is only " (esx1, esx2)".
    */
   readonly text: (subject: string) => string;
-  /** What one of them is. */
+  /** The singular noun for the items that the note is about, such as "host". */
   readonly word?: string;
-  /** What it is about; not told when names are to be anonymous. */
+  /** The names of the items that the note is about. An anonymous import does not print them. */
   readonly names?: readonly string[];
 }
 
-/** Clusters, or hosts of one, that are only named. Each is looked for among all before it, so that a file made for it could take hours. */
+/**
+ * The maximum number of clusters, and of hosts that `hostCalled` adds to one cluster. Each addition searches
+ * all earlier ones, so a crafted file could otherwise take hours to import.
+ */
 const NAMED_MAX = 5000;
 
-function checkRoom(things: readonly unknown[], what: string): void {
-  if (things.length >= NAMED_MAX)
+function checkLimit(items: readonly unknown[], what: string): void {
+  if (items.length >= NAMED_MAX)
     throw new UsageError(
       `the files list more than ${NAMED_MAX} ${what}; split the inventory and import each part separately`,
     );
 }
 
-/** Adds a cluster that has nothing yet. */
+/** Adds an empty cluster to the inventory and returns it. */
 export function addCluster(
   inventory: Inventory,
-  given: Pick<Cluster, "name" | "platform" | "sizesIn">,
-): Cluster {
-  checkRoom(inventory.clusters, "clusters");
-  const cluster = { ...given, settings: {}, hosts: [], vms: [], rules: [], eased: 0 };
+  given: Pick<InventoryCluster, "name" | "platform" | "sizesIn">,
+): InventoryCluster {
+  checkLimit(inventory.clusters, "clusters");
+  const cluster = { ...given, settings: {}, hosts: [], vms: [], rules: [], relaxations: 0 };
   inventory.clusters.push(cluster);
   return cluster;
 }
 
-/** Adds a VM to its cluster, or to those that are left out. */
-export function addVm(inventory: Inventory, cluster: Cluster | undefined, vm: Vm, why?: Absence): void {
+/**
+ * Adds `vm` to `cluster`, or to the excluded VMs if it has no cluster or `why` gives a reason to exclude it.
+ */
+export function addVm(
+  inventory: Inventory,
+  cluster: InventoryCluster | undefined,
+  vm: Vm,
+  why?: ExclusionReason,
+): void {
   if (why === undefined && cluster !== undefined) cluster.vms.push(vm);
   else inventory.leftOut.push({ vm, why: why ?? "without a cluster" });
 }
 
-/** The host of this name; one of which nothing else is known is added if there is none. */
-export function hostCalled({ hosts }: Cluster, name: string): Host {
+/**
+ * Returns the cluster's host with this name. If there is none, it adds a host of unknown size and location.
+ */
+export function findOrAddHost({ hosts }: InventoryCluster, name: string): InventoryHost {
   const known = hosts.find((host) => host.name === name);
   if (known !== undefined) return known;
-  checkRoom(hosts, "hosts in one cluster");
+  checkLimit(hosts, "hosts in one cluster");
   return hosts[hosts.push({ name, place: {} }) - 1];
 }
 
-/** Adds a note on some things, if there are any. */
-export function noteOn(
+/** Adds a note about `items`, unless that list is empty. `word` is the singular noun for them. */
+export function addNote(
   { notes }: Pick<Inventory, "notes">,
   kind: Note["kind"],
-  [things, word]: readonly [things: readonly { readonly name: string }[], word: string],
+  [items, word]: readonly [things: readonly { readonly name: string }[], word: string],
   text: Note["text"],
 ): void {
-  if (things.length > 0) notes.push({ kind, text, word, names: things.map(({ name }) => name) });
+  if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name) });
 }
 
-/** "1 host", "1,200 hosts" */
-export function many(count: number, word: string): string {
+/** Formats a count with its noun, such as "1 host" or "1,200 hosts". */
+export function pluralize(count: number, word: string): string {
   return `${count.toLocaleString("en-US")} ${word}${count === 1 ? "" : "s"}`;
 }
 
-export function sum<T>(things: readonly T[], amount: (thing: T) => number | undefined): number {
-  return things.reduce((all, thing) => all + (amount(thing) ?? 0), 0);
+export function sum<T>(items: readonly T[], amount: (item: T) => number | undefined): number {
+  return items.reduce((total, item) => total + (amount(item) ?? 0), 0);
 }
 
-export function most<T>(things: readonly T[], amount: (thing: T) => number | undefined): number {
-  return things.reduce((all, thing) => Math.max(all, amount(thing) ?? 0), 0);
+export function maxOf<T>(items: readonly T[], amount: (item: T) => number | undefined): number {
+  return items.reduce((largest, item) => Math.max(largest, amount(item) ?? 0), 0);
 }

@@ -1,53 +1,61 @@
-/** From the files that were named to one inventory: each is known by what is in it. */
+/** Reads the import's input files into one inventory, detecting the format of each from its content. */
 import { basename } from "node:path";
-import { givenFile } from "../scenario/readable.ts";
-import { decoded } from "../text/decoded.ts";
+import { readInputFile } from "../scenario/input-files.ts";
+import { decodeText } from "../text/decode.ts";
 import { UsageError } from "../usage-error.ts";
 import { csvTable } from "./files/csv-table.ts";
 import { type Listing, listingOf } from "./files/listing.ts";
-import type { Table } from "./files/table.ts";
+import type { InputTable } from "./files/table.ts";
 import { readWorkbook } from "./files/workbook.ts";
 import type { Format } from "./formats/format.ts";
 import { FORMATS } from "./formats/index.ts";
 import { neededSheets } from "./formats/rvtools-sheets.ts";
-import { type Inventory, noteOn } from "./inventory.ts";
+import { addNote, type Inventory } from "./inventory.ts";
 
-/** Node holds no longer text. */
+/** The maximum size of an input file in bytes, just below the longest string that Node can hold. */
 const BYTES_MAX = 500e6;
-/** Of a workbook that is not RVTools', so many first sheets may be a list of places. */
+/**
+ * The number of leading sheets that are searched for a location table in a workbook that is not from RVTools.
+ */
 const SHEETS_MAX = 5;
 
-/** What the files hold, whatever their order, and the titles of their formats. UsageError for one that is of none, or wrong. */
+/**
+ * Returns the inventory in `files`, which does not depend on their order, and the titles of their formats.
+ * Throws a UsageError if a file is invalid or has an unsupported format.
+ */
 export async function readFiles(
   files: readonly string[],
 ): Promise<{ inventory: Inventory; titles: string[] }> {
   const inventory: Inventory = { clusters: [], kubernetes: [], places: [], leftOut: [], notes: [] };
-  const known: { format: Format; content: Table | Listing }[] = [];
+  const known: { format: Format; content: InputTable | Listing }[] = [];
   const empty: { name: string }[] = [];
   const seen: Buffer[] = [];
   for (const file of files.toSorted()) {
-    const bytes = givenFile(file, BYTES_MAX);
+    const bytes = readInputFile(file, BYTES_MAX);
     if (seen.some((other) => other.equals(bytes))) continue;
     seen.push(bytes);
     const contents = await contentsOf(file, bytes);
-    const own = contents.flatMap((content) => {
+    const recognized = contents.flatMap((content) => {
       const format = formatOf(content);
       return format === undefined ? [] : [{ format, content }];
     });
-    if (contents.some((one) => "items" in one && one.items.length === 0))
+    if (contents.some((content) => "items" in content && content.items.length === 0))
       empty.push({ name: basename(file) });
-    else if (own.length === 0)
+    else if (recognized.length === 0)
       throw new UsageError(
-        `${file}: ${unknown(contents)}; see quorate import --help for the supported formats`,
+        `${file}: ${describeUnsupported(contents)}; see quorate import --help for the supported formats`,
       );
-    else known.push(...own);
+    else known.push(...recognized);
   }
-  noteOn(inventory, "check", [empty, "file"], (files) => `Found no entries in ${files}.`);
-  const formats = FORMATS.filter((format) => known.some((one) => one.format === format));
+  addNote(inventory, "check", [empty, "file"], (files) => `Found no entries in ${files}.`);
+  const formats = FORMATS.filter((format) => known.some((input) => input.format === format));
   for (const format of formats) {
-    const own = known.filter((one) => one.format === format).map(({ content }) => content);
+    const contents = known.filter((input) => input.format === format).map(({ content }) => content);
     format.read(
-      { tables: own.filter((one) => "header" in one), listings: own.filter((one) => "items" in one) },
+      {
+        tables: contents.filter((content) => "header" in content),
+        listings: contents.filter((content) => "items" in content),
+      },
       inventory,
     );
   }
@@ -60,7 +68,7 @@ function formatOf(content: Parameters<NonNullable<Format["knowsTable"]>>[0] | Li
   );
 }
 
-async function contentsOf(file: string, bytes: Buffer): Promise<(Table | Listing)[]> {
+async function contentsOf(file: string, bytes: Buffer): Promise<(InputTable | Listing)[]> {
   const isHeader = (header: readonly string[]) => formatOf({ file: "", header }) !== undefined;
   const start = bytes.toString("hex", 0, 4);
   if (start === "d0cf11e0")
@@ -69,7 +77,7 @@ async function contentsOf(file: string, bytes: Buffer): Promise<(Table | Listing
     );
   if (start === "504b0304")
     return readWorkbook(file, bytes, (names) => neededSheets(names) ?? names.slice(0, SHEETS_MAX), isHeader);
-  const text = decoded(bytes).replace(/^\uFEFF/, "");
+  const text = decodeText(bytes).replace(/^\uFEFF/, "");
   if (text.trim() === "") throw new UsageError(`${file}: the file is empty`);
   if (/^\s*[[{]/.test(text)) return [listingOf(file, text)];
   if (/^apiVersion: /.test(text))
@@ -77,7 +85,7 @@ async function contentsOf(file: string, bytes: Buffer): Promise<(Table | Listing
   return [csvTable(file, text, isHeader)];
 }
 
-function unknown([first]: readonly (Table | Listing)[]): string {
+function describeUnsupported([first]: readonly (InputTable | Listing)[]): string {
   if (first !== undefined && "items" in first)
     return "the JSON lists no hosts, VMs, nodes or racks in a supported format";
   return 'the file is neither an RVTools export nor a location table (with columns such as "host" and "rack")';

@@ -1,60 +1,75 @@
 /**
- * The typed arrays that hold everything which changes during a replication, all allocated once, here.
+ * Allocates the typed arrays that hold all mutable state of a replication, and saves and restores that state.
  *
- * A snapshot is a copy of all of them: starting a new replication is restoring the one taken when everything was set up. A mark is
- * for a short way back, as from a branch, and costs much less: of the longest arrays only what changes, or is in use, is kept.
+ * A snapshot copies every array. Each replication starts by restoring the snapshot that was taken after
+ * setup. A mark is a much cheaper savepoint for a short excursion, such as a rare-event branch: it copies the
+ * small arrays, but saves only the changed or used entries of the large ones.
  */
+
+import { Arena, type ArenaSnapshot } from "./arena.ts";
 import { Journal } from "./journal.ts";
-import { type Copy, Memory } from "./memory.ts";
 import { Times } from "./times.ts";
 
-/** A copy of all state arrays at one moment; can be restored any number of times. */
-export type Snapshot = readonly [short: Copy, long: Copy];
+/** A copy of all state arrays at one moment. It can be restored any number of times. */
+export type Snapshot = readonly [short: ArenaSnapshot, long: ArenaSnapshot];
 
-/** What finds its own way back to a mark. */
-interface Marked {
+/**
+ * State that saves itself at a mark (a savepoint) and undoes its later changes, instead of being copied
+ * whole.
+ */
+interface Undoable {
   mark(depth: number): void;
-  goBack(depth: number): void;
+  rollBack(depth: number): void;
 }
 
 export class StateArrays {
-  /** Copied at each mark, into memory that is used again and again. */
-  private readonly short = new Memory();
-  private readonly copies: Copy[] = [];
-  private readonly long = new Memory();
-  private readonly marked: Marked[] = [];
+  /** The arena for small arrays, which each `mark` copies whole into a reusable buffer in `copies`. */
+  private readonly short = new Arena();
+  private readonly copies: ArenaSnapshot[] = [];
+  /** The arena for large arrays, which `mark` does not copy. The entries of `undoables` roll them back. */
+  private readonly long = new Arena();
+  private readonly undoables: Undoable[] = [];
   private depth = 0;
 
-  /** Allocates n doubles, all 0, as part of the state. RangeError when n is not a length. */
+  /** Allocates `n` zeroed doubles as simulation state. Throws a RangeError if `n` is not a valid length. */
   float64(n: number): Float64Array<ArrayBuffer> {
     return this.short.float64(n);
   }
 
-  /** Allocates n 32-bit signed integers, all 0, as part of the state. RangeError when n is not a length. */
+  /**
+   * Allocates `n` zeroed 32-bit integers as simulation state. Throws a RangeError if `n` is not a valid
+   * length.
+   */
   int32(n: number): Int32Array<ArrayBuffer> {
     return this.short.int32(n);
   }
 
-  /** Allocates n bytes, all 0, as part of the state. RangeError when n is not a length. */
+  /** Allocates `n` zeroed bytes as simulation state. Throws a RangeError if `n` is not a valid length. */
   uint8(n: number): Uint8Array<ArrayBuffer> {
     return this.short.uint8(n);
   }
 
-  /** For arrays of so many rows of `width` values, whose owner tells which row is about to change. */
+  /**
+   * Creates an undo log for arrays that have `rows` rows of `width` values. Its owner must call `changing`
+   * before each write to a row.
+   */
   journal(rows: number, width = 1): Journal {
     const journal = new Journal(this.long, rows, width);
-    this.marked.push(journal);
+    this.undoables.push(journal);
     return journal;
   }
 
-  /** Allocates n times as part of the state, which a mark does not copy. */
-  times(n: number, atFirst = 0): Times {
-    const times = new Times(this.long, n, atFirst);
-    this.marked.push(times);
+  /** Allocates `n` times as simulation state. Changes to them are logged, so `mark` does not copy them. */
+  times(n: number, initial = 0): Times {
+    const times = new Times(this.long, n, initial);
+    this.undoables.push(times);
     return times;
   }
 
-  /** Allocates n doubles, all `blank`, of which the first `used()` matter. Where they are blank beyond, they are so after `goBack`. */
+  /**
+   * Allocates `n` doubles filled with `blank`, of which `mark` saves only the first `used()`. If the caller
+   * keeps the unused entries equal to `blank`, they are also `blank` after `rollBack`.
+   */
   partlyUsed(n: number, blank: number, used: () => number): Float64Array {
     const array = this.long.float64(n).fill(blank);
     const copies: Float64Array[] = [];
@@ -66,39 +81,39 @@ export class StateArrays {
       if (!(copies[depth]?.length >= length)) copies[depth] = new Float64Array(2 * length);
       copies[depth].set(array.subarray(0, length));
     };
-    const goBack = (depth: number) => {
+    const rollBack = (depth: number) => {
       for (let i = used() - 1; i >= lengths[depth]; i--) array[i] = blank;
       if (lengths[depth] > 0) array.set(copies[depth].subarray(0, lengths[depth]));
     };
-    this.marked.push({ mark, goBack });
+    this.undoables.push({ mark, rollBack });
     return array;
   }
 
-  /** Copies the state as it is now. */
+  /** Returns a copy of the current contents of all state arrays. */
   snapshot(): Snapshot {
     return [this.short.snapshot(), this.long.snapshot()];
   }
 
   /**
-   * Puts the state back to a snapshot of these same arrays; allocates nothing. Throws an Error when arrays were added
-   * after the snapshot: what they held at that time is not known.
+   * Restores a snapshot of these arrays without allocating. Throws if arrays were added after the snapshot
+   * was taken, because their contents at that time are unknown.
    */
   restore([short, long]: Snapshot): void {
     this.short.restore(short);
     this.long.restore(long);
   }
 
-  /** Remembers the state as it is now for `goBack`; marks can be set within marks. */
+  /** Sets a mark: a savepoint that `rollBack` returns to. Marks can be nested. */
   mark(): void {
     const depth = this.depth++;
     this.copies[depth] = this.short.snapshot(this.copies[depth]);
-    for (const one of this.marked) one.mark(depth);
+    for (const undoable of this.undoables) undoable.mark(depth);
   }
 
-  /** Puts the state back to the last mark, which is gone then. */
-  goBack(): void {
+  /** Restores the state at the most recent mark, and removes that mark. */
+  rollBack(): void {
     const depth = --this.depth;
-    for (const one of this.marked) one.goBack(depth);
+    for (const undoable of this.undoables) undoable.rollBack(depth);
     this.short.restore(this.copies[depth]);
   }
 }

@@ -1,18 +1,19 @@
 /**
- * Distributions of durations as plain data: they go to worker threads as they are and all have one shape, so that the
- * one `sample` below serves every kind. Values are durations >= 0 in any one unit; Infinity means "never".
+ * Probability distributions of durations, sampled mostly by inverse transform. They are plain objects of a
+ * single shape, so they can be sent to worker threads and one `sample` function serves every kind. Values are
+ * at least 0, in any consistent unit, and Infinity means "never".
  *
- * Every kind but gamma, mixture and fixed turns one uniform number into one sample by inverting its distribution
- * function, always in the same direction (a larger number gives a shorter exponential, Weibull or piecewise duration
- * and a longer one of the others). Two variants of a scenario that give a part different parameters thus still have
- * the same good and bad luck at the same draw.
+ * Every kind except gamma, mixture and fixed turns one uniform number into one sample by inverting its
+ * distribution function, always in the same direction: a larger number gives a shorter exponential, Weibull
+ * or piecewise duration, and a longer duration of the other kinds. Two variants of a scenario that give a
+ * component different parameters therefore still share common random numbers.
  */
 
 import { exp, expm1, log } from "../statistics/numerics/elementary.ts";
 import { gammaFunction, normalQuantile } from "../statistics/numerics/special-functions.ts";
 import type { Streams } from "./streams.ts";
 
-// Kinds, for those who know a distribution from within.
+// The values of `Distribution.kind`, exported for code that reads a distribution's raw parameters.
 export const FIXED = 0;
 export const EXPONENTIAL = 1;
 export const WEIBULL = 2;
@@ -23,7 +24,10 @@ export const EMPIRICAL = 6;
 export const PIECEWISE_HAZARD = 7;
 export const MIXTURE = 8;
 
-/** Made by the functions below only; what `a`, `b`, `table` and `parts` mean depends on the kind. */
+/**
+ * A distribution of durations. Create it only with the factory functions of this module, because the meaning
+ * of `a`, `b`, `table` and `parts` depends on `kind`.
+ */
 export interface Distribution {
   readonly kind: number;
   readonly a: number;
@@ -35,41 +39,54 @@ export interface Distribution {
 const NO_TABLE = new Float64Array(0);
 const NO_PARTS: readonly Distribution[] = [];
 
-/** Always the same value, >= 0; fixed(Infinity) never happens. */
+/** Returns a distribution that always yields `value` (at least 0). `fixed(Infinity)` means "never". */
 export function fixed(value: number): Distribution {
   return make(FIXED, atLeastZero("value", value), 0);
 }
 
-/** Constant hazard 1 / mean; mean >= 0, where 0 is "at once" and Infinity "never". */
+/**
+ * Returns the distribution with constant hazard 1 / `mean`. A mean of 0 means "immediately", and Infinity
+ * means "never".
+ */
 export function exponential(mean: number): Distribution {
   return make(EXPONENTIAL, atLeastZero("mean", mean), 0);
 }
 
-/** P(X > x) = exp(-(x / scale)^shape), shape > 0; below 1 is infant mortality, above 1 is wear-out. */
+/**
+ * Returns the Weibull distribution with P(X > x) = exp(-(x / scale)^shape). `shape` must be positive: below 1
+ * it models infant mortality, and above 1 wear-out.
+ */
 export function weibull(shape: number, scale: number): Distribution {
   return make(WEIBULL, atLeastZero("scale", scale), 1 / aboveZero("shape", shape));
 }
 
-/** Weibull with the given mean: scale = mean / gamma(1 + 1 / shape). Shape at least 0.01. */
+/**
+ * Returns the Weibull distribution with the given `mean`, using scale = mean / gamma(1 + 1 / shape). `shape`
+ * must be at least 0.01.
+ */
 export function weibullMean(shape: number, mean: number): Distribution {
   if (!(shape >= 0.01)) throw new RangeError(`shape must be at least 0.01, got ${shape}`);
   return weibull(shape, atLeastZero("mean", mean) / gammaFunction(1 + 1 / shape));
 }
 
-/** exp of a normal variate with mean log(median) and standard deviation sigma >= 0. */
+/**
+ * Returns the distribution of exp(Y), where Y is normal with mean log(`median`) and standard deviation
+ * `sigma`.
+ */
 export function lognormal(median: number, sigma: number): Distribution {
   return make(LOGNORMAL, atLeastZero("median", median), finiteAtLeastZero("sigma", sigma));
 }
 
-/** Lognormal with the given mean: median = mean exp(-sigma^2 / 2). */
+/** Returns the lognormal distribution with the given `mean`, using median = mean * exp(-sigma^2 / 2). */
 export function lognormalMean(mean: number, sigma: number): Distribution {
   finiteAtLeastZero("sigma", sigma);
   return lognormal(atLeastZero("mean", mean) * exp((-sigma * sigma) / 2), sigma);
 }
 
 /**
- * Lognormal from its median and one more quantile, P(X <= quantile) = p, for example the 95th percentile (p = 0.95).
- * RangeError when no sigma fits: the quantile must lie on the side of the median that p says.
+ * Returns the lognormal distribution with the given `median` and P(X <= `quantile`) = `p`, for example p =
+ * 0.95 for the 95th percentile. Throws a RangeError if no sigma fits, because `quantile` lies on the wrong
+ * side of the median for `p`.
  */
 export function lognormalQuantile(median: number, p: number, quantile: number): Distribution {
   const ratio = logRatio("median", median, p, quantile);
@@ -81,9 +98,10 @@ export function lognormalQuantile(median: number, p: number, quantile: number): 
 }
 
 /**
- * Lognormal from its mean and one quantile, P(X <= quantile) = p, for example the 90th percentile (p = 0.9).
- * Sigma solves log(quantile / mean) = z sigma - sigma^2 / 2; of two solutions the smaller is taken. RangeError when
- * there is none: for p = 0.9 the quantile cannot be above 2.27 means.
+ * Returns the lognormal distribution with the given `mean` and P(X <= `quantile`) = `p`, for example p = 0.9
+ * for the 90th percentile. Sigma is the smallest non-negative solution of log(quantile / mean) = z sigma -
+ * sigma^2 / 2, where z is the standard normal p-quantile. Throws a RangeError if there is no solution: for p
+ * = 0.9, the quantile cannot exceed 2.27 times the mean.
  */
 export function lognormalMeanQuantile(mean: number, p: number, quantile: number): Distribution {
   const ratio = logRatio("mean", mean, p, quantile);
@@ -96,19 +114,22 @@ export function lognormalMeanQuantile(mean: number, p: number, quantile: number)
   return lognormalMean(mean, sigma);
 }
 
-/** Sum of `shape` exponential stages of mean `scale`, for any real shape > 0; mean shape * scale. */
+/**
+ * Returns the gamma distribution with mean `shape` * `scale`. It generalizes the sum of `shape` exponential
+ * stages of mean `scale` to any positive shape.
+ */
 export function gamma(shape: number, scale: number): Distribution {
   return make(GAMMA, aboveZero("shape", shape), atLeastZero("scale", scale));
 }
 
-/** Every value between min and max equally likely; 0 <= min <= max, both finite. */
+/** Returns the uniform distribution from `min` to `max`, which must be finite with 0 <= min <= max. */
 export function uniform(min: number, max: number): Distribution {
   finiteAtLeastZero("min", min);
   if (!(finiteAtLeastZero("max", max) >= min)) throw new RangeError(`max ${max} is below min ${min}`);
   return make(UNIFORM, min, max - min);
 }
 
-/** One of the observed values, each equally likely. */
+/** Returns the distribution that picks one of the observed `values`, each with equal probability. */
 export function empirical(values: readonly number[]): Distribution {
   if (values.length === 0) throw new RangeError("an empirical distribution needs at least one value");
   for (const value of values) atLeastZero("value", value);
@@ -116,9 +137,10 @@ export function empirical(values: readonly number[]): Distribution {
 }
 
 /**
- * Hazard rate rates[i] from the end of the interval before until ends[i]; the last rate holds for ever, so there is
- * one rate more than ends (or a last end of Infinity). Ends ascend from above 0. A bathtub curve has two ends and
- * three rates. A last rate of 0 lets the event never happen with positive probability.
+ * Returns the distribution with a piecewise-constant hazard, where `rates[i]` applies from the previous end
+ * until `ends[i]`. The last rate applies forever, so `rates` has one more entry than `ends`, unless the last
+ * end is Infinity. Ends must be positive and ascending. A bathtub curve has two ends and three rates. If the
+ * last rate is 0, the event may never happen.
  */
 export function piecewiseHazard(ends: readonly number[], rates: readonly number[]): Distribution {
   const inner = ends.at(-1) === Infinity ? ends.slice(0, -1) : ends;
@@ -137,7 +159,10 @@ export function piecewiseHazard(ends: readonly number[], rates: readonly number[
   return make(PIECEWISE_HAZARD, 0, 0, table);
 }
 
-/** parts[i] with probability weights[i] / sum of weights. Parts of weight 0 are left out. */
+/**
+ * Returns the mixture that samples `parts[i]` with probability proportional to `weights[i]`. Parts with
+ * weight 0 are dropped.
+ */
 export function mixture(weights: readonly number[], parts: readonly Distribution[]): Distribution {
   if (weights.length !== parts.length) {
     throw new RangeError(`${parts.length} parts need as many weights, got ${weights.length}`);
@@ -160,7 +185,7 @@ export function mixture(weights: readonly number[], parts: readonly Distribution
   );
 }
 
-/** Expected value, Infinity where the distribution has none that is finite. */
+/** Returns the expected value of `d`, or Infinity if it has no finite mean. */
 export function mean(d: Distribution): number {
   switch (d.kind) {
     case FIXED:
@@ -183,17 +208,17 @@ export function mean(d: Distribution): number {
   }
 }
 
-/** Whether the hazard is constant: the past does not matter. */
+/** Returns whether `d` has a constant hazard, which makes it memoryless. */
 export function isExponential(d: Distribution): boolean {
   return d.kind === EXPONENTIAL;
 }
 
-/** One random value, drawn from the given stream. No allocation. */
+/** Draws one value of `d` from the random stream with index `stream`, without allocating. */
 export function sample(d: Distribution, streams: Streams, stream: number): number {
   switch (d.kind) {
     case FIXED:
       return d.a;
-    // As `valueAt` has it, which is too long to be inlined.
+    // This repeats the exponential case of `valueAt`, which is too long for the JIT compiler to inline.
     case EXPONENTIAL:
       return -log(streams.uniform(stream)) * d.a;
     case GAMMA:
@@ -205,7 +230,10 @@ export function sample(d: Distribution, streams: Streams, stream: number): numbe
   }
 }
 
-/** The value that one uniform number (0 < u < 1) stands for; NaN for gamma distributions, which take several. */
+/**
+ * Maps a uniform number `u` (0 < u < 1) to a value of `d` by inverse transform. Returns NaN for a gamma
+ * distribution, which needs several uniform numbers.
+ */
 export function valueAt(d: Distribution, u: number): number {
   switch (d.kind) {
     case FIXED:
@@ -234,14 +262,17 @@ export function valueAt(d: Distribution, u: number): number {
 }
 
 /**
- * Time from `age` until the failure of a part with a piecewise hazard that has reached this age, whatever happened to it
- * before. At age 0 the same as `sample`. One uniform number.
+ * Draws the remaining lifetime of a component that has reached `age`, where `d` is a piecewise hazard. The
+ * result does not depend on earlier failures, and equals `sample` at age 0. It consumes one uniform number.
  */
 export function sampleFromAge(d: Distribution, age: number, streams: Streams, stream: number): number {
   return timeOfHazard(d.table, -log(streams.uniform(stream)), age);
 }
 
-/** Integral of a piecewise hazard between two ages: the failures to be expected if repairs take no time. */
+/**
+ * Returns the integral of the piecewise hazard `d` between the ages `from` and `to`. This is the expected
+ * number of failures if repairs take no time.
+ */
 export function cumulativeHazard(d: Distribution, from: number, to: number): number {
   let total = 0;
   let start = 0;
@@ -254,8 +285,9 @@ export function cumulativeHazard(d: Distribution, from: number, to: number): num
 }
 
 /**
- * Gamma variate of scale 1. Marsaglia and Tsang (2000), "A simple method for generating gamma variables", ACM TOMS 26:
- * about 1.05 tries each. Below shape 1 their boost: gamma(shape + 1) U^(1 / shape).
+ * Draws a gamma variate of scale 1 by the rejection method of Marsaglia and Tsang (2000), "A simple method
+ * for generating gamma variables", ACM TOMS 26, which needs about 1.05 attempts. For a shape below 1 it uses
+ * their boost, gamma(shape + 1) * U^(1 / shape).
  */
 function sampleGamma(shape: number, streams: Streams, stream: number): number {
   if (shape < 1) {
@@ -273,7 +305,10 @@ function sampleGamma(shape: number, streams: Streams, stream: number): number {
   }
 }
 
-/** Time after `age` at which the hazard cumulated since then reaches `hazard` > 0; the table is (end, rate) per interval. */
+/**
+ * Returns the time after `age` at which the hazard accumulated since `age` reaches the positive value
+ * `hazard`. `table` holds an (end, rate) pair per interval.
+ */
 function timeOfHazard(table: Float64Array, hazard: number, age: number): number {
   let start = age;
   let left = hazard;
@@ -288,7 +323,7 @@ function timeOfHazard(table: Float64Array, hazard: number, age: number): number 
   return Infinity;
 }
 
-/** The integral of the survival function, interval by interval. */
+/** Returns the mean of a piecewise hazard by integrating its survival function over each interval. */
 function meanPiecewiseHazard(table: Float64Array): number {
   let start = 0;
   let survival = 1;
@@ -359,7 +394,7 @@ function aboveZero(name: string, value: number): number {
   return value;
 }
 
-/** Whether it is `fixed(Infinity)`. */
+/** Returns whether `d` is `fixed(Infinity)`, the distribution of an event that never happens. */
 export function isNever(d: Distribution): boolean {
   return d.kind === FIXED && d.a === Infinity;
 }

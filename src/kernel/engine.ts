@@ -1,6 +1,6 @@
 /**
- * What a simulation is assembled from: mechanisms ask here for state arrays, timers and random streams while they are
- * constructed; `seal` then makes the event queue and the streams for all of them together.
+ * The shared resources of a simulation. Mechanisms request state arrays, timers and random streams in their
+ * constructors. `seal` then creates the event queue and the streams for all of them.
  */
 import { StateArrays } from "./arrays.ts";
 import { EventQueue } from "./event-queue.ts";
@@ -9,20 +9,23 @@ import { Timers } from "./timers.ts";
 
 export class Engine {
   readonly arrays = new StateArrays();
-  /** What has been counted so far: it stays when the state goes back to an earlier one of the same replication. */
+  /**
+   * Arrays for accumulated statistics. Unlike `arrays`, they keep their values when a rare-event branch is
+   * rolled back.
+   */
   readonly counts = new StateArrays();
   readonly timers = new Timers();
   private readonly streamNames: string[] = [];
-  /** There from `seal` on. */
+  /** The event queue. Like `streams`, it is undefined until `seal` is called. */
   queue!: EventQueue;
   streams!: Streams;
 
-  /** Registers a random stream under a name of its own; returns its index. */
+  /** Registers a random stream that is seeded from `name`, and returns its index. */
   stream(name: string): number {
     return this.streamNames.push(name) - 1;
   }
 
-  /** Creates queue and streams; nothing can be registered afterwards. */
+  /** Creates the event queue and the random streams. No timer or stream can be registered afterward. */
   seal(): void {
     this.queue = new EventQueue(this.arrays, this.timers.count);
     this.streams = new Streams(this.arrays, this.streamNames);

@@ -1,23 +1,26 @@
-/** The loop that turns a queue of timers into a history: pop, call the handler, repeat. */
+/** The discrete-event loop, which repeatedly pops the next timer from the queue and calls its handler. */
 
 import type { EventQueue } from "./event-queue.ts";
 import { NONE } from "./none.ts";
-import { checkPace, eventsBetweenLooks } from "./runaway.ts";
+import { checkPace, eventsBetweenChecks } from "./runaway.ts";
 import type { TimerHandler } from "./timers.ts";
 
-/** Optional observers of the loop; without them the loop pays nothing for them. */
+/** Optional callbacks of the event loop. Without them, the loop takes a faster path that checks for none. */
 export interface LoopHooks {
-  /** Called after each event has been handled (invariant checks in tests, tracing). */
+  /** Called after each event has been handled, for tracing and for invariant checks in tests. */
   afterEvent?(timer: number): void;
-  /** Asked after each event; the loop ends where it says yes, and `now` stays there. */
+  /** Called after each event. If it returns true, the loop ends and the clock stays at that event. */
   isStopped?(): boolean;
 }
 
 /**
- * Fires all timers due at or before the horizon (same unit as the queue's times) in the order (time, order of
- * scheduling); an event at exactly the horizon happens. Returns the number of events. Afterwards `queue.now` is the
- * horizon and there is no current incident. With an infinite horizon it runs until nothing is pending and `now` stays
- * at the last event. RangeError when the horizon is NaN or lies before `queue.now`; Runaway when it would never be reached.
+ * Fires all timers that are due at or before `horizon`, and returns the number of events. Simultaneous events
+ * fire in the order in which they were scheduled. Afterward, `queue.now` equals `horizon` and there is no
+ * current incident. With an infinite horizon, the loop runs until nothing is pending and the clock stays at
+ * the last event.
+ *
+ * Throws a RangeError if `horizon` is NaN or before `queue.now`, and `Runaway` if the simulation advances too
+ * slowly to reach it.
  */
 export function runUntil(
   queue: EventQueue,
@@ -29,20 +32,20 @@ export function runUntil(
 ): number {
   if (!(horizon >= queue.now)) throw new RangeError(`horizon ${horizon} is before now, ${queue.now}`);
   const from = queue.now;
-  const most = eventsBetweenLooks(kinds.length);
+  const maxEvents = eventsBetweenChecks(kinds.length);
   let events = 0;
-  for (let looks = 1; ; looks++) {
+  for (let checks = 1; ; checks++) {
     const before = queue.now;
     const fired =
       hooks === undefined
-        ? fire(queue, horizon, handlers, kinds, subjects, most)
-        : fireWatched(queue, horizon, handlers, kinds, subjects, most, hooks);
+        ? fire(queue, horizon, handlers, kinds, subjects, maxEvents)
+        : fireWithHooks(queue, horizon, handlers, kinds, subjects, maxEvents, hooks);
     events += fired;
-    if (fired < most || hooks?.isStopped?.() === true) break;
+    if (fired < maxEvents || hooks?.isStopped?.() === true) break;
     checkPace({
       events,
-      looks,
-      lately: queue.now - before,
+      checks,
+      sinceLastCheck: queue.now - before,
       passed: queue.now - from,
       length: horizon - from,
     });
@@ -58,30 +61,30 @@ function fire(
   handlers: readonly TimerHandler[],
   kinds: Uint8Array,
   subjects: Int32Array,
-  most: number,
+  maxEvents: number,
 ): number {
   let events = 0;
   for (let timer = queue.popUntil(horizon); timer >= 0; timer = queue.popUntil(horizon)) {
     handlers[kinds[timer]](subjects[timer]);
-    if (++events === most) break;
+    if (++events === maxEvents) break;
   }
   return events;
 }
 
-function fireWatched(
+function fireWithHooks(
   queue: EventQueue,
   horizon: number,
   handlers: readonly TimerHandler[],
   kinds: Uint8Array,
   subjects: Int32Array,
-  most: number,
+  maxEvents: number,
   hooks: LoopHooks,
 ): number {
   let events = 0;
   for (let timer = queue.popUntil(horizon); timer >= 0; timer = queue.popUntil(horizon)) {
     handlers[kinds[timer]](subjects[timer]);
     hooks.afterEvent?.(timer);
-    if (++events === most || hooks.isStopped?.() === true) break;
+    if (++events === maxEvents || hooks.isStopped?.() === true) break;
   }
   return events;
 }

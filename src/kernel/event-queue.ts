@@ -1,22 +1,22 @@
 /**
- * The event queue: which of the preallocated timers fires next.
+ * The event queue, a 4-ary min-heap with lazy deletion that decides which preallocated timer fires next.
  *
- * Shape. A 4-ary min-heap in two parallel arrays, time and tag. A tag is sequence * 2^k + timer, so it names the timer
- * and its order is the order of the schedule calls. Nothing knows where in the heap a timer sits (keeping positions
- * costs a random write per move, which loses from about ten thousand pending events on); instead each timer remembers
- * its live tag, and an entry with any other tag is dead and dropped when it surfaces. Dead entries are squeezed out
- * when they outnumber the live ones, so the heap stays within twice the pending events.
+ * The heap is stored in two parallel arrays, times and tags. A tag is sequence * 2^k + timer, so it
+ * identifies the timer and sorts in the order of the `schedule` calls. Heap positions are not tracked,
+ * because that costs a random write per move and is slower above about 10,000 pending events. Instead, each
+ * timer stores the tag of its live entry. An entry with any other tag is dead, and is dropped when it reaches
+ * the root. The heap is compacted when dead entries outnumber live ones, so it stays within twice the number
+ * of pending events. If it grows large, entries in the distant future move to `FarEvents`.
  *
- * Entries of a far future are kept out of a heap that has grown large, see far-events.ts.
+ * With n pending events, `schedule` takes amortized O(log n) time (a push alone takes O(1) on average), `pop`
+ * takes O(log n), and `cancel` and `isPending` take O(1). Most events pop and then schedule, which sifts only
+ * once, because `pop` leaves a hole at the root for the next `schedule` to fill.
  *
- * Cost per operation, n = pending events. schedule: amortized O(log n), a push alone O(1) on average. cancel,
- * isPending: O(1). pop: O(log n). pop followed by schedule, which is what most events do, sifts once and not twice:
- * pop leaves a hole at the root for the next schedule to fill.
+ * Sifting compares only times. It makes all six comparisons among four siblings and looks the winner up in a
+ * table, because one mispredicted branch costs more than all six. Simultaneous events are ordered by tag when
+ * the first of them is popped.
  *
- * Sifting compares times only, six comparisons of four siblings at once that select through a table: a wrong guess of
- * a branch costs more than all six. Events at the same instant are put in order when the first of them is popped.
- *
- * Measured with bench/event-queue.ts (hold model, ns per hold, Node 20, two cores):
+ * bench/event-queue.ts measures these nanoseconds per operation of the hold model (Node 20, two cores):
  *
  *   pending events               10     100    1,000   10,000   100,000
  *   this queue                 24.5    32.1     43.2     74.8     118.4
@@ -24,11 +24,12 @@
  *   flatqueue 3.1.0, typed     27.1    41.7     46.7     73.5     114.9
  *   heap of objects            50.8    98.8    137.1    253.0     570.6
  *
- * flatqueue has neither an order of ties nor cancelling, and 12 to 16 bytes per event where this has 28: from ten
- * thousand events on that is what counts.
+ * flatqueue supports neither tie-breaking nor cancellation. It uses 12 to 16 bytes per event where this queue
+ * uses 28, and memory use dominates above 10,000 events.
  *
- * Written for the compiler, worth 3 to 10 ns per hold: the hot path schedule + popUntil + sink is short enough in bytecode to be
- * inlined as a whole into a loop, which is why rare things are in methods of their own.
+ * The hot path (`schedule`, `popUntil` and `sink`) has little enough bytecode for the JIT compiler to inline
+ * all of it into a loop, which saves 3 to 10 ns per operation. Rare cases are in separate methods for that
+ * reason.
  */
 
 import type { StateArrays } from "./arrays.ts";
@@ -36,43 +37,49 @@ import { FarEvents, quantile } from "./far-events.ts";
 import type { Journal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
-/** Dead entries tolerated beyond the number of live ones. */
+/** The number by which canceled heap entries may outnumber live ones before the heap is compacted. */
 const DEAD_SLACK = 64;
 
-/** Entries the heap may hold before the later ones are put aside, and how many it is given at least. */
+/** The heap size above which later entries move to the unsorted `FarEvents` list. */
 const NEAR_MAX = 16_384;
+/** The minimum number of entries that an empty heap takes back from the `FarEvents` list. */
 const NEAR_MIN = 2_048;
 
 const TIMERS_MAX = 2 ** 26;
 const TAG_MAX = Number.MAX_SAFE_INTEGER;
 
-// Positions in clock.
+// These constants are indexes into the `clock` array.
 const NOW = 0;
 const NEXT_TAG = 1;
-/** The time whose events are in order of their tags too, see orderTies. */
+/** The index of the time whose simultaneous events `orderTies` has already ordered by tag. */
 const ORDERED = 2;
-/** What is later than this is put aside. */
+/** The index of the boundary time. Entries later than that time are kept in `FarEvents`, not in the heap. */
 const BOUNDARY = 3;
 
-// Positions in counts.
+// These constants are indexes into the `counts` array.
 const LENGTH = 0;
-/** What is at the root, see below. */
+/** The index of the state of the heap's root: `NO_HOLE`, `PLAIN_HOLE` or `TIED_HOLE`. */
 const HOLE = 1;
 const DEAD = 2;
 const INCIDENT = 3;
-/** Length of the heap at which later entries are put aside. */
+/** The index of the heap length above which later entries move to `FarEvents`. */
 const SPLIT_AT = 4;
 
-/** In the root's place before the first entry; equal to no tag. */
+/** The placeholder for unused elements of `tags`, including the initial root. NaN never equals a real tag. */
 const NO_TAG = Number.NaN;
 
-// Values of HOLE. A hole left by pop counts in LENGTH.
+// These are the values of `counts[HOLE]`. A hole that `pop` leaves at the root is included in
+// `counts[LENGTH]`.
 const NO_HOLE = 0;
 const PLAIN_HOLE = 1;
-/** More events at the time of the one popped remain, in order of their tags, and must stay so. */
+/**
+ * The root is a hole, and more events remain at the time just popped. Their order by tag must be preserved.
+ */
 const TIED_HOLE = 2;
 
-/** Which of four siblings is the earliest, by the outcomes of the six comparisons in sink. */
+/**
+ * A lookup table from the outcomes of the six comparisons in `sink` to the earliest of four sibling nodes.
+ */
 const EARLIEST = Uint8Array.from({ length: 64 }, (_, outcomes) => {
   const [t1LtT0, t3LtT2, t2LtT0, t2LtT1, t3LtT0, t3LtT1] = [0, 1, 2, 3, 4, 5].map(
     (bit) => (outcomes >> bit) & 1,
@@ -87,35 +94,39 @@ export class EventQueue {
   private readonly clock: Float64Array;
   private readonly counts: Int32Array;
   /**
-   * The heap: time and tag of each entry. Node 0 is the root, the children of node i are 4i + 1 to 4i + 4.
-   * Times beyond the end are Infinity.
+   * The time of each heap entry, with its tag at the same index of `tags`. Node 0 is the root, and the
+   * children of node i are 4i + 1 to 4i + 4. Times beyond the end of the heap are Infinity.
    */
   private readonly times: Float64Array;
   private readonly tags: Float64Array;
-  /** Per timer: tag of its live entry, 0 when idle. */
+  /** For each timer, the tag of its live heap entry, or 0 if the timer is idle. */
   private readonly live: Float64Array;
   private readonly incidents: Int32Array;
   private readonly journal: Journal;
   private readonly far: FarEvents;
   private readonly timers: number;
-  /** 2^k - 1: the bits of a tag that are the timer. */
+  /** The bit mask, 2^k - 1, that extracts the timer index from a tag. */
   private readonly mask: number;
 
-  /** A queue of `timers` idle timers (at most 2^26) at time 0, its state allocated from `arrays`. */
+  /**
+   * Creates a queue at time 0 with `timers` idle timers (at most 2^26), and allocates its state from
+   * `arrays`.
+   */
   constructor(arrays: StateArrays, timers: number) {
     if (!Number.isInteger(timers) || timers < 0 || timers > TIMERS_MAX) {
       throw new RangeError(`number of timers must be an integer from 0 to ${TIMERS_MAX}, got ${timers}`);
     }
     let span = 1;
     while (span < timers) span *= 2;
-    // Twice the timers and the slack, one more, and up to three siblings after the last.
+    // The heap holds up to two entries per timer, the dead-entry slack, one new entry and three padding
+    // siblings.
     const capacity = 2 * timers + DEAD_SLACK + 4;
     this.timers = timers;
     this.mask = span - 1;
     this.clock = arrays.float64(4);
     this.counts = arrays.int32(5);
     this.times = arrays.partlyUsed(capacity, Infinity, () => this.counts[LENGTH]);
-    // The root's is looked at also when there is no entry.
+    // The root's tag is read even when the heap is empty, so it always counts as used.
     this.tags = arrays.partlyUsed(capacity, NO_TAG, () => Math.max(1, this.counts[LENGTH]));
     this.journal = arrays.journal(timers);
     this.live = this.journal.float64();
@@ -128,12 +139,15 @@ export class EventQueue {
     this.counts[INCIDENT] = NONE;
   }
 
-  /** Time of the last event popped, or where advanceTo has put it; 0 at first. */
+  /** The simulated time: initially 0, then that of the last popped event or the last `advanceTo` call. */
   get now(): number {
     return this.clock[NOW];
   }
 
-  /** The incident (32-bit integer, -1 = none) to which what is scheduled now belongs. */
+  /**
+   * The current incident, or -1 for none. A timer inherits it when scheduled, and makes it current again when
+   * it fires.
+   */
   get incident(): number {
     return this.counts[INCIDENT];
   }
@@ -142,21 +156,22 @@ export class EventQueue {
     this.counts[INCIDENT] = incident;
   }
 
-  /** Number of pending timers. */
+  /** The number of timers that are scheduled to fire. */
   get pendingCount(): number {
     const { [LENGTH]: length, [HOLE]: hole, [DEAD]: dead } = this.counts;
     return length + this.far.count - dead - (hole === NO_HOLE ? 0 : 1);
   }
 
-  /** Whether the timer will fire. */
+  /** Returns whether `timer` is scheduled to fire. */
   isPending(timer: number): boolean {
     return this.live[timer] > 0;
   }
 
   /**
-   * Sets the timer, or moves it when it is pending, to fire at `time` >= now, after all that is scheduled for the same
-   * time already. It takes the current incident along. Infinity leaves it idle. RangeError, with nothing changed, for
-   * NaN, a time before now, a timer that does not exist, or after 2^53 / timers calls.
+   * Schedules or reschedules `timer` to fire at `time`, after all events already scheduled for that time. The
+   * timer inherits the current incident. A time of Infinity cancels the timer. Throws a RangeError and
+   * changes nothing if `time` is NaN or in the past, if the timer does not exist, or if the tags run out
+   * (after about 2^53 / timers calls).
    */
   schedule(timer: number, time: number): void {
     const clock = this.clock;
@@ -181,7 +196,7 @@ export class EventQueue {
     }
   }
 
-  /** Makes the timer idle; nothing happens when it is, or when there is no such timer. */
+  /** Cancels `timer`. Does nothing if the timer is idle or does not exist. */
   cancel(timer: number): void {
     if (!(this.live[timer] > 0)) return;
     this.journal.changing(timer);
@@ -190,21 +205,24 @@ export class EventQueue {
     if (2 * ++counts[DEAD] > counts[LENGTH] + far.count + DEAD_SLACK) this.compact();
   }
 
-  /** Time of the next event, Infinity when nothing is pending. */
+  /** Returns the time of the next event, or Infinity if nothing is pending. */
   peekTime(): number {
     return this.surface() ? this.times[0] : Infinity;
   }
 
-  /** Advances `now` to the next event and returns its timer, then idle, or -1 when nothing is pending. */
+  /**
+   * Advances `now` to the next event and returns its timer, which becomes idle. Returns -1 if nothing is
+   * pending.
+   */
   pop(): number {
     return this.popUntil(Infinity);
   }
 
-  /** As pop, but returns -1 and changes nothing when the next event is after the horizon. */
+  /** Pops the next event like `pop`, but returns -1 and leaves it pending if it is due after `horizon`. */
   popUntil(horizon: number): number {
     const times = this.times;
     const tags = this.tags;
-    // In place of a hole there is still the tag of the timer popped, which is dead.
+    // A hole at the root still holds the dead tag of the last popped timer, so this check detects holes too.
     if (this.live[tags[0] & this.mask] !== tags[0] && !this.surface()) return NONE;
     const time = times[0];
     if (time > horizon) return NONE;
@@ -219,7 +237,7 @@ export class EventQueue {
     return timer;
   }
 
-  /** Moves `now` forward to a time up to that of the next event; RangeError otherwise. */
+  /** Moves `now` forward to `time`. Throws a RangeError if `time` is in the past or after the next event. */
   advanceTo(time: number): void {
     if (!(time >= this.now && time <= this.peekTime())) {
       throw new RangeError(
@@ -229,7 +247,10 @@ export class EventQueue {
     this.clock[NOW] = time;
   }
 
-  /** Brings a live entry to the root: closes the hole, drops dead entries. False when there is none. */
+  /**
+   * Brings a live entry to the root by closing the hole and dropping dead entries. Returns false if no live
+   * entry exists.
+   */
   private surface(): boolean {
     const counts = this.counts;
     for (;;) {
@@ -256,8 +277,8 @@ export class EventQueue {
   }
 
   /**
-   * Adds the entry of a timer just set where there is no plain hole for it to fill, by sifting it up from the end. It is
-   * the newest, so it stays below entries of the same time.
+   * Inserts the entry of a newly scheduled timer that cannot fill a plain hole at the root, by sifting it up
+   * from the end of the heap. As the newest entry, it stays below entries with the same time.
    */
   private insert(timer: number, time: number): void {
     const counts = this.counts;
@@ -282,7 +303,7 @@ export class EventQueue {
     if (counts[LENGTH] > counts[SPLIT_AT]) this.split();
   }
 
-  /** Sifts the entry at the root down by time only. The hot path. */
+  /** Sifts the root entry down, comparing only times. This is the hot path. */
   private sink(): void {
     const times = this.times;
     const tags = this.tags;
@@ -315,7 +336,7 @@ export class EventQueue {
     tags[node] = tag;
   }
 
-  /** Sifts the entry at a node down by (time, tag). */
+  /** Sifts the entry at node `from` down, comparing times and breaking ties by tag. */
   private sinkInOrder(from: number): void {
     const times = this.times;
     const tags = this.tags;
@@ -344,9 +365,9 @@ export class EventQueue {
   }
 
   /**
-   * Puts the events at `now` in order of their tags, and a live one at the root. They are the top of the heap, a tree
-   * of their own; making that a heap by tag costs O(1) per event in it. From then on until the time has passed the
-   * root is replaced by sinkInOrder, which keeps the order.
+   * Orders the events at `now` by tag, and brings a live entry to the root. These events form a subtree at
+   * the top of the heap, so heapifying it by tag costs O(1) per event. Until the clock moves on, the root is
+   * then replaced with `sinkInOrder`, which preserves that order.
    */
   private orderTies(): void {
     if (this.clock[NOW] === this.clock[ORDERED]) return;
@@ -365,19 +386,19 @@ export class EventQueue {
     this.sinkInOrder(node);
   }
 
-  /** Takes the nearest of the far events into the empty heap. False when there are none. */
+  /** Refills the empty heap with the earliest entries of `far`. Returns false if `far` is empty too. */
   private refill(): boolean {
     const { far } = this;
     if (far.count === 0) return false;
     this.clock[BOUNDARY] = far.boundaryFor(NEAR_MIN);
-    const taken = far.handOver(this.clock[BOUNDARY], this.times, this.tags);
+    const taken = far.extractUpTo(this.clock[BOUNDARY], this.times, this.tags);
     this.counts[LENGTH] = taken;
     this.counts[SPLIT_AT] = Math.max(NEAR_MAX, 2 * taken);
     this.heapify();
     return true;
   }
 
-  /** Puts the later three quarters of a heap that has grown too large aside. */
+  /** Moves the latest three quarters of an oversized heap to the unsorted `far` list. */
   private split(): void {
     const { times, tags, far } = this;
     const length = this.counts[LENGTH];
@@ -395,12 +416,12 @@ export class EventQueue {
     times.fill(Infinity, kept, length);
     this.counts[LENGTH] = kept;
     this.clock[BOUNDARY] = boundary;
-    // If all were of one time nothing was put aside; the next attempt then comes at twice the length.
+    // If all entries had the same time, none was moved. Waiting for the heap to double avoids futile retries.
     this.counts[SPLIT_AT] = Math.max(NEAR_MAX, 2 * kept);
     this.heapify();
   }
 
-  /** Drops all dead entries and makes a heap of the rest. */
+  /** Drops all dead entries and rebuilds the heap from the live ones. */
   private compact(): void {
     if (this.counts[HOLE] !== NO_HOLE) this.closeHole();
     const { times, tags, live, mask } = this;
@@ -423,7 +444,10 @@ export class EventQueue {
     for (let node = (this.counts[LENGTH] - 2) >> 2; node >= 0; node--) this.sinkInOrder(node);
   }
 
-  /** What schedule does when it does not set the timer. */
+  /**
+   * Handles the rare cases of `schedule`: cancels `timer` if `time` is Infinity, and otherwise throws a
+   * RangeError.
+   */
   private cancelOrRefuse(timer: number, time: number): void {
     if (timer >>> 0 >= this.timers) {
       throw new RangeError(`timer ${timer} is not one of 0..${this.timers - 1}`);

@@ -1,21 +1,25 @@
 /**
- * The far future of an event queue: entries (time, tag) later than a boundary, in no order at all, so that adding one
- * costs a single write. When everything up to the boundary has happened the boundary is moved and the entries up to
- * the new one are handed over. A heap of a hundred thousand entries does not fit the fast caches; one of the nearest
- * eighth of them does, and passing once over the times of the rest is cheap because they lie in a row.
+ * An unsorted list for the (time, tag) entries of an event queue that lie beyond a boundary time, so that
+ * adding an entry is a single append. When the queue's heap runs empty, the boundary advances and the entries
+ * up to it move to the heap. A heap of 100,000 entries does not fit in the CPU's fast caches, but a heap of
+ * the earliest eighth does, and scanning the contiguous times of the rest is cheap.
  *
- * Cost: add O(1); handing over one pass over all entries for every eighth of them, so about eight reads an entry.
+ * Adding takes O(1) time. Moving an eighth of the entries scans all of them, which averages about eight reads
+ * per entry.
  */
 import type { StateArrays } from "./arrays.ts";
 
-/** The near part is one in 2^this of the entries. */
+/** The event queue's heap takes the earliest 1 / 2^NEAR_SHIFT of the far entries at each refill. */
 const NEAR_SHIFT = 3;
 
-/** Values looked at to estimate a quantile. */
+/** The number of values that `quantile` samples for its estimate. */
 const SAMPLES = 256;
 const samples = new Float64Array(SAMPLES);
 
-/** A value that about `wanted` of the first `count` values are up to, and at least one. */
+/**
+ * Estimates the `wanted`-th smallest of the first `count` elements of `values` from an evenly spaced sample.
+ * The result is one of those elements, so at least one is less than or equal to it.
+ */
 export function quantile(values: Float64Array, count: number, wanted: number): number {
   for (let i = 0; i < SAMPLES; i++) samples[i] = values[Math.floor((i * count) / SAMPLES)];
   samples.sort();
@@ -27,7 +31,7 @@ export class FarEvents {
   private readonly tags: Float64Array;
   private readonly counts: Int32Array;
 
-  /** Room for `capacity` entries. */
+  /** Creates an empty list that can hold `capacity` entries. */
   constructor(arrays: StateArrays, capacity: number) {
     this.times = arrays.partlyUsed(capacity, 0, () => this.count);
     this.tags = arrays.partlyUsed(capacity, 0, () => this.count);
@@ -44,14 +48,20 @@ export class FarEvents {
     this.tags[entry] = tag;
   }
 
-  /** Time up to which the nearest part of the entries lies, `least` entries or more; Infinity when that is nearly all. */
+  /**
+   * Returns a time that covers roughly the earliest eighth of the entries, or `least` entries if that is
+   * more. Returns Infinity if there are at most 2 * `least` entries.
+   */
   boundaryFor(least: number): number {
     const { count } = this;
     return count <= 2 * least ? Infinity : quantile(this.times, count, Math.max(least, count >> NEAR_SHIFT));
   }
 
-  /** Hands the entries up to the boundary over to the beginning of `times` and `tags`; returns how many. */
-  handOver(boundary: number, times: Float64Array, tags: Float64Array): number {
+  /**
+   * Moves the entries due at or before `boundary` to the start of `times` and `tags`, and returns their
+   * number.
+   */
+  extractUpTo(boundary: number, times: Float64Array, tags: Float64Array): number {
     const { times: farTimes, tags: farTags } = this;
     let left = this.counts[0];
     let taken = 0;
@@ -68,7 +78,7 @@ export class FarEvents {
     return taken;
   }
 
-  /** Drops the entries for which `isDead` holds. */
+  /** Removes the entries for whose tag `isDead` returns true. */
   drop(isDead: (tag: number) => boolean): void {
     let kept = 0;
     for (let entry = 0; entry < this.counts[0]; entry++) {

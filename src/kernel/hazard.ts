@@ -1,4 +1,7 @@
-/** Hazard of a lifetime: the rate at which what has reached an age fails. */
+/**
+ * Hazard functions of lifetime distributions: the failure rate of a component that has survived to a given
+ * age.
+ */
 
 import { exp, log } from "../statistics/numerics/elementary.ts";
 import { logNormalSurvival, logUpperGamma } from "../statistics/numerics/incomplete-gamma.ts";
@@ -17,8 +20,9 @@ import {
 const ROOT_TWO_PI = 2.5066282746310002;
 
 /**
- * Whether a lifetime has a hazard that is known, and whose square has a finite mean over a life. It has not where an age is
- * certain death (fixed, observed, uniform lifetimes) or youth all but that (shape of 0.5 or less).
+ * Returns whether the lifetime distribution `d` has a computable hazard whose square has a finite expected
+ * integral over a lifetime. This is false if failure is certain at some age (fixed, empirical and uniform
+ * lifetimes), or if the hazard diverges too fast near age 0 (a shape of 0.5 or less).
  */
 export function hasHazard(d: Distribution): boolean {
   switch (d.kind) {
@@ -39,7 +43,7 @@ export function hasHazard(d: Distribution): boolean {
   }
 }
 
-/** Failures per unit of time of what has reached `age` > 0; only where `hasHazard`. */
+/** Returns the failure rate of `d` at the positive `age`, per unit of time. Requires `hasHazard(d)`. */
 export function hazard(d: Distribution, age: number): number {
   switch (d.kind) {
     case EXPONENTIAL:
@@ -65,7 +69,7 @@ export function hazard(d: Distribution, age: number): number {
   }
 }
 
-/** Of the parts of a mixture each counts by the share that is still alive. */
+/** Returns the hazard of a mixture, weighting each of its parts by the fraction that survives to `age`. */
 function mixedHazard({ parts, table }: Distribution, age: number): number {
   let alive = 0;
   let failing = 0;
@@ -77,7 +81,7 @@ function mixedHazard({ parts, table }: Distribution, age: number): number {
   return alive === 0 ? Infinity : failing / alive;
 }
 
-/** Logarithm of P(lifetime > age). */
+/** Returns the logarithm of P(lifetime > `age`). */
 function logSurvival(d: Distribution, age: number): number {
   switch (d.kind) {
     case EXPONENTIAL:

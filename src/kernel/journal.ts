@@ -1,101 +1,110 @@
-/** Long arrays of which little changes after a mark: the way back to it is a note of what stood in each row that did. */
-import type { Memory } from "./memory.ts";
+/**
+ * An undo log for large arrays that change little after a mark (a savepoint). It saves each row before its
+ * first change, so a rollback restores only those rows.
+ */
+import type { Arena } from "./arena.ts";
 
 type Values = Float64Array | Int32Array;
 
-/** Values that a loop copies sooner than `set` is called. */
-const FEW = 32;
+/** The number of values up to which a copy loop is faster than `TypedArray.set`. */
+const LOOP_COPY_MAX = 32;
 
 export class Journal {
-  /** How many marks are set. */
+  /** The number of nested marks that are currently set. */
   private depth: number;
-  /** By row: under which of them it was noted last. */
-  private readonly notedAt: Uint16Array;
-  private readonly memory: Memory;
+  /** For each row, the mark depth at which its values were last saved to the log. */
+  private readonly savedAtDepth: Uint16Array;
+  private readonly arena: Arena;
   private readonly width: number;
   private readonly arrays: Values[] = [];
-  /** Of each row noted its values, `notedAt`, and its number; where the notes of each mark begin. */
-  private notes = new Float64Array(256);
+  /**
+   * The undo log. Each record holds a row's old values in all arrays, its old `savedAtDepth`, and its index.
+   */
+  private log = new Float64Array(256);
   private length = 0;
+  /** For each open mark, the offset in `log` at which its records begin. */
   private readonly marks: number[] = [];
 
-  /** Each array has `width` values for each of so many rows. */
-  constructor(memory: Memory, rows: number, width: number) {
+  /** Creates a journal whose arrays each have `rows` rows of `width` values, allocated from `arena`. */
+  constructor(arena: Arena, rows: number, width: number) {
     this.depth = 0;
-    this.notedAt = new Uint16Array(rows);
-    this.memory = memory;
+    this.savedAtDepth = new Uint16Array(rows);
+    this.arena = arena;
     this.width = width;
   }
 
-  /** One more array, of doubles, all 0. */
+  /** Allocates a zeroed array of doubles that this journal covers. */
   float64(): Float64Array {
-    const array = this.memory.float64(this.notedAt.length * this.width);
+    const array = this.arena.float64(this.savedAtDepth.length * this.width);
     this.arrays.push(array);
     return array;
   }
 
-  /** One more array, of 32-bit signed integers, all 0. */
+  /** Allocates a zeroed array of 32-bit signed integers that this journal covers. */
   int32(): Int32Array {
-    const array = this.memory.int32(this.notedAt.length * this.width);
+    const array = this.arena.int32(this.savedAtDepth.length * this.width);
     this.arrays.push(array);
     return array;
   }
 
-  /** To be called before a row changes in any of the arrays. */
+  /**
+   * Saves `row` for rollback if a mark is set. Call this before changing that row in any of the journal's
+   * arrays.
+   */
   changing(row: number): void {
-    if (this.depth !== 0) this.note(row);
+    if (this.depth !== 0) this.saveRow(row);
   }
 
   mark(): void {
     this.depth = this.marks.push(this.length);
   }
 
-  /** Puts all rows back as they were at the last mark, which is gone then. */
-  goBack(): void {
+  /** Restores all rows to their values at the most recent mark, and removes that mark. */
+  rollBack(): void {
     const first = this.marks.pop() ?? 0;
-    const notes = this.notes;
+    const log = this.log;
     const width = this.width;
-    const size = this.sizeOfNote();
+    const size = this.recordSize();
     for (let at = first; at < this.length; at += 2) {
-      const row = notes[at + size - 1] | 0;
+      const row = log[at + size - 1] | 0;
       for (const array of this.arrays) {
-        copy(notes, at, array, row * width, width);
+        copy(log, at, array, row * width, width);
         at += width;
       }
-      this.notedAt[row] = notes[at];
+      this.savedAtDepth[row] = log[at];
     }
     this.length = first;
     this.depth--;
   }
 
-  private note(row: number): void {
-    if (this.notedAt[row] === this.depth) return;
-    if (this.length + this.sizeOfNote() > this.notes.length) this.grow();
-    const notes = this.notes;
+  private saveRow(row: number): void {
+    if (this.savedAtDepth[row] === this.depth) return;
+    if (this.length + this.recordSize() > this.log.length) this.grow();
+    const log = this.log;
     const width = this.width;
     let at = this.length;
     for (const array of this.arrays) {
-      copy(array, row * width, notes, at, width);
+      copy(array, row * width, log, at, width);
       at += width;
     }
-    notes[at++] = this.notedAt[row];
-    notes[at++] = row;
+    log[at++] = this.savedAtDepth[row];
+    log[at++] = row;
     this.length = at;
-    this.notedAt[row] = this.depth;
+    this.savedAtDepth[row] = this.depth;
   }
 
-  private sizeOfNote(): number {
+  private recordSize(): number {
     return this.arrays.length * this.width + 2;
   }
 
   private grow(): void {
-    const grown = new Float64Array(2 * (this.length + this.sizeOfNote()));
-    grown.set(this.notes);
-    this.notes = grown;
+    const grown = new Float64Array(2 * (this.length + this.recordSize()));
+    grown.set(this.log);
+    this.log = grown;
   }
 }
 
 function copy(from: Values, first: number, to: Values, at: number, count: number): void {
-  if (count > FEW) to.set(from.subarray(first, first + count), at);
+  if (count > LOOP_COPY_MAX) to.set(from.subarray(first, first + count), at);
   else for (let i = 0; i < count; i++) to[at + i] = from[first + i];
 }

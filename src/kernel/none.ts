@@ -1,2 +1,2 @@
-/** Stands where the number of something is expected and there is none: no host, no incident, no stream. */
+/** The sentinel for a missing index, such as no host, no incident or no stream. */
 export const NONE = -1;

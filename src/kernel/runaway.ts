@@ -1,39 +1,52 @@
-/** A history that would not end: one in which no time passes, or in which more happens than can be kept. */
+/**
+ * Detects runaway replications, in which simulated time stops advancing or there are too many events to
+ * finish.
+ */
 
-/** Events between two looks at the clock, besides so many for each timer: all that a large site does at once is less. */
-const BETWEEN_LOOKS = 1_000_000;
+/**
+ * The number of events between two progress checks, to which `PER_TIMER` is added for each timer. The total
+ * exceeds the largest burst of simultaneous events at a large site.
+ */
+const BETWEEN_CHECKS = 1_000_000;
 const PER_TIMER = 10;
-/** A whole history has at most so many times the events between two looks. */
-const LOOKS_MAX = 40;
-/** Between two looks at least so much time passes, s. */
-const LEAST_TIME = 60;
+/**
+ * The event budget of a whole replication, as a multiple of the number of events between two progress checks.
+ */
+const CHECKS_MAX = 40;
+/** The minimum simulated time that must pass between two progress checks, in seconds. */
+const MIN_ADVANCE = 60;
 
-/** What a scenario asks for is too much; no defect of ours. */
+/** The error for a scenario that needs too many events to simulate. It indicates bad input, not a bug. */
 export class Runaway extends Error {
   override readonly name = "Runaway";
 }
 
-export function eventsBetweenLooks(timers: number): number {
-  return BETWEEN_LOOKS + PER_TIMER * timers;
+export function eventsBetweenChecks(timers: number): number {
+  return BETWEEN_CHECKS + PER_TIMER * timers;
 }
 
-/** Times in s. */
+/** The progress of the event loop at a periodic check. Times are in simulated seconds. */
 interface Pace {
   readonly events: number;
-  readonly looks: number;
-  /** Since the last look, since the first event, and in all. */
-  readonly lately: number;
+  readonly checks: number;
+  /** The simulated time since the previous check. */
+  readonly sinceLastCheck: number;
+  /** The simulated time since the event loop started. */
   readonly passed: number;
+  /** The total simulated time that the event loop has to cover. */
   readonly length: number;
 }
 
-/** Throws Runaway when the time stands still, or a history goes on at a pace with which it has too many events. */
-export function checkPace({ events, looks, lately, passed, length }: Pace): void {
-  // The first look is free: it may have been a bad day.
-  if (lately >= LEAST_TIME && (looks - 1) / LOOKS_MAX <= passed / length) return;
+/**
+ * Throws `Runaway` if simulated time has stalled, or if the replication is on course to exceed its event
+ * budget.
+ */
+export function checkPace({ events, checks, sinceLastCheck, passed, length }: Pace): void {
+  // The first check does not count against the budget, because one early burst of events may be legitimate.
+  if (sinceLastCheck >= MIN_ADVANCE && (checks - 1) / CHECKS_MAX <= passed / length) return;
   const count = `${Math.floor(events / 1e6)} million events`;
   throw new Runaway(
-    lately < LEAST_TIME
+    sinceLastCheck < MIN_ADVANCE
       ? `simulated time stopped advancing after ${count} in one replication; check the scenario for a duration that is 0s or has the wrong unit`
       : `a replication has too many events: ${count} in the first ${Number(((100 * passed) / length).toPrecision(2))} % of its simulated time; check the units of the durations in the scenario, or shorten the horizon`,
   );

@@ -1,6 +1,7 @@
 /**
- * By owner, its few members that something is done with, in ascending order: so nobody has to look at all members for them. Part of the
- * state. Adding or removing one costs a pass over the list.
+ * One sorted linked list of integers per owner, stored in the simulation's state arrays. It tracks the few
+ * members that need attention, so that callers do not have to scan all members. Adding or removing a member
+ * takes time linear in the length of its list.
  */
 import type { StateArrays } from "./arrays.ts";
 import { NONE } from "./none.ts";
@@ -10,36 +11,38 @@ export class ShortLists {
   private readonly links: Int32Array;
   private readonly counts: Int32Array;
 
-  /** A member is in the list of one owner at a time. */
+  /**
+   * Creates `owners` empty lists for the integers below `members`. A member is in at most one list at a time.
+   */
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.heads = arrays.int32(owners).fill(NONE);
     this.links = arrays.int32(members).fill(NONE);
     this.counts = arrays.int32(owners);
   }
 
-  /** How many members are in the list of an owner. */
+  /** Returns the number of members in the list of `owner`. */
   count(owner: number): number {
     return this.counts[owner];
   }
 
-  /** The first member in the list of an owner, or -1. */
+  /** Returns the smallest member in the list of `owner`, or -1 if the list is empty. */
   first(owner: number): number {
     return this.heads[owner];
   }
 
-  /** The one after a member, or -1. */
+  /** Returns the member that follows `member` in its list, or -1 at the end. */
   next(member: number): number {
     return this.links[member];
   }
 
-  /** The members of an owner as they are now, for whoever changes the list on the way. */
-  all(owner: number): number[] {
+  /** Returns a copy of the list of `owner`, which is safe to iterate over while the list changes. */
+  toArray(owner: number): number[] {
     const members: number[] = [];
-    for (let one = this.heads[owner]; one !== NONE; one = this.links[one]) members.push(one);
+    for (let member = this.heads[owner]; member !== NONE; member = this.links[member]) members.push(member);
     return members;
   }
 
-  /** Must not be in a list yet. */
+  /** Inserts `member`, which must not be in any list, into the list of `owner`. */
   add(owner: number, member: number): void {
     const before = this.before(owner, member);
     this.links[member] = before === NONE ? this.heads[owner] : this.links[before];
@@ -47,17 +50,18 @@ export class ShortLists {
     this.counts[owner]++;
   }
 
-  /** Must be in the list of this owner. */
+  /** Removes `member`, which must be in the list of `owner`. */
   remove(owner: number, member: number): void {
     this.link(owner, this.before(owner, member), this.links[member]);
     this.links[member] = NONE;
     this.counts[owner]--;
   }
 
-  /** The last one below a member, or -1. */
+  /** Returns the largest member below `member` in the list of `owner`, or -1 if there is none. */
   private before(owner: number, member: number): number {
     let before = NONE;
-    for (let one = this.heads[owner]; one !== NONE && one < member; one = this.links[one]) before = one;
+    for (let other = this.heads[owner]; other !== NONE && other < member; other = this.links[other])
+      before = other;
     return before;
   }
 

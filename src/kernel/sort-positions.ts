@@ -1,10 +1,14 @@
 /**
- * Sorts positions by what stands there, the first of equals first: into as many buckets of equal width as there are values, then by
- * insertion. Linear for values that lie about evenly, as the loads of hosts do, and a tenth of the time of `order.sort(...)`.
+ * A stable bucket sort of indexes by value (an argsort). It uses one equal-width bucket per value, followed
+ * by an insertion sort. For roughly evenly distributed values, such as host loads, it takes linear time,
+ * about a tenth of that of `TypedArray.sort` with a comparator.
  */
 
-/** Fills `order` with its own positions by rising value; values may be Infinity. `spare` is longer by two, and is written over. */
-export function sortPositions(order: Int32Array, values: Float64Array, spare: Int32Array): void {
+/**
+ * Fills `order` with the indexes 0 to `order.length` - 1, sorted by ascending `values`, which may include
+ * Infinity. `scratch` is overwritten, and must be two elements longer than `order`.
+ */
+export function sortPositions(order: Int32Array, values: Float64Array, scratch: Int32Array): void {
   const count = order.length;
   let least = Infinity;
   let most = -Infinity;
@@ -14,10 +18,10 @@ export function sortPositions(order: Int32Array, values: Float64Array, spare: In
     if (value > most && value < Infinity) most = value;
   }
   const scale = (count - 1) / (most - least);
-  for (let i = 0; i < count + 2; i++) spare[i] = 0;
-  for (let i = 0; i < count; i++) spare[bucketOf(values[i], least, scale, count) + 1]++;
-  for (let i = 0; i < count; i++) spare[i + 1] += spare[i];
-  for (let i = 0; i < count; i++) order[spare[bucketOf(values[i], least, scale, count)]++] = i;
+  for (let i = 0; i < count + 2; i++) scratch[i] = 0;
+  for (let i = 0; i < count; i++) scratch[bucketOf(values[i], least, scale, count) + 1]++;
+  for (let i = 0; i < count; i++) scratch[i + 1] += scratch[i];
+  for (let i = 0; i < count; i++) order[scratch[bucketOf(values[i], least, scale, count)]++] = i;
   for (let i = 1; i < count; i++) {
     const position = order[i];
     const value = values[position];

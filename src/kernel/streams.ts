@@ -1,37 +1,43 @@
 /**
- * Random streams: one per source of randomness, keyed by (seed, replication, name), so that a part's history does not
- * depend on which other parts exist or on who draws first.
+ * Random streams that use the Tyche-i generator (Neves and Araujo 2011). Each source of randomness has a
+ * separate stream, keyed by seed, replication and name, so a component's draws do not depend on which other
+ * components exist or on the order of their draws.
  *
- * The generator is seedrandom's tyche-i (Neves and Araujo 2011) and its `double()`, bit for bit, with the four words
- * of each stream in one flat array. The state of a stream is its name's 128-bit key XOR the replication's 128-bit key,
- * then 20 rounds, as many as seedrandom runs itself after the last character of a seed. Both keys come from seedrandom.
+ * The output matches seedrandom's `tychei` and its `double()` bit for bit, but the four state words of all
+ * streams are kept in one flat array. A stream's initial state is the 128-bit key of its name XOR the 128-bit
+ * key of the replication, mixed for 20 rounds, as seedrandom does after the last character of a seed. Both
+ * keys come from seedrandom.
  *
- * A stream is seeded at its first draw, so that a replication pays for the streams it uses only.
- * Cost: reseed 3 us whatever the number of streams; first draw of a stream 35 ns more than a draw; a draw 13 to 20 ns.
- * A seedrandom object per stream and replication would cost 1,300 ns each (ten thousand streams, one run).
- * A stream's name costs 1 to 5 us once, in the constructor.
+ * A stream is seeded at its first draw, so a replication pays only for the streams that it uses. `reseed`
+ * takes 3 microseconds for any number of streams, a draw 13 to 20 ns, and a stream's first draw 35 ns more. A
+ * seedrandom object per stream and replication would take 1,300 ns each (measured once, with 10,000 streams).
+ * Hashing a stream's name takes 1 to 5 microseconds, once, in the constructor.
  */
 import seedrandom from "seedrandom";
 import type { StateArrays } from "./arrays.ts";
 import type { Journal } from "./journal.ts";
 
-/** Words of a state: a, b, c, d. */
+/** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
-/** After them stands the number of the `reseed` that they follow from. */
+/**
+ * The offset, after a stream's state words, of the counter that identifies the `reseed` call they derive
+ * from.
+ */
 const SEEDED = 4;
 const WIDTH = 5;
 const SEEDING_ROUNDS = 20;
 
 /**
- * 128-bit key of a stream, derived from its name alone. A round of tyche-i is a bijection of the state, so names of one
- * length cannot meet once they differ unless later characters undo the difference within a round; the prefix fills the
- * state first, and the end mark keeps a name from being the continuation of a shorter one.
+ * Returns the 128-bit key of a stream, derived only from its `name`. A Tyche-i round is a bijection of the
+ * state, so two names of equal length cannot collide unless later characters undo their difference within a
+ * round. The prefix fills the state first, and the terminator keeps a name from being an extension of a
+ * shorter one.
  */
 export function streamKey(name: string): Int32Array {
   return seededState(`quorate/1|stream|${name}|`);
 }
 
-/** The state of a seedrandom.tychei generator seeded with a text. */
+/** Returns the four state words of a `seedrandom.tychei` generator that is seeded with `text`. */
 function seededState(text: string): Int32Array {
   const state: unknown = seedrandom.tychei(text, { state: true }).state();
   const { a, b, c, d } = state as { a: number; b: number; c: number; d: number };
@@ -41,12 +47,16 @@ function seededState(text: string): Int32Array {
 export class Streams {
   private readonly count: number;
   private readonly keys: Int32Array;
-  /** State of each stream, and the key of the replication: words, then SEEDED. */
+  /** For each stream, its four state words followed by its `SEEDED` counter. */
   private readonly words: Int32Array;
+  /** The four key words of the current replication, followed by a counter that each `reseed` increments. */
   private readonly replication: Int32Array;
   private readonly journal: Journal;
 
-  /** Streams with the given names; people can call two things alike, and the later then goes by its index too. Call reseed before the first draw. */
+  /**
+   * Creates one stream per entry of `names`. A scenario may use a name twice, in which case the later
+   * stream's key also includes its index. Call `reseed` before the first draw.
+   */
   constructor(arrays: StateArrays, names: readonly string[]) {
     this.count = names.length;
     this.keys = new Int32Array(WORDS * names.length);
@@ -61,8 +71,8 @@ export class Streams {
   }
 
   /**
-   * Starts all streams anew for a replication (integer >= 0) of a seed. The key is part of the state: when a snapshot
-   * is restored to begin a replication, reseed after it.
+   * Restarts all streams for the given `seed` and `replication` (a non-negative integer). The key is part of
+   * the simulation state, so call this after restoring the snapshot that starts a replication.
    */
   reseed(seed: string, replication: number): void {
     if (!Number.isSafeInteger(replication) || replication < 0) {
@@ -72,7 +82,10 @@ export class Streams {
     this.replication[SEEDED]++;
   }
 
-  /** Next number of a stream: 0 < u < 1, a multiple of 2^-53. RangeError for a stream that does not exist. */
+  /**
+   * Returns the next number u of `stream`, a multiple of 2^-53 with 0 < u < 1. Throws a RangeError if the
+   * stream does not exist.
+   */
   uniform(stream: number): number {
     const words = this.words;
     const at = this.open(stream);
@@ -80,7 +93,7 @@ export class Streams {
     let b = words[at + 1];
     let c = words[at + 2];
     let d = words[at + 3];
-    // seedrandom's double(): 21 bits of one round and 32 of the next, again if all are 0.
+    // Like seedrandom's double(), take 21 bits from one round and 32 from the next, and retry if all are 0.
     let result = 0;
     do {
       b = (b << 25) ^ (b >>> 7) ^ c;
@@ -109,7 +122,9 @@ export class Streams {
     return result;
   }
 
-  /** Where the state of a stream is that is about to be drawn from. */
+  /**
+   * Prepares `stream` for a draw, seeding it if necessary, and returns the offset of its state in `words`.
+   */
   private open(stream: number): number {
     this.journal.changing(stream);
     if (this.words[WIDTH * stream + SEEDED] !== this.replication[SEEDED]) this.seed(stream);

@@ -1,51 +1,53 @@
 /**
- * Who is told when a timer fires. A mechanism registers one block per kind of event, one timer per subject (host,
- * instance, ...), while it is constructed; the event queue is created when all blocks are known.
+ * The registry that maps timers to their handlers. In its constructor, a mechanism registers one block of
+ * timers per kind of event, with one timer per subject (such as a host or an instance). The event queue is
+ * created once all blocks are known.
  */
 
-/** What happens when a timer fires; `subject` counts from 0 within its block. */
+/** The callback of a timer. `subject` is the zero-based index of the fired timer within its block. */
 export type TimerHandler = (subject: number) => void;
 
 const KINDS_MAX = 256;
 
 export class Timers {
   private readonly byKind: TimerHandler[] = [];
-  private readonly calmByKind: TimerHandler[] = [];
+  private readonly withoutNewFaultsByKind: TimerHandler[] = [];
   private readonly sizes: number[] = [];
   private registered = 0;
   private kindOf: Uint8Array | undefined;
   private subjectOf: Int32Array | undefined;
 
-  /** Number of timers registered so far; the size of the event queue to create. */
+  /** The number of timers registered so far, which determines the size of the event queue. */
   get count(): number {
     return this.registered;
   }
 
-  /** Handler of each kind. */
+  /** The handler of each block of timers, indexed by kind. */
   get handlers(): readonly TimerHandler[] {
     return this.byKind;
   }
 
-  /** The same, but nothing comes of timers with which trouble begins. */
-  get calmHandlers(): readonly TimerHandler[] {
-    return this.calmByKind;
+  /** The handler of each block of timers, with no-ops for initiating events so that no new faults occur. */
+  get handlersWithoutNewFaults(): readonly TimerHandler[] {
+    return this.withoutNewFaultsByKind;
   }
 
-  /** Kind of each timer: the index of its handler. Reading it ends the registration. */
+  /** For each timer, its kind, which is the index of its handler. Reading this property ends registration. */
   get kinds(): Uint8Array {
     this.kindOf ??= this.perTimer(new Uint8Array(this.registered), (kind) => kind);
     return this.kindOf;
   }
 
-  /** Subject of each timer. Reading it ends the registration. */
+  /** For each timer, its index within its block. Reading this property ends registration. */
   get subjects(): Int32Array {
     this.subjectOf ??= this.perTimer(new Int32Array(this.registered), (_kind, subject) => subject);
     return this.subjectOf;
   }
 
   /**
-   * Registers `count` timers served by one handler and returns the first of them: the timer of a subject is
-   * base + subject. RangeError for a bad count or more than 256 blocks, Error when registration has ended.
+   * Registers `count` timers that share `handler`, and returns the index of the first. The timer of a subject
+   * is that index plus the subject. Throws a RangeError for an invalid count or more than 256 blocks, and an
+   * Error if registration has ended.
    */
   block(count: number, handler: TimerHandler): number {
     if (!Number.isInteger(count) || count < 0) {
@@ -57,16 +59,20 @@ export class Timers {
     if (this.byKind.length === KINDS_MAX) throw new RangeError(`more than ${KINDS_MAX} blocks of timers`);
     const base = this.registered;
     this.byKind.push(handler);
-    this.calmByKind.push(handler);
+    this.withoutNewFaultsByKind.push(handler);
     this.sizes.push(count);
     this.registered += count;
     return base;
   }
 
-  /** A block of timers with which trouble begins, by chance or by a script, and not because of what happened before. */
-  troubles(count: number, handler: TimerHandler): number {
+  /**
+   * Registers a block of timers for initiating events: random or scripted faults, as opposed to the
+   * consequences of earlier events. Returns the index of the first timer. `handlersWithoutNewFaults` ignores
+   * these timers.
+   */
+  initiatingEvents(count: number, handler: TimerHandler): number {
     const base = this.block(count, handler);
-    this.calmByKind[this.byKind.length - 1] = () => {};
+    this.withoutNewFaultsByKind[this.byKind.length - 1] = () => {};
     return base;
   }
 

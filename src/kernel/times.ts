@@ -1,44 +1,48 @@
-/** A time, s, for each of many things, of which a branch changes few: the way back to a mark is a note of each change. */
-import type { Memory } from "./memory.ts";
+/**
+ * A large array of times, in seconds, with an undo log. A rare-event branch changes few entries, so logging
+ * each change is cheaper than copying the array at every mark (savepoint).
+ */
+import type { Arena } from "./arena.ts";
 
 export class Times {
   private readonly values: Float64Array;
-  /** Thing and earlier time of each change under a mark; where the notes of each mark begin. */
-  private notes = new Float64Array(256);
+  /** The undo log, which holds an (index, old time) pair for each change made while a mark is set. */
+  private log = new Float64Array(256);
   private length = 0;
+  /** For each open mark, the offset in `log` at which its records begin. */
   private readonly marks: number[] = [];
 
-  constructor(memory: Memory, things: number, atFirst: number) {
-    this.values = memory.float64(things).fill(atFirst);
+  constructor(arena: Arena, count: number, initial: number) {
+    this.values = arena.float64(count).fill(initial);
   }
 
-  of(thing: number): number {
-    return this.values[thing];
+  of(index: number): number {
+    return this.values[index];
   }
 
-  set(thing: number, time: number): void {
-    if (this.marks.length > 0) this.note(thing);
-    this.values[thing] = time;
+  set(index: number, time: number): void {
+    if (this.marks.length > 0) this.saveEntry(index);
+    this.values[index] = time;
   }
 
   mark(): void {
     this.marks.push(this.length);
   }
 
-  goBack(): void {
-    const { notes, values } = this;
+  rollBack(): void {
+    const { log, values } = this;
     const first = this.marks.pop() ?? 0;
-    for (let at = this.length - 2; at >= first; at -= 2) values[notes[at] | 0] = notes[at + 1];
+    for (let at = this.length - 2; at >= first; at -= 2) values[log[at] | 0] = log[at + 1];
     this.length = first;
   }
 
-  private note(thing: number): void {
-    if (this.length === this.notes.length) {
+  private saveEntry(index: number): void {
+    if (this.length === this.log.length) {
       const grown = new Float64Array(2 * this.length);
-      grown.set(this.notes);
-      this.notes = grown;
+      grown.set(this.log);
+      this.log = grown;
     }
-    this.notes[this.length++] = thing;
-    this.notes[this.length++] = this.values[thing];
+    this.log[this.length++] = index;
+    this.log[this.length++] = this.values[index];
   }
 }

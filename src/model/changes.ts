@@ -1,68 +1,101 @@
-/** Changes: planned work in rounds, stage after stage, and what can go wrong with it. */
+/**
+ * Planned changes, such as patching, which are rolled out in stages, and the ways in which they can go wrong.
+ */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Owner } from "./failures.ts";
 import type { Hours } from "./hours.ts";
 import type { MaintenancePolicy } from "./policies/maintenance.ts";
 
+/** A recurring piece of planned work. Each execution of it is a rollout. */
 export interface Change {
   readonly name: string;
-  /** Time between rounds (Infinity: there are none), and that of the first, s. */
+  /** The interval between rollouts, in seconds, or Infinity if there are none. */
   readonly every: number;
+  /** The time at which the first rollout is due, in seconds. */
   readonly first: number;
-  /** Nothing is begun outside of them. */
+  /** The maintenance window, if any. Work starts only within these hours, but may continue past them. */
   readonly hours?: Hours;
   readonly stages: readonly Stage[];
-  /** From the end of a stage to the next, s. */
+  /** The delay between the end of one stage and the start of the next, in seconds. */
   readonly pause: number;
-  /** So many of a stage are out at a time. */
+  /** The maximum number of a stage's targets that are out of service at the same time. */
   readonly atOnce: number;
-  /** How long each is out of service, s. Unless given, hosts as their platform has it; instances only restart; all else runs on. */
+  /**
+   * The time for which each target is out of service, in seconds. By default, hosts take their platform's
+   * maintenance time, instances only restart, and domains and services keep running.
+   */
   readonly takes?: Distribution;
+  /** Overrides the cluster's policy for a host that cannot be drained. */
   readonly whenBlocked?: MaintenancePolicy["whenBlocked"];
 }
 
-/** Things of one kind that are worked on in this order; hosts and instances are of one cluster. */
+/**
+ * One stage of a rollout: components of one kind, in the order in which they are worked on. The hosts or
+ * instances of a stage all belong to one cluster.
+ */
 export interface Stage {
   readonly kind: Owner;
+  /** The targets of the stage, as indices among the components of their `kind`. */
   readonly subjects: readonly number[];
-  /** Of domains and services that are out meanwhile: for each the process that stands for that. */
+  /**
+   * For each target, the failure process that keeps it down during the work. Present only for domains and
+   * services that the work takes out of service.
+   */
   readonly work?: readonly number[];
 }
 
-/** What a round brings can be bad; what gets it then fails. */
-export interface Flaw {
-  /** Unique; keys its random streams. */
+/**
+ * A defect that a rollout may carry, such as a bad patch, which makes the components that receive it fail.
+ */
+export interface BadChange {
+  /** A unique name, from which the random streams of the bad change are derived. */
   readonly name: string;
+  /** The change whose rollouts can be bad, as an index into `Model.changes`. */
   readonly change: number;
-  /** That a round is bad. */
+  /** The probability that a rollout is bad. */
   readonly probability: number;
-  /** Index into `Model.causes`. */
+  /** The cause to which the failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** A failure process of each that is worked on. */
+  /** One failure process for each component that the change is applied to. */
   readonly processes: readonly number[];
-  /** From getting it to the failure, s; never: it does that one no harm. */
+  /**
+   * The delay between a component receiving the bad change and its failure, in seconds. An infinite draw
+   * leaves that component unharmed.
+   */
   readonly after: Distribution;
-  /** From the first failure until the round is stopped, s. */
+  /** The delay between the first failure and the moment when the rollout is stopped, in seconds. */
   readonly noticed: Distribution;
-  /** Of all that has failed at once, s, but for hosts, each of which has a repair; and who does it, or -1. */
+  /**
+   * The duration of the single rollback that restores all failed components, in seconds. Hosts are the
+   * exception: each is repaired individually.
+   */
   readonly rollback: Distribution;
+  /** The crew that performs the rollback, as an index into `Model.crews`, or -1 if it starts immediately. */
   readonly crew: number;
 }
 
-/** What goes wrong when people work on one thing. */
-export interface Mistake {
-  /** Unique; keys its random stream. */
+/** An error that an operator can make while applying a change to one component. */
+export interface OperatorError {
+  /** A unique name, from which the random streams of the operator error are derived. */
   readonly name: string;
+  /** The change during which the error can be made, as an index into `Model.changes`. */
   readonly change: number;
-  /** What is worked on. */
+  /** The kind of component that is being worked on. `subject` is its index among that kind. */
   readonly owner: Owner;
   readonly subject: number;
+  /** The probability of the error each time the component is worked on. */
   readonly probability: number;
-  /** From the work to the failure, s; at once unless given. */
+  /**
+   * The delay between the work and the resulting failure, in seconds. By default, the failure is immediate.
+   */
   readonly after?: Distribution;
-  /** Index into `Model.causes`. */
+  /** The cause to which the failure is attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** It does not come back itself, or its service does not; or something else fails when the work begins, one of `processes` alike. */
+  /**
+   * The victim of the error. With "itself", the component that was worked on, or its service, fails when the
+   * work ends. With "another", one of `processes`, chosen uniformly, fails when the work begins.
+   */
   readonly of: "itself" | "another";
+  /** The failure processes that the error can trigger, as indices into `Model.processes`. */
   readonly processes: readonly number[];
 }

@@ -1,4 +1,4 @@
-/** Clusters: hosts, the instances on them, and the policies they are run with. */
+/** Clusters: sets of hosts, the instances that run on them, and the policies of their platform. */
 
 import type { AdmissionPolicy } from "./policies/admission.ts";
 import type { MaintenancePolicy } from "./policies/maintenance.ts";
@@ -8,6 +8,7 @@ import type { ProactivePolicy } from "./policies/proactive.ts";
 import type { RebalancingPolicy } from "./policies/rebalancing.ts";
 import type { RecoveryPolicy } from "./policies/recovery.ts";
 
+/** A resource pool of a cluster. */
 export interface Pool {
   readonly name: string;
 }
@@ -15,14 +16,20 @@ export interface Pool {
 export interface Cluster {
   readonly name: string;
   readonly platform: string;
-  /** Consecutive. */
+  /** The indices of the cluster's hosts, which are consecutive. */
   readonly hosts: readonly number[];
   readonly instances: readonly number[];
   readonly pools: readonly Pool[];
-  /** Index of the service without which there is no migration, rebalancing or maintenance; -1: always there. */
+  /**
+   * The management plane, as an index into `Model.services`, or -1 if it never fails. No migration,
+   * rebalancing or maintenance starts while that service is down.
+   */
   readonly management: number;
   readonly recovery: RecoveryPolicy;
-  /** The first crew also starts what does not start by itself, when it is there; otherwise somebody does, after `recovery.operator`. */
+  /**
+   * Whether the first repair crew also starts the instances that do not restart automatically. If not, a
+   * separate operator starts them, with the response time `recovery.operator`.
+   */
   readonly isStartedByCrew: boolean;
   readonly admission: AdmissionPolicy;
   readonly migration: MigrationPolicy;
@@ -32,7 +39,7 @@ export interface Cluster {
   readonly proactive: ProactivePolicy;
 }
 
-/** Whether a controller moves the instances of a cluster. */
+/** Returns whether a load balancing controller, such as DRS, migrates the cluster's instances. */
 export function isRebalanced({ rebalancing, migration }: Cluster): boolean {
   return rebalancing.enabled && migration.enabled;
 }

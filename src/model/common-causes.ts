@@ -1,42 +1,64 @@
-/** What fails several things at once. */
+/** Common-cause failures and cascades: events that fail several components together. */
 import type { Distribution } from "../kernel/distributions.ts";
 
-/** An event that fails many processes. */
+/**
+ * An event that can trigger several failure processes, either spontaneously or when another component fails.
+ */
 export interface CommonCause {
   readonly name: string;
+  /** The cause to which the failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** Time between events, s; never where a trigger sets it off. */
+  /** The time between spontaneous events, in seconds. It is infinite if only a `trigger` causes them. */
   readonly interval: Distribution;
-  /** Failure processes it can hit, each independently with `probability` unless they fail as one. */
+  /**
+   * The failure processes that the event can hit. Each is hit independently with `probability`, unless
+   * `jointFailure` is set.
+   */
   readonly processes: readonly number[];
   readonly probability: number;
-  readonly asOne?: AsOne;
-  /** From the event to the failure of each process, s; all at once unless given. */
+  readonly jointFailure?: JointFailure;
+  /**
+   * The delay between the event and the failure of each process, in seconds. By default, all fail
+   * immediately.
+   */
   readonly spread?: Distribution;
   readonly trigger?: Trigger;
 }
 
-/** One part has a chance to fail at the moment that another does: a generator to start, a standby to take over. */
+/**
+ * Returns whether a common cause is a failure on demand: a single component that may fail at the moment when
+ * another does, such as a generator that fails to start or a standby that fails to take over.
+ */
 export function isOnDemand({ trigger, processes, spread }: CommonCause): boolean {
   return trigger !== undefined && processes.length === 1 && spread === undefined;
 }
 
-/** A failure that several have in common. */
-export interface AsOne {
-  /** Relative weights of exactly 1, 2, ... of the processes being hit, any of them alike. */
+/**
+ * A failure of several components that has one shared repair, as in the beta factor and alpha factor models.
+ */
+export interface JointFailure {
+  /**
+   * The relative probabilities that exactly 1, 2, ... processes are hit. The processes themselves are a
+   * uniformly random subset.
+   */
   readonly weights: readonly number[];
-  /** Until it is noticed, at once unless given; and one repair for all, s. */
+  /** The delay until the failure is noticed, in seconds. By default, it is noticed immediately. */
   readonly noticed?: Distribution;
+  /** The duration of the single repair that restores all failed processes, in seconds. */
   readonly repair: Distribution;
 }
 
 /**
- * Hosts, instances or domains that set off a common cause by going down; it hits only what is still up, or goes down with them. Once all of
- * them are back, what it has not reached yet is spared.
+ * The hosts, instances or domains whose going down sets off a cascade. The cascade hits only components that
+ * are still up or that went down with the trigger. Its pending hits are canceled once all triggering
+ * components are back.
  */
 export interface Trigger {
   readonly owner: "host" | "instance" | "domain";
   readonly subjects: readonly number[];
-  /** Only the first of them to go down does: a generator that runs need not start. */
+  /**
+   * Whether only the first triggering component to go down sets off the cascade. For example, a generator
+   * that is already running cannot fail to start again.
+   */
   readonly isOnce?: boolean;
 }

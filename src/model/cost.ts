@@ -1,26 +1,29 @@
-/** What a design and its downtime cost. */
+/** The cost of a design and of its downtime. */
 
-/** What a design and its downtime cost, in units of one currency. Not simulated; estimates are multiplied by it. */
+/**
+ * The cost of a design and of its downtime, in one currency. Costs are not simulated; they are applied to the
+ * estimates afterward.
+ */
 export interface Cost {
-  /** Three capital letters. */
+  /** The currency code: three capital letters, such as USD. */
   readonly currency: string;
-  /** What costs are summed up over, s. */
+  /** The period over which costs are totaled, in seconds. */
   readonly period: number;
   readonly items: readonly CostItem[];
-  /** Their costs add up when several services are down. */
+  /** The cost of each service's downtime. These costs add up when several services are down together. */
   readonly downtime: readonly DowntimeCost[];
 }
 
 export interface CostItem {
   readonly name: string;
-  /** Over the period. */
+  /** The cost of the item over the whole `Cost.period`. */
   readonly total: number;
-  /** Can be left out. */
+  /** Whether the item is optional. Totals are reported both with and without optional items. */
   readonly optional: boolean;
 }
 
 export interface DowntimeCost {
-  /** Index into `Model.services`. */
+  /** The service whose downtime has this cost, as an index into `Model.services`. */
   readonly service: number;
   readonly perSecond: number;
 }

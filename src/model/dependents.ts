@@ -1,17 +1,20 @@
-/** The dependency graph read from a domain outwards: what requires it, and how far the effect of its failure passes. */
+/**
+ * The reverse dependency graph: which hosts and domains require each failure domain, and how far the effect
+ * of its failure propagates.
+ */
 import type { Domain, Requirement } from "./domains.ts";
 import type { Host } from "./hosts.ts";
 
-/** One requirement of a host or domain. */
+/** A requirement, together with the host or domain that has it. */
 export interface Dependent {
   readonly owner: "host" | "domain";
   readonly subject: number;
-  /** Index into the requirements of the owner. */
+  /** The index of `requirement` among the requirements of its host or domain. */
   readonly position: number;
   readonly requirement: Requirement;
 }
 
-/** For each domain, the requirements that name it. */
+/** Returns, for each domain, the requirements of hosts and other domains that refer to it. */
 export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[]): Dependent[][] {
   const dependents: Dependent[][] = domains.map(() => []);
   const add = (owner: Dependent["owner"], { requirements }: Domain | Host, subject: number): void => {
@@ -26,8 +29,9 @@ export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[])
 }
 
 /**
- * Whether the effect with which `failed` fails passes through a requirement on `affected`, which is that domain or one that
- * the effect has reached. The effect of a place stays inside it: a host elsewhere that needs its array only loses the array.
+ * Returns whether the effect of the failure of `failed` propagates through a requirement on `affected`, which
+ * is either `failed` itself or a domain that the effect has already reached. The effect of a location stays
+ * inside that location: a host elsewhere that needs an array there only loses the array.
  */
 export function passesEffect(failed: Domain, affected: Domain, { isIn }: Requirement): boolean {
   return failed.isPlace !== true || affected.isPlace === true || isIn === true;

@@ -1,34 +1,53 @@
-/** Failure domains: what hosts, and other domains, are in and need. */
+/** Failure domains: the locations and shared equipment that hosts and other domains depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Effect, Slowness } from "./effects.ts";
 
-/** At least `need` of `domains` must be up, or `effect` strikes whoever has the requirement. */
+/**
+ * A k-of-n dependency of a host or domain: unless at least `need` of `domains` are up, the dependent
+ * component suffers `effect`.
+ */
 export interface Requirement {
   readonly effect: Effect;
   readonly need: number;
   readonly domains: readonly number[];
-  /** The owner stands in the domain, rather than only needing it. */
+  /** Set if the dependent component is located in the domain, rather than merely depending on it. */
   readonly isIn?: true;
-  /** How long it may be unmet before the effect strikes, s; not at all unless given. */
+  /**
+   * The ride-through time: how long the requirement may be unmet before its effect applies, in seconds. By
+   * default, the effect is immediate.
+   */
   readonly after?: Distribution;
-  /** Domains by which that is so, if any: it strikes as soon as all of them have failed themselves. */
+  /**
+   * The battery domains that provide the ride-through time, if any. The effect applies as soon as all of them
+   * have failed.
+   */
   readonly batteries?: readonly number[];
-  /** What runs on a host is shut down in good order before it strikes. */
+  /** Set if a host's instances are shut down gracefully before the effect applies. */
   readonly inOrder?: true;
-  /** What of that was used up is back after so many times as long; at once unless given. */
+  /**
+   * The time to recharge the ride-through reserve, as a multiple of the time for which it was used. By
+   * default, it recharges instantly.
+   */
   readonly recharge?: number;
-  /** With the effect "slow". */
+  /** The severity of the slowdown, if `effect` is "slow". */
   readonly slow?: Slowness;
 }
 
+/** A failure domain: a site, room, rack, switch, power feed, array or other shared dependency. */
 export interface Domain {
   readonly name: string;
+  /** The kind of domain, such as "rack", "feed" or "software". */
   readonly level: string;
-  /** A site, room, rack or the like, rather than something that supplies hosts. */
+  /**
+   * Set if the domain is a location, such as a site, room or rack, rather than equipment that serves hosts.
+   */
   readonly isPlace?: true;
   readonly effect: Effect;
-  /** From having what it needs again to working, s; at once unless given. */
+  /**
+   * The time that the domain takes to start once its requirements are met again, in seconds. By default, it
+   * starts instantly.
+   */
   readonly start?: Distribution;
-  /** Domains this one is in; any unmet requirement makes this domain fail too. */
+  /** The domain's dependencies on other domains. The domain is down while any of them is unmet. */
   readonly requirements: readonly Requirement[];
 }

@@ -1,20 +1,23 @@
-/** What a failure does to a host. */
+/** The effects that a failure can have on a host. */
 
-/** What the loss of a domain does to a host in it. */
+/** The effect on a host of one of its own failures, or of losing a domain that it depends on. */
 export type Effect =
-  /** loses power: the host and all on it are down */
+  /** The host loses power, so it and all its instances are down. */
   | "down"
-  /** all networks are gone; the host is alone and nothing on it can be reached */
+  /** The host loses all networks, so its instances keep running but are unreachable. */
   | "cut-off"
-  /** only the management network is gone; what runs on the host stays reachable */
+  /** The host loses only its management network, so its instances stay reachable. */
   | "isolate"
-  /** hosts of the domain see each other, but nobody else sees them */
+  /** The hosts of the domain can reach each other, but are unreachable from outside it. */
   | "partition"
-  /** storage is gone: instances hang until it is back */
+  /** The host loses its storage, so its instances hang until the storage returns. */
   | "stall"
-  /** all runs on, with a part of the network and the CPU */
+  /** The host and its instances keep running with a fraction of the network bandwidth and CPU. */
   | "slow"
-  /** the platform's agent is dead: all runs on, and nothing can be placed, moved or noticed there */
+  /**
+   * The platform's agent on the host has died. Instances keep running, but the platform cannot place, migrate
+   * or monitor anything there.
+   */
   | "unmanage";
 
 export const EFFECTS = [
@@ -27,11 +30,15 @@ export const EFFECTS = [
   "unmanage",
 ] as const satisfies readonly Effect[];
 
-/** What is left of a slowed host. */
+/** The capacity that a slowed host retains. */
 export interface Slowness {
-  /** Shares of network and cores left, above 0. */
+  /** The fraction of the host's network bandwidth that remains, above 0. */
   readonly network: number;
+  /** The fraction of the host's cores that remains, above 0. */
   readonly cpu: number;
-  /** How late what it sends is at first, s: a leader on it is replaced if its followers do not wait that long. */
+  /**
+   * The one-time delay of the host's messages when the slowdown begins, in seconds. A quorum leader on the
+   * host is deposed if its followers time out sooner.
+   */
   readonly pause: number;
 }

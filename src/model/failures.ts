@@ -1,70 +1,117 @@
-/** What fails and is repaired on its own clock. */
+/** Failure processes, which describe how components fail and are repaired, and the crews that repair them. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Effect, Slowness } from "./effects.ts";
 import type { Hours } from "./hours.ts";
 
-/** What can fail. */
+/** The kinds of component that can have failure processes. */
 export type Owner = "host" | "instance" | "domain" | "service";
 
-/** Something that fails and is repaired on its own clock, in series with everything else its owner needs. */
+/**
+ * One failure mode of one component, modeled as an alternating renewal process with an independent clock. The
+ * processes of a component are in series: any one of them failing affects the component.
+ */
 export interface FailureProcess {
-  /** Unique: owner and process, e.g. "prod/host-03 hardware". Keys its random streams. */
+  /**
+   * A unique name made of the component and the failure mode, such as "prod/host-03 hardware". The random
+   * streams of the process are derived from it.
+   */
   readonly name: string;
+  /** The kind of component that fails. `subject` is its index among that kind. */
   readonly owner: Owner;
   readonly subject: number;
-  /** Index into `Model.causes`. */
+  /** The cause to which failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** Operating time from repair to the next failure, s; with `age`, from new to the first failure. */
+  /**
+   * The operating time from a repair to the next failure, in seconds. If `age` is set, this is instead the
+   * time from new to the first failure.
+   */
   readonly lifetime: Distribution;
-  /** Its age at time 0, s: the (piecewise) hazard goes with the calendar and no repair makes it new. */
+  /**
+   * The component's age at time 0, in seconds. If set, the piecewise hazard follows calendar age, and repairs
+   * are minimal ("as bad as old").
+   */
   readonly age?: number;
-  /** From the end of the lifetime, when it has aged, to the failure, s; at once unless given. */
+  /**
+   * The additional time, in seconds, that software keeps working in an aged state after its `lifetime` has
+   * ended. By default, it fails immediately.
+   */
   readonly aged?: Distribution;
-  /** What makes the lifetime begin anew besides a repair: each start of its owner; that and each migration; or a change, by its index. */
+  /**
+   * The events, besides a repair, that restart the lifetime (rejuvenation): "restart" for every start of the
+   * component, "migration" for every start or migration, or the index of a change.
+   */
   readonly renewed?: "restart" | "migration" | number;
-  /** Of a host or domain: probability of a failure each time its power returns, and how long after, s; at once unless given. */
+  /**
+   * The probability that a host or domain fails each time its power returns, and the delay until that
+   * failure, in seconds (none by default).
+   */
   readonly atStart?: { readonly chance: number; readonly after?: Distribution };
-  /** From the failure until it is noticed, s; and time between tests, from 0 on, that find it, as does the need. At once without either. */
+  /**
+   * The delay until a failure is noticed, in seconds. If neither this nor `tested` is set, failures are
+   * noticed immediately.
+   */
   readonly noticed?: Distribution;
+  /**
+   * The proof-test interval, in seconds. A failure stays hidden until the next multiple of this interval, or
+   * until a demand reveals it.
+   */
   readonly tested?: number;
-  /** Of a guest that crashes, and has no repair: who resets it once that is noticed. */
+  /** Set for a guest crash, which has no repair. Specifies who resets the guest once the crash is noticed. */
   readonly resetBy?: "platform" | "people";
-  /** Hands-on repair time, s. */
+  /** The hands-on repair time, in seconds. */
   readonly repair: Distribution;
-  /** Index into `Model.crews`, or -1: repair starts at once. */
+  /** The crew that performs repairs, as an index into `Model.crews`, or -1 if repairs start immediately. */
   readonly crew: number;
-  /** What a failure does to a host; down unless given. */
+  /** The effect of a failure on a host. The default is "down". */
   readonly effect?: Effect;
-  /** With the effect "slow". */
+  /** The severity of the slowdown, if `effect` is "slow". */
   readonly slow?: Slowness;
-  /** Probability that a failure destroys the disks in the host, or in the hosts that the domain takes down. */
+  /**
+   * The probability that a failure destroys the disks of the host, or of the hosts that the domain takes
+   * down.
+   */
   readonly diskLoss: number;
-  /** Of a domain: the probability that such a failure destroys the disks of one given host; 1 by default. */
+  /**
+   * The probability that a destructive domain failure destroys the disks of any one host. The default is 1.
+   */
   readonly diskLossPerHost?: number;
-  /** Failures of a host that are announced beforehand. */
-  readonly warning?: Warning;
+  /** The advance warning that some of a host's failures give, for proactive HA. */
+  readonly warning?: FailureWarning;
 }
 
+/** Returns whether a failure of the process can stay unnoticed for some time. */
 export function isNoticedLate({ noticed, tested }: FailureProcess): boolean {
   return noticed !== undefined || tested !== undefined;
 }
 
-export interface Warning {
-  /** Share of the failures that are announced. */
+/** The advance warning of a host failure, such as a degraded fan or memory module. */
+export interface FailureWarning {
+  /** The fraction of failures that a warning announces. */
   readonly share: number;
-  /** From the warning to the failure, s; at most what is left of the lifetime. */
+  /** The time between the warning and the failure, in seconds, capped at the length of the lifetime. */
   readonly ahead: Distribution;
   readonly isSevere: boolean;
 }
 
+/** A team of responders who repair failures. */
 export interface Crew {
   readonly name: string;
+  /** The maximum number of repairs that the crew performs at the same time. */
   readonly size: number;
-  /** From hearing of a failure to being there, s; unless given the times of their repairs include it. */
+  /**
+   * The time from being alerted to starting work, in seconds. If omitted, repair times are taken to include
+   * it.
+   */
   readonly response?: Distribution;
-  /** When they are at work; always unless given. At other times their response is `onCall`, s; without that only their hours count. */
+  /** The crew's working hours. By default, the crew is always at work. */
   readonly hours?: Hours;
+  /**
+   * The response time outside `hours`, in seconds. If omitted, only working hours count toward `response`.
+   */
   readonly onCall?: Distribution;
-  /** The service that tells them; while it is down they hear of a failure so much later, s. */
+  /**
+   * The monitoring service that alerts the crew. While that service is down, the crew learns of failures
+   * after the extra delay `otherwise`, in seconds.
+   */
   readonly alarms?: { readonly service: number; readonly otherwise: Distribution };
 }

@@ -1,26 +1,32 @@
-/** Hosts: what they have, and what they need to work. */
+/** Hosts: their capacity and the failure domains that they depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Requirement } from "./domains.ts";
 
 export interface Host {
   readonly name: string;
   readonly cluster: number;
-  /** What instances can have; what the platform keeps for itself is not in it. */
+  /** The number of cores available to instances, excluding those that the platform reserves for itself. */
   readonly cores: number;
+  /** The memory available to instances, in bytes, excluding what the platform reserves for itself. */
   readonly memory: number;
-  /** Alike parts of its cores and memory that are close to each other: NUMA nodes. */
+  /** The number of NUMA nodes, among which the host's cores and memory are divided equally. */
   readonly numaNodes: number;
-  /** Part of its memory that only instances with huge pages can have, bytes; 0: any memory can be used for them. */
+  /** The memory reserved for instances that use huge pages, in bytes. With 0, they can use any memory. */
   readonly hugePages: number;
-  /** Bandwidth for live migration and rebuilds of volumes, bytes/s (0: no limit). */
+  /** The bandwidth for live migrations and volume rebuilds, in bytes per second, or 0 for no limit. */
   readonly bandwidth: number;
-  /** CPU generation: an instance of class c runs on hosts of class >= c. */
+  /** The host's CPU generation. An instance can run only on hosts whose `cpuClass` is at least its own. */
   readonly cpuClass: number;
-  /** From power back to serving, s. */
+  /** The boot time, from the return of power until the host is in service, in seconds. */
   readonly boot: Distribution;
-  /** When it is added to the cluster, s; there from the beginning unless given. */
+  /**
+   * The time at which the host is added to its cluster, in seconds. By default, it is present from the start.
+   */
   readonly joins?: number;
-  /** Index of the instance it is, in a cluster inside another one; absent for a physical host. */
+  /**
+   * For a host of a nested cluster, the index of the outer instance that backs it. Absent for a physical
+   * host.
+   */
   readonly nestedIn?: number;
   readonly requirements: readonly Requirement[];
 }

@@ -1,12 +1,21 @@
-/** Hours of the week. Histories begin on a Monday at 00:00; there are no holidays, and clocks are never put forward. */
+/**
+ * Weekly schedules, such as working hours and maintenance windows. Every replication starts on a Monday at
+ * 00:00, and there are no holidays or daylight saving time.
+ */
 
-/** s */
+/** The length of a week, in seconds. */
 export const WEEK = 7 * 86_400;
 
-/** At least one span [begin, end) in s from Monday 00:00, within the week, in order, none overlapping. */
+/**
+ * A weekly schedule: one or more intervals [begin, end), in seconds from Monday 00:00. The intervals are
+ * sorted, do not overlap, and lie within one week.
+ */
 export type Hours = readonly (readonly [begin: number, end: number])[];
 
-/** The first moment within the hours that is not before `time`, s. Without hours it is always open. */
+/**
+ * Returns the earliest time at or after `time` that lies within `hours`, in seconds. If `hours` is undefined,
+ * every time qualifies.
+ */
 export function nextOpen(hours: Hours | undefined, time: number): number {
   if (hours === undefined || time === Infinity) return time;
   const monday = time - (time % WEEK);
@@ -14,18 +23,21 @@ export function nextOpen(hours: Hours | undefined, time: number): number {
   return monday + WEEK + hours[0][0];
 }
 
-/** When so much time within the hours has passed since `time`; all in s. */
-export function afterHours(hours: Hours, time: number, duration: number): number {
+/**
+ * Returns the time at which `duration` has elapsed since `time`, counting only time within `hours`. All times
+ * are in seconds.
+ */
+export function addWorkingTime(hours: Hours, time: number, duration: number): number {
   if (time + duration === Infinity) return Infinity;
-  const ofWeek = time % WEEK;
-  let inWeek = 0;
+  const timeOfWeek = time % WEEK;
+  let openPerWeek = 0;
   let sinceMonday = duration;
   for (const [begin, end] of hours) {
-    inWeek += end - begin;
-    sinceMonday += Math.max(0, Math.min(end, ofWeek) - begin);
+    openPerWeek += end - begin;
+    sinceMonday += Math.max(0, Math.min(end, timeOfWeek) - begin);
   }
-  let left = sinceMonday % inWeek;
-  const monday = time - ofWeek + Math.round((sinceMonday - left) / inWeek) * WEEK;
+  let left = sinceMonday % openPerWeek;
+  const monday = time - timeOfWeek + Math.round((sinceMonday - left) / openPerWeek) * WEEK;
   let span = 0;
   for (; left >= hours[span][1] - hours[span][0]; span++) left -= hours[span][1] - hours[span][0];
   return monday + hours[span][0] + left;

@@ -1,4 +1,7 @@
-/** The two layers of causes: infrastructure; and above it software, changes and the mistakes of people. */
+/**
+ * Separates infrastructure causes of downtime from the others: software failures, bad changes, operator
+ * errors, and work on instances and services.
+ */
 import { fixed, isNever } from "../kernel/distributions.ts";
 import type { Stage } from "./changes.ts";
 import type { FailureProcess } from "./failures.ts";
@@ -7,8 +10,11 @@ import { engineCause } from "./parts.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
-/** Work on instances and services is a rollout; on hosts and domains it is maintenance. */
-export function isRollout({ kind }: Stage): boolean {
+/**
+ * Returns whether a stage works on instances or services. Its downtime has the cause "rollout", whereas work
+ * on hosts and domains has the cause "maintenance".
+ */
+export function isSoftwareStage({ kind }: Stage): boolean {
   return kind === "instance" || kind === "service";
 }
 
@@ -16,30 +22,46 @@ function isSoftware({ domains }: Model, { owner, subject }: FailureProcess): boo
   return owner === "domain" ? domains[subject].level === "software" : owner !== "host";
 }
 
-/** Causes of incidents, as `causeNames` numbers them, that are not infrastructure. What is scripted or recorded counts as that. */
+/**
+ * Returns the causes that are not infrastructure, as indices into `causeNames`. Scripted events and traces
+ * count as infrastructure.
+ */
 export function softwareCauses(model: Model): number[] {
-  const { processes, commonCauses, changes, flaws, mistakes } = model;
-  const all = [
-    ...processes.filter((one) => isSoftware(model, one) && !isNever(one.lifetime)),
-    ...commonCauses.filter((one) => isSoftware(model, processes[one.processes[0]])),
-    ...flaws,
-    ...mistakes,
+  const { processes, commonCauses, changes, badChanges, operatorErrors } = model;
+  const sources = [
+    ...processes.filter((process) => isSoftware(model, process) && !isNever(process.lifetime)),
+    ...commonCauses.filter((commonCause) => isSoftware(model, processes[commonCause.processes[0]])),
+    ...badChanges,
+    ...operatorErrors,
   ];
-  const hasRollouts = changes.some(({ stages }) => stages.some(isRollout));
-  return [...new Set(all.map(({ cause }) => cause)), ...(hasRollouts ? [engineCause(model, "rollout")] : [])];
+  const hasRollouts = changes.some(({ stages }) => stages.some(isSoftwareStage));
+  return [
+    ...new Set(sources.map(({ cause }) => cause)),
+    ...(hasRollouts ? [engineCause(model, "rollout")] : []),
+  ];
 }
 
-/** The model without those causes. Maintenance stays, and never goes wrong. */
+/**
+ * Returns a copy of `model` that has only infrastructure causes. Maintenance remains, but without bad changes
+ * or operator errors.
+ */
 export function infrastructureOf(model: Model): Model {
   const { processes, commonCauses, changes } = model;
   return {
     ...model,
-    processes: processes.map((one) =>
-      isSoftware(model, one) ? { ...one, lifetime: NEVER, age: undefined, atStart: undefined } : one,
+    processes: processes.map((process) =>
+      isSoftware(model, process)
+        ? { ...process, lifetime: NEVER, age: undefined, atStart: undefined }
+        : process,
     ),
-    commonCauses: commonCauses.filter((one) => !isSoftware(model, processes[one.processes[0]])),
-    changes: changes.map((one) => ({ ...one, stages: one.stages.filter((stage) => !isRollout(stage)) })),
-    flaws: [],
-    mistakes: [],
+    commonCauses: commonCauses.filter(
+      (commonCause) => !isSoftware(model, processes[commonCause.processes[0]]),
+    ),
+    changes: changes.map((change) => ({
+      ...change,
+      stages: change.stages.filter((stage) => !isSoftwareStage(stage)),
+    })),
+    badChanges: [],
+    operatorErrors: [],
   };
 }

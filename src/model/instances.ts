@@ -1,71 +1,102 @@
-/** Instances: virtual machines, or whatever runs on the hosts of a cluster. */
+/** Instances: the virtual machines, or the pods of a nested cluster, that run on a cluster's hosts. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { RecoveryPolicy } from "./policies/recovery.ts";
 
+/** The CPU demand of an instance over time: a daily cycle with autocorrelated noise. */
 export interface DemandProfile {
-  /** Mean CPU demand as a fraction of the configured vCPUs. */
+  /** The mean CPU demand, as a fraction of the configured vCPUs. */
   readonly mean: number;
-  /** Amplitude of the daily curve, fraction of the mean: mean * (1 + daily * cos(2 pi (t - peak) / 24 h)). */
+  /**
+   * The amplitude of the daily cycle, as a fraction of the mean. Demand at time t is mean * (1 + daily *
+   * cos(2 pi (t - peak) / 24 h)).
+   */
   readonly daily: number;
-  /** Time of day of the peak, s. */
+  /** The time of day at which demand peaks, in seconds after midnight. */
   readonly peak: number;
-  /** Coefficient of variation of the noise, and its correlation from one step to the next. */
+  /** The coefficient of variation of the noise in demand. */
   readonly noise: number;
+  /** The autocorrelation of the noise from one time step to the next. */
   readonly correlation: number;
 }
 
-/** Who starts a lost instance elsewhere, and whether its host starts it when it is back; otherwise people do. */
+/**
+ * The recovery settings of an instance group: who restarts a lost instance on another host, and whether its
+ * host starts it on returning. Responders start whatever is left.
+ */
 export type GroupRecovery = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
-  /** How fast people are there for these alone, s. */
+  /** The response time of responders dedicated to this group, in seconds. */
   readonly operator?: Distribution;
 };
 
-/** Instances that are configured alike. */
+/** A set of identically configured instances. */
 export interface InstanceGroup {
   readonly name: string;
   readonly cluster: number;
-  /** vCPUs. */
+  /** The number of vCPUs of each instance. */
   readonly cpu: number;
+  /** The memory of each instance, in bytes. */
   readonly memory: number;
-  /** Guaranteed capacity, cores and bytes: what placement and admission control count. */
+  /** The cores guaranteed to each instance. Placement and admission control count this reservation. */
   readonly reservedCpu: number;
+  /**
+   * The memory guaranteed to each instance, in bytes. Placement and admission control count this reservation.
+   */
   readonly reservedMemory: number;
-  /** CPU shares of one instance when its host is short of CPU. */
+  /** The CPU shares of each instance, which determine its portion of the CPU when its host is overloaded. */
   readonly shares: number;
-  /** Index into `Cluster.pools`, or -1. */
+  /** The resource pool, as an index into `Cluster.pools`, or -1 for none. */
   readonly pool: number;
-  /** Restart priority: 0 highest .. 4 lowest. */
+  /** The restart priority, from 0 (highest) to 4 (lowest). */
   readonly priority: number;
-  /** As its cluster's unless given: then nothing that the platform does for others is done for it. */
+  /**
+   * Overrides the cluster's recovery policy. If set, the platform's automatic recovery does not apply to the
+   * group.
+   */
   readonly recovery?: GroupRecovery;
-  /** From power-on to doing its work, s. */
+  /** The time from power-on until the instance is serving, in seconds. */
   readonly start: Distribution;
-  /** What a start after a crash can get stuck by: with what probability, and how long somebody then looks at it, s. */
+  /**
+   * The ways in which a start after a crash can get stuck, each with its probability and the time that a
+   * responder needs to fix it, in seconds.
+   */
   readonly startFailures: readonly { readonly chance: number; readonly repair: Distribution }[];
   /**
-   * Where its disks are: on shared storage its host reaches; in its host, where only that host can start it; in its host
-   * but made anew, empty, when it is restarted elsewhere; or in a store.
+   * The location of the instance's disks:
+   * - "shared": on shared storage that the hosts can reach.
+   * - "local": in its host, so that no other host can start it.
+   * - "ephemeral": in its host, but recreated empty if it restarts elsewhere.
+   * - "store": in a datastore.
    */
   readonly storage: "shared" | "local" | "ephemeral" | "store";
-  /** Index into `Model.stores`, or -1. */
+  /** The datastore that holds the instance's volume, as an index into `Model.stores`, or -1 for none. */
   readonly store: number;
-  /** How long its guest bears that its disks stand still, s; as its cluster says unless given. */
+  /** The longest storage stall that the guest survives, in seconds. The default is the cluster's setting. */
   readonly diskTimeout?: number;
-  /** Its disks are reached through what its host may lose (effect stall): shared storage, or a store on the hosts. */
+  /**
+   * Whether the instance hangs when its host loses storage access (the effect "stall"). This is the case for
+   * shared storage and for datastores replicated on the hosts.
+   */
   readonly hangsWithHost: boolean;
-  /** Bytes its volume holds in the store. */
+  /** The size of the instance's volume in its datastore, in bytes. */
   readonly disk: number;
-  /** Whether it can be migrated while it runs, and restarted on another host than its own. */
+  /** Whether the instance can be live-migrated. */
   readonly migratable: boolean;
+  /** Whether the instance can be restarted on a different host. */
   readonly restartsElsewhere: boolean;
-  /** What maintenance does with it: migrate it; restart it elsewhere if it cannot migrate, or in any case. */
+  /**
+   * The way in which the instance leaves a draining host: always by live migration, by a restart elsewhere if
+   * it cannot migrate, or always by a restart elsewhere.
+   */
   readonly eviction: "migrate" | "migrate-if-possible" | "restart";
-  /** It needs all its cores and memory in one NUMA node of its host, and that memory in huge pages. */
+  /** Whether the instance's cores and memory must fit within one NUMA node of its host. */
   readonly numaBound: boolean;
+  /** Whether the instance's memory must be backed by huge pages. */
   readonly hugePages: boolean;
+  /** The oldest CPU generation on which the instance can run. */
   readonly cpuClass: number;
-  /** Live migration: dirtied memory, bytes/s, and the writable working set, bytes. */
+  /** The rate at which the guest dirties memory during a live migration, in bytes per second. */
   readonly dirtyRate: number;
+  /** The writable working set, in bytes, which limits how much memory one pre-copy round can leave dirty. */
   readonly workingSet: number;
   readonly demand: DemandProfile;
 }
@@ -73,6 +104,9 @@ export interface InstanceGroup {
 export interface Instance {
   readonly name: string;
   readonly group: number;
-  /** A history begins with it on one of these hosts, if rules and room allow that; it is free to move. */
+  /**
+   * The preferred initial hosts. The instance starts each replication on one of them if rules and capacity
+   * allow, and is free to move afterward.
+   */
   readonly beginsOn?: readonly number[];
 }

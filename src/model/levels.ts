@@ -1,13 +1,18 @@
-/** The level of every part: what kind of thing failed, whichever of its kind it was. */
+/**
+ * Classifies every part by its level, such as host, rack or service, so that results can be grouped by level.
+ */
 import type { Model } from "./model.ts";
 
 export interface Levels {
   readonly names: readonly string[];
-  /** By part, as Parts numbers them: index into `names`. */
+  /** For each part, numbered as in `Parts`, the index of its level in `names`. */
   readonly of: Int32Array;
 }
 
-/** Hosts, instances, domains by their own levels (rack, feed), quorums, services, common causes, clusters. */
+/**
+ * Returns the level of every part. A domain has its own level, such as "rack" or "feed". The level of any
+ * other part is its kind: host, instance, quorum, service, common cause or cluster.
+ */
 export function levelsOf(model: Model): Levels {
   const kinds: readonly string[] = [
     ...model.hosts.map(() => "host"),

@@ -1,12 +1,14 @@
 /**
- * Many short lists of numbers in two flat arrays: list i is `items[start[i]]` up to, not including, `items[start[i + 1]]`.
- * A thousand small arrays would cost a cache miss each; these do not.
+ * Many short lists of integers packed into two flat arrays (compressed sparse row format), which avoids a
+ * cache miss for each list. List `i` runs from `items[start[i]]` up to, but not including, `items[start[i +
+ * 1]]`.
  */
 export interface Lists {
   readonly start: Int32Array;
   readonly items: Int32Array;
 }
 
+/** Packs an array of arrays into `Lists`. */
 export function flatten(lists: readonly (readonly number[])[]): Lists {
   const start = new Int32Array(lists.length + 1);
   lists.forEach((list, index) => {
@@ -15,14 +17,17 @@ export function flatten(lists: readonly (readonly number[])[]): Lists {
   return { start, items: Int32Array.from(lists.flat()) };
 }
 
-/** For each item of all lists the list it is in. */
+/** Returns, for each position in `items`, the index of the list that contains it. */
 export function ownersOf({ start, items }: Lists): Int32Array {
   const owners = new Int32Array(items.length);
   for (let list = 0; list + 1 < start.length; list++) owners.fill(list, start[list], start[list + 1]);
   return owners;
 }
 
-/** So many lists, each with the positions at which its number stands among `keys`; negative keys are in none. */
+/**
+ * Groups positions by key. Returns `count` lists, where list `k` holds the positions in `keys` that have the
+ * value `k`. Negative keys are skipped.
+ */
 export function listsBy(count: number, keys: readonly number[] | Int32Array): Lists {
   const start = new Int32Array(count + 1);
   for (const key of keys) if (key >= 0) start[key + 1]++;
@@ -35,8 +40,10 @@ export function listsBy(count: number, keys: readonly number[] | Int32Array): Li
   return { start, items };
 }
 
-/** The same number for the same key, from 0. */
-export function numbered(keys: readonly string[]): Int32Array {
+/**
+ * Returns an integer ID for each key, counting from 0 in order of first appearance. Equal keys get equal IDs.
+ */
+export function denseIds(keys: readonly string[]): Int32Array {
   const numbers = new Map([...new Set(keys)].map((key, number) => [key, number]));
   return Int32Array.from(keys, (key) => numbers.get(key) ?? 0);
 }

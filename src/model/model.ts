@@ -1,13 +1,16 @@
 /**
- * The compiled cluster model: what a scenario becomes before it is simulated. Plain, immutable data (numbers, strings,
- * typed arrays; no functions), handed to each worker once. Units are SI: seconds, bytes, bytes/s, cores; shares of one
- * are fractions 0..1. Everything is referred to by its index; names are for people and for random streams.
+ * The compiled model, which is the form of a scenario that the engine simulates. It is plain, immutable data
+ * (numbers, strings and typed arrays, but no functions), so it can be sent to each worker once.
+ *
+ * Units are seconds, bytes, bytes per second and cores, and proportions are fractions from 0 to 1. Objects
+ * refer to each other by index. Names serve only for display and for deriving random streams.
  */
 
-import type { Change, Flaw, Mistake } from "./changes.ts";
+import type { BadChange, Change, OperatorError } from "./changes.ts";
 import type { Cluster } from "./clusters.ts";
 import type { CommonCause } from "./common-causes.ts";
 import type { Cost } from "./cost.ts";
+import type { Datastore } from "./datastores.ts";
 import type { Domain } from "./domains.ts";
 import type { Crew, FailureProcess } from "./failures.ts";
 import type { Host } from "./hosts.ts";
@@ -16,24 +19,25 @@ import type { Quorum } from "./quorums.ts";
 import type { Rule } from "./rules.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { Service } from "./services.ts";
-import type { Store } from "./stores.ts";
 import type { Trace } from "./traces.ts";
-import type { Unknowns } from "./unknowns.ts";
+import type { UncertainParameters } from "./uncertain-parameters.ts";
 
 export interface Model {
   readonly name: string;
   readonly title: string;
-  /** Length of a replication and the part at its start left out of the statistics, s. */
+  /** The length of a replication, in seconds. */
   readonly horizon: number;
+  /** The initial period of each replication that is excluded from the statistics, in seconds. */
   readonly warmUp: number;
+  /** The names of the causes to which incidents are attributed. */
   readonly causes: readonly string[];
   readonly domains: readonly Domain[];
   readonly hosts: readonly Host[];
   readonly processes: readonly FailureProcess[];
   readonly commonCauses: readonly CommonCause[];
   readonly changes: readonly Change[];
-  readonly flaws: readonly Flaw[];
-  readonly mistakes: readonly Mistake[];
+  readonly badChanges: readonly BadChange[];
+  readonly operatorErrors: readonly OperatorError[];
   readonly script: readonly ScriptedEvent[];
   readonly traces: readonly Trace[];
   readonly crews: readonly Crew[];
@@ -41,19 +45,25 @@ export interface Model {
   readonly groups: readonly InstanceGroup[];
   readonly instances: readonly Instance[];
   readonly rules: readonly Rule[];
-  readonly stores: readonly Store[];
+  readonly stores: readonly Datastore[];
   readonly quorums: readonly Quorum[];
   readonly services: readonly Service[];
   readonly cost?: Cost;
-  readonly unknowns?: Unknowns;
-  /** Present only if the scenario file is written in the language of 0.1.0. */
+  /** The uncertain parameters, if the scenario has any. */
+  readonly unknowns?: UncertainParameters;
+  /** Run settings from the scenario file. Present only if the file uses the syntax of version 0.1.0. */
   readonly legacy?: LegacyRunSettings;
 }
 
-/** How a scenario file of 0.1.0 asks to be run. Current scenario files leave this to the command line. */
+/**
+ * The run settings that a scenario file of version 0.1.0 contains. Current versions take them from the
+ * command line.
+ */
 export interface LegacyRunSettings {
-  /** The file's `replications`, or the default of 0.1.0, which is 200. */
+  /** The number of replications that the file specifies, or 200, the default of version 0.1.0. */
   readonly replications: number;
-  /** The `precision` of each service that states one, by service name, as a fraction of the downtime. */
+  /**
+   * The target precision of each service that specifies one, by service name, as a fraction of its downtime.
+   */
   readonly precision: Readonly<Record<string, number>>;
 }

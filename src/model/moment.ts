@@ -1,21 +1,25 @@
-/** The state of a simulated site at one moment, and how it changes: plain data that can be sent, compared and drawn. */
+/**
+ * The visible state of all components at one moment, and its changes over time. It is plain data, so it can
+ * be sent between threads, compared and drawn.
+ */
 
-/** What can be said of a part in a word. Domains, quorum groups and services are up or down. */
+/** The conditions that a part can be in. Domains, quorum groups and services are only ever up or down. */
 export const CONDITIONS = [
-  // In service.
+  // A part in one of these conditions is in service.
   "up",
   "slow",
   "isolated",
   "emptying",
   "migrating",
-  // Out of service, from here on.
+  // A part in any of the following conditions is out of service.
   "down",
   "booting",
   "maintenance",
   "absent",
   "cut-off",
   "stalled",
-  // Of instances only: off on purpose; lost, and nobody has acted on it; waiting for its turn, a host, a person.
+  // These conditions apply only to instances. In order: powered off deliberately, lost and not yet acted on,
+  // queued for restart, waiting for a host, waiting for a responder, and starting.
   "off",
   "lost",
   "queued",
@@ -26,16 +30,20 @@ export const CONDITIONS = [
 
 export type Condition = (typeof CONDITIONS)[number];
 
+/** The condition and location of every part at one moment. */
 export interface Moment {
-  /** By part, as `Parts` numbers them: index into CONDITIONS. */
+  /** For each part, numbered as in `Parts`, its condition as an index into `CONDITIONS`. */
   readonly conditions: Uint8Array;
-  /** By part: the host that an instance is on, or was on last; -1 for one that never ran, and for other parts. */
+  /**
+   * For each instance, by part number, its current or most recent host. The entry is -1 for an instance that
+   * has never run and for all other parts.
+   */
   readonly hosts: Int32Array;
 }
 
-/** A row for each time that a part became otherwise, in order. */
+/** A columnar log with one row for each change of a part's condition or host, in time order. */
 export interface MomentChanges extends Moment {
-  /** s */
+  /** The time of each change, in seconds. */
   readonly times: Float64Array;
   readonly parts: Int32Array;
 }

@@ -1,30 +1,42 @@
-/** Where each part is needed: by hosts, domains, stores, voters and services alike. */
+/**
+ * Lists, for each part, the k-of-n conditions of hosts, domains, datastores, quorums and services that
+ * include it.
+ */
 import { NONE } from "../kernel/none.ts";
 import type { Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
 import type { Parts } from "./parts.ts";
 
-/** So many of some parts. */
+/** A k-of-n condition: at least `need` of `parts` must be up. */
 export interface Need {
   readonly need: number;
   readonly parts: readonly number[];
-  /** The part that goes down without them; NONE where that is hosts or volumes. */
-  readonly of: number;
+  /** The part that goes down if the condition fails, or `NONE` if hosts or volumes are affected. */
+  readonly dependent: number;
 }
 
-/** By part. A battery is needed where what it stands in for is. */
+/**
+ * Returns, for each part, the conditions that include it. A battery is listed with the conditions of the
+ * supplies that it backs up.
+ */
 export function needsByPart(model: Model, parts: Parts): Need[][] {
   const byPart = Array.from({ length: parts.count }, (): Need[] => []);
   const known = new Set<string>();
-  const add = (of: number, need: number, needed: readonly number[], batteries: readonly number[] = []) => {
-    const key = [of, need, needed, batteries].join(" ");
+  const add = (
+    dependent: number,
+    need: number,
+    needed: readonly number[],
+    batteries: readonly number[] = [],
+  ) => {
+    const key = [dependent, need, needed, batteries].join(" ");
     if (known.has(key)) return;
     known.add(key);
-    for (const part of [...needed, ...batteries]) byPart[part].push({ need, parts: needed, of });
+    for (const part of [...needed, ...batteries]) byPart[part].push({ need, parts: needed, dependent });
   };
   const asParts = (domains: readonly number[] = []) => domains.map((domain) => parts.firstDomain + domain);
-  const addRequirements = (of: number, all: readonly Requirement[]) => {
-    for (const { need, domains, batteries } of all) add(of, need, asParts(domains), asParts(batteries));
+  const addRequirements = (dependent: number, requirements: readonly Requirement[]) => {
+    for (const { need, domains, batteries } of requirements)
+      add(dependent, need, asParts(domains), asParts(batteries));
   };
   for (const { requirements } of model.hosts) addRequirements(NONE, requirements);
   for (const [domain, { requirements }] of model.domains.entries())
@@ -34,14 +46,14 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
     add(
       parts.firstQuorum + quorum,
       (members.length >> 1) + 1,
-      members.map((one) => parts.of(one)),
+      members.map((member) => parts.of(member)),
     );
   for (const [service, { terms }] of model.services.entries()) {
     for (const term of terms)
       add(
         parts.firstService + service,
         term.need,
-        term.parts.map((one) => parts.of(one)),
+        term.parts.map((part) => parts.of(part)),
       );
   }
   return byPart;

@@ -1,9 +1,11 @@
-/** Who is inside whom: the hosts of an inner cluster are instances of an outer one. */
+/**
+ * The structure of nested clusters, in which the hosts of an inner cluster are instances of an outer cluster.
+ */
 import { NONE } from "../kernel/none.ts";
 import type { Model } from "./model.ts";
 
-/** By instance: the host that it is, or -1. */
-export function hostsThatAreInstances({ hosts, instances }: Model): Int32Array {
+/** Returns, for each instance, the nested host that it backs, or -1 if there is none. */
+export function nestedHostByInstance({ hosts, instances }: Model): Int32Array {
   const hostOf = new Int32Array(instances.length).fill(NONE);
   hosts.forEach(({ nestedIn }, host) => {
     if (nestedIn !== undefined) hostOf[nestedIn] = host;
@@ -11,7 +13,10 @@ export function hostsThatAreInstances({ hosts, instances }: Model): Int32Array {
   return hostOf;
 }
 
-/** All clusters, each after those that its hosts are instances of; as the model has them where that is all the same. */
+/**
+ * Returns the indices of all clusters, sorted by nesting depth so that each follows the clusters that its
+ * hosts run in. Clusters of equal depth keep the model's order.
+ */
 export function outermostFirst({ clusters, hosts, instances, groups }: Model): number[] {
   const depths = new Array<number>(clusters.length).fill(NONE);
   const depthOf = (cluster: number): number => {

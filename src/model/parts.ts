@@ -1,12 +1,17 @@
 /**
- * One numbering for everything that can be available or not, and therefore be needed by a service, be a part at
- * fault, or be named in a table: hosts, instances, domains, quorums, services, then common causes and clusters.
+ * A single numbering of all parts (components), which is used wherever a service depends on a part, downtime
+ * is attributed to one, or a table names one. The order is hosts, instances, domains, quorums, services,
+ * common causes and clusters.
  */
 
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
 
+/**
+ * The ranges of part numbers for each kind of component. Hosts come first, so a host's part number is its
+ * index.
+ */
 export class Parts {
   readonly firstInstance: number;
   readonly firstDomain: number;
@@ -14,7 +19,7 @@ export class Parts {
   readonly firstService: number;
   readonly firstCommonCause: number;
   readonly firstCluster: number;
-  /** Parts that can be up or down; common causes and clusters come after. */
+  /** The number of parts that can be up or down. Common causes and clusters are numbered after them. */
   readonly count: number;
 
   constructor(model: Model) {
@@ -27,11 +32,12 @@ export class Parts {
     this.firstCluster = this.firstCommonCause + model.commonCauses.length;
   }
 
-  /** The part that a failure process takes down. */
+  /** Returns the number of the part that a failure process belongs to. */
   ownerOf({ owner, subject }: Pick<FailureProcess, "owner" | "subject">): number {
     return this.of({ kind: owner, index: subject });
   }
 
+  /** Returns the part number of a component that is given by its kind and index. */
   of(part: Part): number {
     switch (part.kind) {
       case "host":
@@ -48,7 +54,7 @@ export class Parts {
   }
 }
 
-/** Names of all parts in the order of their numbers: the dictionary of every "part" column. */
+/** Returns the names of all parts, indexed by part number. This is the dictionary of every "part" column. */
 export function partNames(model: Model): string[] {
   const kinds = [
     model.hosts,
@@ -59,18 +65,20 @@ export function partNames(model: Model): string[] {
     model.commonCauses,
     model.clusters,
   ];
-  return kinds.flatMap((kind) => kind.map((thing) => thing.name));
+  return kinds.flatMap((kind) => kind.map((component) => component.name));
 }
 
-/** Causes the engine itself adds to those of the model's failure processes. */
+/** The causes of incidents that the engine opens itself. They are numbered after `Model.causes`. */
 const ENGINE_CAUSES = ["maintenance", "rebalancing", "not yet started", "warning", "rollout"] as const;
 
-/** The dictionary of every "cause" column. */
+/**
+ * Returns the names of all causes, including the engine's. This is the dictionary of every "cause" column.
+ */
 export function causeNames(model: Model): string[] {
   return [...model.causes, ...ENGINE_CAUSES];
 }
 
-/** Index of one of the engine's own causes. */
+/** Returns the index in `causeNames` of one of the engine's built-in causes. */
 export function engineCause(model: Model, cause: (typeof ENGINE_CAUSES)[number]): number {
   return model.causes.length + ENGINE_CAUSES.indexOf(cause);
 }

@@ -1,24 +1,40 @@
-/** Quorum groups: members that elect a leader and need a majority. */
+/** Quorum groups, such as etcd, whose members elect a leader and need a majority to serve. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Part } from "./services.ts";
 
 export interface Quorum {
   readonly name: string;
-  /** Hosts or instances. */
+  /** The voting members, which are hosts or instances. */
   readonly members: readonly Part[];
-  /** The protocol's election timeout T, s: a follower waits uniform T..2T without a heartbeat. */
+  /**
+   * The election timeout T, in seconds. Without a heartbeat, a follower waits a uniform time between T and 2T
+   * before it starts an election.
+   */
   readonly electionTimeout: number;
+  /** The interval between the leader's heartbeats, in seconds. */
   readonly heartbeat: number;
-  /** From winning the election to answering clients, s. */
+  /** The time from winning an election to answering clients, in seconds. */
   readonly settle: Distribution;
-  /** Votes closer together than this split, and the election is repeated, s. */
+  /**
+   * The split-vote window, in seconds. If two members time out closer together than this, the election is
+   * repeated.
+   */
   readonly voteWindow: number;
-  /** From a member's disk being lost to its replacement having joined (needs a majority), s. */
+  /**
+   * The time to replace a member that has lost its disk, in seconds. The replacement can join only while the
+   * group has a majority.
+   */
   readonly replacement: Distribution;
-  /** From losing the majority until people give it up, s. */
+  /** The time that operators wait for a lost majority to return before they rebuild the group, in seconds. */
   readonly patience: Distribution;
-  /** After all members were down at once: elects when a majority is back, or only when all are. */
+  /**
+   * The condition for electing a leader after all members were down together: a majority is back, all members
+   * are back, or operators have rebuilt the group.
+   */
   readonly coldStart: "majority" | "all" | "people";
-  /** From the majority being given up, or its disks being lost, to a restored group, s. */
+  /**
+   * The time to rebuild or restore the group after its majority was given up or most of its disks were
+   * destroyed, in seconds.
+   */
   readonly restore: Distribution;
 }

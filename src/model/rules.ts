@@ -1,17 +1,22 @@
-/** Placement rules: which instances may be where. */
+/** Placement rules, which restrict the hosts on which instances may run. */
 
 export interface Rule {
   readonly name: string;
+  /** The kind of rule: anti-affinity ("separate"), host affinity ("pin") or a topology spread ("spread"). */
   readonly kind: "separate" | "pin" | "spread";
+  /** Whether the rule is hard. A soft rule is kept only where possible. */
   readonly must: boolean;
-  /** Instances under the rule. */
+  /** The instances to which the rule applies. */
   readonly instances: readonly number[];
-  /** For each host (by index) the place it is at: itself, or a domain of the level spread over; -1: nowhere. */
+  /**
+   * For each host, the index of its place under this rule, or -1 if it has none. A place is either the host
+   * itself or its domain at the rule's level, such as its rack.
+   */
   readonly placeOfHost: Int32Array;
-  /** How many places there are. */
+  /** The number of distinct places in `placeOfHost`. */
   readonly places: number;
-  /** pin: 1 for each host allowed; empty otherwise. */
+  /** For a "pin" rule, 1 for each allowed host. Empty for other kinds of rule. */
   readonly allowed: Uint8Array;
-  /** spread: so many more instances than at the place with the fewest may be at a place. */
+  /** For a "spread" rule, how many more instances a place may hold than the place with the fewest. */
   readonly maxSkew?: number;
 }

@@ -1,33 +1,43 @@
-/** What is made to happen at given times. */
+/** Scripted fault injection: failures and maintenance that a scenario schedules for fixed times. */
 import type { Dependent } from "./dependents.ts";
 import type { Part } from "./services.ts";
 
-/** What is made to happen at a given time, as one incident. */
+/** One entry of the script, which takes place at a fixed time and opens one incident. */
 export interface ScriptedEvent {
-  /** s */
+  /** The time of the event, in seconds. */
   readonly at: number;
-  /** Index into `Model.causes`, and what the incident is booked to. */
+  /** The cause of the incident, as an index into `Model.causes`. */
   readonly cause: number;
+  /** The component or cluster to which the incident is attributed. */
   readonly part: Part | { readonly kind: "cluster"; readonly index: number };
-  /** Failure processes that fail, of nothing else but this event: their repair time is how long. */
+  /**
+   * The failure processes that the event triggers. They exist only for this event, and their repair time is
+   * its duration.
+   */
   readonly processes: readonly number[];
-  /** Instances whose guests crash. */
+  /** The instances whose guests crash. */
   readonly instances: readonly number[];
-  /** Hosts that maintenance begins with. */
+  /** The hosts that start draining for maintenance. */
   readonly maintenance: readonly number[];
   readonly impairment?: Impairment;
 }
 
-/** Domains that stay up, and have an effect on the hosts that cannot do without them. */
+/**
+ * A scripted fault, such as a partition or slowdown, that leaves domains up but affects the hosts that depend
+ * on them.
+ */
 export interface Impairment {
   readonly domains: readonly number[];
-  /** s */
+  /** The duration of the impairment, in seconds. */
   readonly duration: number;
-  /** The requirements through which the effect can pass. */
+  /** The requirements through which the impairment can propagate. */
   readonly paths: readonly ImpairmentPath[];
 }
 
 export interface ImpairmentPath extends Dependent {
-  /** Of a host: the process that is failed while the requirement is impaired. It has no repair of its own. */
+  /**
+   * For a host's requirement, the failure process that is failed while the requirement is impaired. No crew
+   * repairs it; it ends with the impairment.
+   */
   readonly process?: number;
 }

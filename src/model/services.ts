@@ -1,38 +1,45 @@
-/** Services, and what they need to be up. */
+/** Services, the components that they need in order to be up, and their availability objectives. */
 
-/** Something a service or quorum can need: its kind and its index among its kind. */
+/** A reference to a component that a service or quorum can need: its kind, and its index among that kind. */
 export interface Part {
   readonly kind: "host" | "instance" | "domain" | "quorum" | "service";
   readonly index: number;
 }
 
-/** At least `need` of `parts` must be available. */
+/** A k-of-n condition of a service: at least `need` of `parts` must be available. */
 export interface Term {
   readonly need: number;
   readonly parts: readonly Part[];
 }
 
-/** A yearly SLO: the share `years` of all years must meet `availability`, `longest` (seconds) or both. */
+/**
+ * A yearly SLO: at least the fraction `years` of all years must reach `availability`, have no outage longer
+ * than `longest` seconds, or both.
+ */
 export interface YearObjective {
   readonly availability?: number;
   readonly longest?: number;
   readonly years: number;
 }
 
-export interface Promised {
-  /** Wanted availability in the long run, 0..1; NaN when none is stated. */
+/** The service level objectives (SLOs) of a service. */
+export interface ServiceObjectives {
+  /** The target for long-run availability, from 0 to 1, or NaN if the service has none. */
   readonly objective: number;
   readonly yearly?: readonly YearObjective[];
 }
 
-export interface Service extends Promised {
+export interface Service extends ServiceObjectives {
   readonly name: string;
-  /** All of them must hold. */
+  /** The conditions that must all hold for the service to be up. */
   readonly terms: readonly Term[];
-  /** It has failure processes of its own. */
+  /** Set if the service has failure processes of its own, besides depending on other components. */
   readonly failsItself?: true;
-  /** Nobody sees that it is down until it is needed. */
+  /** Set for a standby service, whose downtime goes unnoticed until the service is needed. */
   readonly isStandby?: true;
-  /** What it is one of many alike of: hosted control planes written once. */
+  /**
+   * The scenario name of the set of identical services that this service belongs to, such as hosted control
+   * planes that are defined once with a `count`.
+   */
   readonly oneOf?: string;
 }

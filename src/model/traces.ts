@@ -1,16 +1,21 @@
-/** Recorded outages to be played. */
+/** Traces: logs of real outages that the simulation replays. */
 
-/** Outages that were recorded, in the order of their starts: played as they were, or put together anew. */
+/**
+ * A log of outages, sorted by start time. It is either replayed as recorded or resampled by a block
+ * bootstrap.
+ */
 export interface Trace {
   readonly name: string;
-  /** Index into `Model.causes`. */
+  /** The cause to which the outages are attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** How much time the record covers, s. */
+  /** The length of the period that the log covers, in seconds. */
   readonly length: number;
-  /** Length of the blocks drawn from the record, s; Infinity: it is played as it was. */
+  /** The block length of the bootstrap, in seconds, or Infinity to replay the log as recorded. */
   readonly block: number;
-  /** By outage: when it begins in the record and how long it lasts, s; and the failure process that fails. */
+  /** The start of each outage, in seconds from the beginning of the log. */
   readonly starts: Float64Array;
+  /** The duration of each outage, in seconds. */
   readonly durations: Float64Array;
+  /** The failure process that each outage triggers, as an index into `Model.processes`. */
   readonly processes: Int32Array;
 }

@@ -1,10 +1,13 @@
-/** A model in which nothing fails by itself: what is scripted, recorded or struck from outside is all that happens. */
+/** Removes spontaneous failures from a model, leaving only scripted events, traces and injected faults. */
 import { fixed, isNever } from "../kernel/distributions.ts";
 import type { Model } from "./model.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
-/** Without failures of processes, shocks, flaws and mistakes; common causes that something else triggers stay. */
+/**
+ * Returns a copy of `model` without spontaneous failures, common-cause shocks, bad changes and operator
+ * errors. Cascades, which other failures trigger, remain.
+ */
 export function withoutRandomFaults(model: Model): Model {
   return {
     ...model,
@@ -13,21 +16,30 @@ export function withoutRandomFaults(model: Model): Model {
       lifetime: NEVER,
     })),
     commonCauses: model.commonCauses.map((cause) => ({ ...cause, interval: NEVER })),
-    flaws: [],
-    mistakes: [],
+    badChanges: [],
+    operatorErrors: [],
   };
 }
 
-export function hasRandomFaults({ processes, commonCauses, flaws, mistakes, traces }: Model): boolean {
+export function hasRandomFaults({
+  processes,
+  commonCauses,
+  badChanges,
+  operatorErrors,
+  traces,
+}: Model): boolean {
   return (
     processes.some(({ lifetime }) => !isNever(lifetime)) ||
     commonCauses.some(({ interval }) => !isNever(interval)) ||
     traces.some(({ block }) => block < Infinity) ||
-    flaws.length + mistakes.length > 0
+    badChanges.length + operatorErrors.length > 0
   );
 }
 
-/** Whether a history is what a script or a record makes happen: that says nothing of how often it does. */
-export function isScriptAlone(model: Model): boolean {
+/**
+ * Returns whether all failures come from a script or a replayed trace. Such a model shows what happens, but
+ * not how often it happens.
+ */
+export function isScriptOnly(model: Model): boolean {
   return model.script.length + model.traces.length > 0 && !hasRandomFaults(model);
 }

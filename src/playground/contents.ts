@@ -1,22 +1,22 @@
-/** What the command puts into the page, as JSON. */
-import type { History } from "../analysis/replay/history.ts";
-import type { Written } from "../model/unknowns.ts";
+/** Defines the data that `quorate play` embeds in the playground page as JSON. */
+import type { SamplePath } from "../analysis/replay/sample-path.ts";
+import type { WrittenScenario } from "../model/uncertain-parameters.ts";
 
-/** A site, and where in which history it is first seen. */
-export interface Opening {
+/** A scenario that the page can open, with the sample path and time at which playback starts. */
+export interface InitialView {
   readonly name: string;
-  readonly written: Written;
-  readonly history: History;
-  /** s */
+  readonly written: WrittenScenario;
+  readonly history: SamplePath;
+  /** The simulated time at which the page opens, in seconds. */
   readonly at: number;
-  /** Why it is this history, if it is the worst of a run. */
+  /** A sentence that explains the choice of the sample path, if it is the worst case of a run. */
   readonly why?: string;
-  /** Says that a different engine version made the run that the page was opened from. */
+  /** A warning that the page was opened from a run made by a different engine version. */
   readonly warning?: string;
 }
 
 export interface Contents {
-  readonly openings: readonly Opening[];
-  /** The script of worker.ts. */
+  readonly openings: readonly InitialView[];
+  /** The bundled source code of worker.ts. */
   readonly worker: string;
 }

@@ -1,12 +1,15 @@
-/** The HTML file: the site drawn once, which is seen at once and without scripts, and all that then brings it to life. */
+/**
+ * Generates the playground's HTML file: a static rendering of the site that is visible without JavaScript,
+ * and the scripts that make it interactive.
+ */
 import { createHash } from "node:crypto";
 import { renderToString } from "preact-render-to-string";
-import { built } from "../report/built.ts";
+import { readBundle } from "../report/bundles.ts";
 import { THEME } from "../report/charts/theme.ts";
 import { escaped } from "../report/svg/xml.ts";
 import { Picture } from "../report/topology/picture.tsx";
-import type { Still } from "../report/topology/still.ts";
-import type { Contents, Opening } from "./contents.ts";
+import type { SiteSnapshot } from "../report/topology/snapshot.ts";
+import type { Contents, InitialView } from "./contents.ts";
 import { Services, Title, Warning } from "./services.tsx";
 
 const NOTICE = `quorate: Apache License 2.0. Comlink, (c) Google Inc.: Apache License 2.0.
@@ -15,12 +18,16 @@ yaml, (c) Eemeli Aro: ISC License.
 Code derived from fdlibm, (c) Sun Microsystems, Inc.: permission to use, copy, modify, and distribute is
 freely granted, provided that this notice is preserved.`;
 
-/** `still` is of the first opening. The same bytes for the same input. */
-export function playPage(openings: readonly Opening[], still: Still, version: string): string {
-  const style = THEME + built("main.css");
-  const script = built("main.js");
-  const contents: Contents = { openings, worker: built("worker.js") };
-  // Nothing is loaded or sent, and nothing runs but these very texts, whatever a name in a scenario is.
+/**
+ * Returns the playground page as HTML. `still` is the static view of the first entry in `openings`. The same
+ * input always produces the same bytes.
+ */
+export function playPage(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
+  const style = THEME + readBundle("main.css");
+  const script = readBundle("main.js");
+  const contents: Contents = { openings, worker: readBundle("worker.js") };
+  // This Content Security Policy blocks all network access and allows only the embedded script and style, so
+  // names in a scenario cannot inject code.
   const policy = `default-src 'none'; script-src ${hashOf(script)}; style-src ${hashOf(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
   return `<!doctype html>
 <html lang="en">
@@ -33,7 +40,7 @@ export function playPage(openings: readonly Opening[], still: Still, version: st
 <style>${style}</style>
 </head>
 <body>
-<div id="page">${renderToString(<FirstSight still={still} warning={openings[0].warning} />)}</div>
+<div id="page">${renderToString(<StaticPage still={still} warning={openings[0].warning} />)}</div>
 <!-- ${NOTICE} -->
 <script type="application/json" id="contents">${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>
 <script type="module">${script}</script>
@@ -46,7 +53,7 @@ function hashOf(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
-function FirstSight({ still, warning }: { readonly still: Still; readonly warning?: string }) {
+function StaticPage({ still, warning }: { readonly still: SiteSnapshot; readonly warning?: string }) {
   return (
     <>
       <header>

@@ -1,4 +1,7 @@
-/** The top of the page, at first sight and live: what the site is, whether each service is up, and how far from down. */
+/**
+ * Renders the top of the playground, both static and live: the title, the state of each service and its
+ * remaining redundancy.
+ */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { isInService, type Moment } from "../model/moment.ts";
@@ -12,7 +15,7 @@ export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
     <hgroup>
       <h1>{model.title}</h1>
       <p>
-        {counted(site.all.length, "host")}, {counted(model.instances.length, "instance")}
+        {counted(site.allHosts.length, "host")}, {counted(model.instances.length, "instance")}
       </p>
     </hgroup>
   );
@@ -30,15 +33,17 @@ interface ServicesProps {
   readonly plan: SitePlan;
   readonly moment: Moment;
   readonly live?: {
-    /** What is said after "down", and below. */
+    /** Returns the text shown after "down", which is the duration of the service's current outage. */
     readonly since: (service: number) => ComponentChildren;
+    /** Returns the availability estimate shown at the bottom of the service's tile. */
     readonly answer: (service: number) => ComponentChildren;
+    /** The service whose dependencies are highlighted, if any. */
     readonly pointed: number | undefined;
     readonly point: (service: number | undefined) => void;
   };
 }
 
-/** More are one line each. */
+/** The maximum number of services shown as tiles. If there are more, each gets a single line. */
 const TILES_MAX = 4;
 
 export function Services({ plan, moment, live }: ServicesProps) {
@@ -75,7 +80,7 @@ export function Services({ plan, moment, live }: ServicesProps) {
   );
 }
 
-/** A bar of what is there, with a mark where it is no longer enough. */
+/** Renders a bar of how many components are up, with a mark at the number that the service requires. */
 function Margin({ margin }: { readonly margin: ReturnType<typeof marginOf> }) {
   if (margin === undefined) return null;
   const { have, need, parts, what } = margin;

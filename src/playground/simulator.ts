@@ -1,88 +1,97 @@
-/** All that the page asks of a thread. Each thread has one scenario; it records a history of it, or works on its answer. */
-import { simulatorsOf } from "../../workers/simulators.ts";
+/**
+ * Defines the interface between the playground page and its web workers. Each worker has one scenario, and
+ * either records a replication of it or estimates its availability.
+ */
+import { createTaskHandler } from "../../workers/simulators.ts";
 import {
   type ReplicationBatch,
   ReplicationError,
   type ReplicationRunner,
   type ReplicationTask,
 } from "../../workers/task.ts";
-import { WorldsSimulator } from "../../workers/worlds.ts";
-import type { Act } from "../analysis/live/acts.ts";
-import { asText } from "../analysis/live/as-text.ts";
-import { knobsOf } from "../analysis/live/knobs.ts";
+import { ParameterSampleSimulator } from "../../workers/worlds.ts";
+import { editableSettingsOf } from "../analysis/live/editable-settings.ts";
+import { exportYaml } from "../analysis/live/export-yaml.ts";
+import type { InjectedFault } from "../analysis/live/injected-faults.ts";
+import { type LiveEstimate, refineEstimate } from "../analysis/live/live-estimate.ts";
 import { onPlatform } from "../analysis/live/other-platform.ts";
 import { Recorder } from "../analysis/live/recorder.ts";
-import { type Answer, sharpen } from "../analysis/live/sharpen.ts";
-import type { History } from "../analysis/replay/history.ts";
+import type { SamplePath } from "../analysis/replay/sample-path.ts";
 import { PLATFORM_NAMES } from "../catalog/platforms/index.ts";
 import type { Model } from "../model/model.ts";
-import type { Written } from "../model/unknowns.ts";
+import type { WrittenScenario } from "../model/uncertain-parameters.ts";
 import { compile } from "../scenario/compile/compile.ts";
 import { type Resolved, readScenario } from "../scenario/load/load.ts";
 
-/** A scenario, perhaps on another platform than it says. */
-export interface Design extends Written {
+/** A scenario for the playground, with an optional platform that overrides the scenario's. */
+export interface PlaygroundDesign extends WrittenScenario {
   readonly platform?: string;
 }
 
-export class Simulator {
+export class PlaygroundSimulator {
   readonly #resolved: Resolved;
   readonly #model: Model;
   readonly #leftOut: readonly string[];
-  readonly #run: ReturnType<typeof simulatorsOf>;
+  readonly #run: ReturnType<typeof createTaskHandler>;
   #recorder!: Recorder;
 
-  /** ScenarioError for a design that is not right. */
-  constructor(design: Design) {
+  /** Compiles `design`. Throws a ScenarioError if it is invalid. */
+  constructor(design: PlaygroundDesign) {
     const { written, leftOut } =
       design.platform === undefined ? { written: design, leftOut: [] } : onPlatform(design, design.platform);
     this.#leftOut = leftOut;
     this.#resolved = readScenario(written);
     this.#model = compile(this.#resolved);
-    this.#run = simulatorsOf({ models: [this.#model], migrations: false }, WorldsSimulator);
+    this.#run = createTaskHandler({ models: [this.#model], migrations: false }, ParameterSampleSimulator);
   }
 
-  /** Comes before the three that follow, which are those of `Recorder`. */
-  begin(history: History) {
+  /**
+   * Starts recording a sample path and returns the initial data for the page. It must be called before
+   * `setFaults`, `record` and `lookAhead`, which delegate to the `Recorder`.
+   */
+  begin(samplePath: SamplePath) {
     const model = this.#model;
-    this.#recorder = new Recorder(model, history);
-    const own = model.clusters.find(({ instances }) => instances.length > 0)?.platform;
+    this.#recorder = new Recorder(model, samplePath);
+    const currentPlatform = model.clusters.find(({ instances }) => instances.length > 0)?.platform;
     return {
       ...this.#recorder.opening,
       model,
-      knobs: knobsOf(this.#resolved),
+      settings: editableSettingsOf(this.#resolved),
       variants: this.#resolved.variants,
-      /** Others that it can be tried on. */
-      platforms: own === undefined ? [] : PLATFORM_NAMES.filter((name) => name !== own),
-      platform: own,
+      /** The other platforms on which the scenario can be tried. */
+      platforms:
+        currentPlatform === undefined ? [] : PLATFORM_NAMES.filter((name) => name !== currentPlatform),
+      platform: currentPlatform,
       leftOut: this.#leftOut,
     };
   }
 
-  setActs(acts: readonly Act[]): void {
-    this.#recorder.setActs(acts);
+  setFaults(faults: readonly InjectedFault[]): void {
+    this.#recorder.setFaults(faults);
   }
 
-  record(...asked: Parameters<Recorder["record"]>) {
-    return this.#recorder.record(...asked);
+  record(...args: Parameters<Recorder["record"]>) {
+    return this.#recorder.record(...args);
   }
 
-  lookAhead(...asked: Parameters<Recorder["lookAhead"]>) {
-    return this.#recorder.lookAhead(...asked);
+  lookAhead(...args: Parameters<Recorder["lookAhead"]>) {
+    return this.#recorder.lookAhead(...args);
   }
 
-  asText(acts: readonly Act[]) {
-    return asText(this.#resolved, acts);
+  exportYaml(faults: readonly InjectedFault[]) {
+    return exportYaml(this.#resolved, faults);
   }
 
-  /** Leads the work on the answer, which `run` shares out among so many threads. */
-  sharpen(
+  /**
+   * Coordinates the availability estimate. `run` distributes the replication tasks over `workers` threads.
+   */
+  refineEstimate(
     seed: string,
     workers: number,
     run: ReplicationRunner["run"],
-    tell: (answer: Answer) => void,
+    onEstimate: (estimate: LiveEstimate) => void,
   ): Promise<void> {
-    return sharpen({ workers, run }, this.#model, seed, tell);
+    return refineEstimate({ workers, run }, this.#model, seed, onEstimate);
   }
 
   run(task: ReplicationTask): ReplicationBatch {

@@ -1,5 +1,8 @@
-/** What each thread of the page runs: a classic script, since a page opened from a file can start no other. */
+/**
+ * The entry point of the playground's web workers. It is bundled as a classic script, because a page opened
+ * from a file cannot start module workers.
+ */
 import { expose } from "comlink";
-import { Simulator } from "./simulator.ts";
+import { PlaygroundSimulator } from "./simulator.ts";
 
-expose(Simulator);
+expose(PlaygroundSimulator);

@@ -1,14 +1,14 @@
 /** Reads a result folder and writes its HTML report. */
 import { join, resolve } from "node:path";
-import { stillTheSame } from "../storage/folder/checksums.ts";
-import { isThere, textOfFile } from "../storage/folder/entries.ts";
+import { writeAtomically } from "../storage/atomic-file.ts";
+import { watchForReplacement } from "../storage/folder/checksums.ts";
+import { entryExists, textOfFile } from "../storage/folder/entries.ts";
 import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_FILE } from "../storage/run-folder.ts";
-import { writeWhole } from "../storage/whole-file.ts";
 import type { Document } from "./document/document.ts";
 import { renderHtml } from "./document/html.tsx";
+import { replayForReport } from "./read/replayed.ts";
 import { readResults, type SeveralRuns } from "./read/results.ts";
-import { retell } from "./read/retold.ts";
-import type { RunData, ShellCommand, ToldRun } from "./read/run-data.ts";
+import type { ReportedRun, RunData, ShellCommand } from "./read/run-data.ts";
 import { readSweep } from "./read/sweep.ts";
 import { commandsForRun, commandsForSeveral, commandsForVariant } from "./views/commands.ts";
 import { comparisonDocument } from "./views/compare/page.ts";
@@ -17,31 +17,31 @@ import { sweepReport } from "./views/sweep/sweep.ts";
 import { engineBanner } from "./views/warnings.ts";
 
 /**
- * Writes the report into the folder, or to `file`. Returns its path, its size in bytes and the path of an older
- * report that was kept. Rejects with a ResultsError if the folder holds no intact results or the file cannot be
- * written, and with a ScenarioError if the stored scenario is invalid.
+ * Writes the HTML report of `folder` to `file`. Returns its path, its size in bytes and the path of any older
+ * report that was kept. Rejects with a ResultsError if the results are missing or damaged or the file cannot
+ * be written, and with a ScenarioError if the stored scenario is invalid.
  */
 export async function writeReport(
   folder: string,
   file = join(folder, REPORT_FILE),
 ): Promise<{ readonly file: string; readonly size: number; readonly original?: string }> {
-  const check = stillTheSame(folder);
+  const check = watchForReplacement(folder);
   const { document, manifest } = await reportOf(folder);
   const text = renderHtml(document, `Availability report, simulated by quorate ${manifest.quorate}`);
   check();
   const isInPlace = resolve(file) === resolve(folder, REPORT_FILE);
   const original = isInPlace ? keepOriginal(folder, manifest) : undefined;
-  writeWhole(file, [text]);
+  writeAtomically(file, [text]);
   return { file, size: Buffer.byteLength(text), original };
 }
 
-/** The release that made the results, and the format in which it stored them. */
-interface Origin {
+/** The release of quorate that produced a results folder, and its storage format. */
+interface ResultsOrigin {
   readonly quorate: string;
   readonly format?: number;
 }
 
-async function reportOf(folder: string): Promise<{ document: Document; manifest: Origin }> {
+async function reportOf(folder: string): Promise<{ document: Document; manifest: ResultsOrigin }> {
   if (isSweepFolder(folder)) {
     const sweep = await readSweep(folder);
     return { document: sweepReport(sweep), manifest: sweep.run };
@@ -52,7 +52,7 @@ async function reportOf(folder: string): Promise<{ document: Document; manifest:
     : { document: await severalDocument(results, folder), manifest: results.runs[0].result.run };
 }
 
-/** Returns false if run.json is missing or unreadable, so that the reader of runs reports the problem. */
+/** Returns false if run.json is missing or unreadable, so that `readResults` reports the problem. */
 function isSweepFolder(folder: string): boolean {
   try {
     return JSON.parse(textOfFile(join(folder, RUN_FILE))).command === "sweep";
@@ -67,7 +67,7 @@ async function runDocument(run: RunData): Promise<Document> {
 }
 
 async function severalDocument({ runs, differences }: SeveralRuns, folder: string): Promise<Document> {
-  const variants: ToldRun[] = [];
+  const variants: ReportedRun[] = [];
   for (const run of runs) variants.push(await withTimeline(run, commandsForVariant(run, folder)));
   return comparisonDocument(
     variants,
@@ -76,19 +76,19 @@ async function severalDocument({ runs, differences }: SeveralRuns, folder: strin
   );
 }
 
-async function withTimeline(run: RunData, commands: readonly ShellCommand[]): Promise<ToldRun> {
-  return { run: { ...run, ...(await retell(run)) }, commands };
+async function withTimeline(run: RunData, commands: readonly ShellCommand[]): Promise<ReportedRun> {
+  return { run: { ...run, ...(await replayForReport(run)) }, commands };
 }
 
 /**
- * A release before format 3 stored its resolved inputs and worst timeline only in its report, so that page is kept under
- * another name before it is replaced. Returns the path of the copy, if it made one.
+ * Copies a report of a format before 3 to another name, because those formats stored the resolved inputs and
+ * the worst timeline only in the report. Returns the path of the copy, if one was made.
  */
-function keepOriginal(folder: string, { quorate, format = 1 }: Origin): string | undefined {
+function keepOriginal(folder: string, { quorate, format = 1 }: ResultsOrigin): string | undefined {
   const [report, original] = [join(folder, REPORT_FILE), join(folder, ORIGINAL_REPORT_FILE)];
-  if (format >= 3 || !isThere(report) || isThere(original)) return undefined;
+  if (format >= 3 || !entryExists(report) || entryExists(original)) return undefined;
   const text = textOfFile(report);
   if (!text.includes(`<meta name="generator" content="quorate ${quorate}">`)) return undefined;
-  writeWhole(original, [text]);
+  writeAtomically(original, [text]);
   return original;
 }

@@ -1,2 +1,4 @@
-/** Histories that are simulated unless somebody says how many, or how exactly: enough for a first look. */
-export const HISTORIES = 200;
+/**
+ * The number of replications for a quick estimate, used if no count or precision decides the size of a run.
+ */
+export const DEFAULT_REPLICATION_COUNT = 200;

@@ -1,9 +1,9 @@
-/** The files of a run that are written after its tables. */
+/** Writes the files of a results folder that follow its tables. */
 
-import { watchedService, worstHistory } from "../analysis/replay/worst-history.ts";
+import { featuredService, worstSamplePath } from "../analysis/replay/worst-case.ts";
 import { timelineOf, writeWorstTimeline } from "../analysis/replay/worst-timeline.ts";
 import { addReplicationsToMetadata } from "../compat/storage/old-metadata.ts";
-import type { BranchPlan } from "../engine/rare-events/plan.ts";
+import type { BranchPlan } from "../engine/rare-events/branch-plan.ts";
 import { writeResolvedInputs } from "../metrics/estimates/resolved-inputs.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
@@ -11,7 +11,10 @@ import { completeFolder } from "../storage/folder/checksums.ts";
 import { BRANCHES_FILE, writeJson, writeScenario } from "../storage/run-folder.ts";
 import type { RunScenario } from "./scenario.ts";
 
-/** Writes the inputs, the plan of importance sampling if there is one, the worst timeline, run.json and the checksums. */
+/**
+ * Completes a results folder with the inputs, the importance sampling plan (if any), the worst timeline,
+ * run.json and the checksums.
+ */
 export async function finishFolder(
   folder: string,
   result: Result,
@@ -25,12 +28,12 @@ export async function finishFolder(
   writeScenario(folder, scenario);
   writeResolvedInputs(folder, model, scenario.values);
   if (plan !== undefined) writeJson(folder, BRANCHES_FILE, { ...plan, frequencies: [...plan.frequencies] });
-  const service = watchedService(result);
-  // After Ctrl-C nothing more is simulated.
+  const service = featuredService(result);
+  // The worst timeline requires another simulation, so it is skipped after Ctrl-C.
   if (service !== undefined && !interrupted) {
     const staged = { folder, model, seed, plan, finished: replications.finished, isStaged: true };
-    const history = await worstHistory(staged, service);
-    if (history !== undefined) writeWorstTimeline(folder, timelineOf(history, model));
+    const replication = await worstSamplePath(staged, service);
+    if (replication !== undefined) writeWorstTimeline(folder, timelineOf(replication, model));
   }
   completeFolder(folder, result.run);
 }

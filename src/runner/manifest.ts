@@ -1,6 +1,6 @@
-/** run.json of a run that is over. */
+/** Builds the contents of run.json for a finished run. */
 
-import type { ExperimentRecord } from "../metrics/accumulators/record.ts";
+import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../metrics/definitions/cost.ts";
 import { manifestHead, type RunManifest } from "../metrics/estimates/manifest.ts";
 import type { Estimates, ServiceResult } from "../metrics/estimates/result.ts";
@@ -8,35 +8,47 @@ import { verdictReason } from "../metrics/estimates/verdict-reason.ts";
 import { defaultWarnings } from "../metrics/estimates/warnings.ts";
 import type { Cost } from "../model/cost.ts";
 import type { Model } from "../model/model.ts";
-import { isScriptAlone } from "../model/without-random-faults.ts";
+import { isScriptOnly } from "../model/without-random-faults.ts";
 import { toWarning } from "../warnings/catalog.ts";
-import { singlePointWarnings } from "../warnings/shared-fates.ts";
+import { singlePointWarnings } from "../warnings/single-point-warnings.ts";
 import type { Warning } from "../warnings/warning.ts";
-import type { RunOptions } from "./options.ts";
+import type { RunnerOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
 import { type RunScenario, scenarioOf } from "./scenario.ts";
 
-/** What came of it besides the estimates. */
-interface Finished extends Pick<RunManifest, "replications" | "tables" | "timing"> {
+/** The outcome of a run apart from its estimates. */
+interface RunDetails extends Pick<RunManifest, "replications" | "tables" | "timing"> {
   readonly statisticalWarnings: readonly Warning[];
-  readonly record: ExperimentRecord;
+  readonly accumulator: RunAccumulator;
   readonly isForced: boolean;
   readonly plainBecause: string | undefined;
-  /** Undefined when it was stopped before it was known how many replications to run. */
+  /** The planned size of the run. Undefined if the run was interrupted before its size was determined. */
   readonly plan: Plan | undefined;
 }
 
-/** No absolute paths, and nothing but `timing` differs between two runs of the same. */
+/**
+ * Returns the contents of run.json. They include no absolute paths, and only `timing` differs between
+ * identical runs.
+ */
 export function runManifest(
   scenario: RunScenario,
   model: Model,
-  { seed, version, confidence, signal }: RunOptions,
+  { seed, version, confidence, signal }: RunnerOptions,
   { services }: Estimates,
-  { isForced, plainBecause, plan, replications, statisticalWarnings, tables, timing, record }: Finished,
+  {
+    isForced,
+    plainBecause,
+    plan,
+    replications,
+    statisticalWarnings,
+    tables,
+    timing,
+    accumulator,
+  }: RunDetails,
 ): RunManifest {
   const { horizon, warmUp, cost, unknowns } = model;
   const interrupted = signal?.aborted ?? false;
-  const isScripted = isScriptAlone(model);
+  const isScripted = isScriptOnly(model);
   const singlePoints = singlePointWarnings(model);
   return {
     ...manifestHead(version),
@@ -47,7 +59,7 @@ export function runManifest(
     warm_up_s: warmUp,
     confidence,
     replications,
-    method: plan?.goal === undefined ? { kind: "fixed" } : methodOf(plan.goal, plan, services),
+    method: plan?.goal === undefined ? { kind: "fixed" } : stoppingRuleOf(plan.goal, plan, services),
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
     interrupted,
@@ -55,7 +67,7 @@ export function runManifest(
     ...(cost !== undefined && { cost: costOf(cost) }),
     ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),
     shared_fates: singlePoints.map(({ message }) => message),
-    ...(isScripted && { happened: firstOutages(record) }),
+    ...(isScripted && { happened: firstOutages(accumulator) }),
     warnings: statisticalWarnings.map(({ message }) => message),
     diagnostics: [
       ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),
@@ -69,14 +81,16 @@ export function runManifest(
   };
 }
 
-/** The others are in outages.arrow. */
-const HAPPENED_MAX = 100;
+/**
+ * The maximum number of outages listed in the `happened` field of run.json. All outages are in outages.arrow.
+ */
+const LISTED_OUTAGES_MAX = 100;
 
-function firstOutages({ model, services }: ExperimentRecord): RunManifest["happened"] {
+function firstOutages({ model, services }: RunAccumulator): RunManifest["happened"] {
   return services
-    .flatMap(({ outages: { histories, starts, durations, ended } }, service) =>
+    .flatMap(({ outages: { replicationIndexes, starts, durations, ended } }, service) =>
       Array.from(
-        histories.values().filter((history) => history === 0),
+        replicationIndexes.values().filter((replication) => replication === 0),
         (_, i) => ({
           service: model.services[service].name,
           start_s: model.warmUp + starts.values()[i],
@@ -86,11 +100,11 @@ function firstOutages({ model, services }: ExperimentRecord): RunManifest["happe
       ),
     )
     .sort((a, b) => a.start_s - b.start_s)
-    .slice(0, HAPPENED_MAX);
+    .slice(0, LISTED_OUTAGES_MAX);
 }
 
-/** What decided how many replications were run, and what came of it. */
-function methodOf(
+/** Returns the `method` field of run.json: the precision goal, and what each service needed and reached. */
+function stoppingRuleOf(
   { precision, maximum, events }: PrecisionGoal,
   plan: Plan,
   estimates: Estimates["services"],
@@ -102,10 +116,10 @@ function methodOf(
     ...(events !== undefined && { events }),
     pilot_replications: plan.pilotReplications,
     decided_by: decidingService(plan)?.service ?? null,
-    services: plan.services.map(({ service, precision: asked, replications }) => {
+    services: plan.services.map(({ service, precision: target, replications }) => {
       const found = estimates.find(({ name }) => name === service);
       const reached = found && precisionReached(found);
-      return { service, precision: asked, replications: replications ?? null, reached: reached ?? null };
+      return { service, precision: target, replications: replications ?? null, reached: reached ?? null };
     }),
     unreachable: plan.services
       .filter(({ replications }) => replications === undefined)
@@ -113,7 +127,7 @@ function methodOf(
   };
 }
 
-/** What has to be paid; the cost of downtime is among the metrics. */
+/** Returns the `cost` field of run.json. It excludes the cost of downtime, which is a metric. */
 function costOf(cost: Cost): RunManifest["cost"] {
   const { least, most } = costTotals(cost);
   return {
@@ -125,8 +139,11 @@ function costOf(cost: Cost): RunManifest["cost"] {
   };
 }
 
-/** A share as it was written, without the rounding in its last digits. */
-export function plain(share: number): number {
+/**
+ * Rounds `share` to 12 significant digits, which removes floating-point noise from a value that the user
+ * wrote.
+ */
+export function roundShare(share: number): number {
   return Number(share.toPrecision(12));
 }
 
@@ -136,9 +153,9 @@ function objectivesOf(service: ServiceResult): RunManifest["objectives"] {
     const { clause } = verdictReason(service, threshold);
     return {
       service: service.name,
-      ...(availability !== undefined && { availability: plain(availability) }),
+      ...(availability !== undefined && { availability: roundShare(availability) }),
       ...(longest !== undefined && { longest_s: longest }),
-      ...(years !== undefined && { years: plain(years) }),
+      ...(years !== undefined && { years: roundShare(years) }),
       verdict,
       reason: `${clause[0].toUpperCase()}${clause.slice(1)}.`,
     };

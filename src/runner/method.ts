@@ -1,120 +1,143 @@
-/** How histories are simulated: with branches in which what is rare is made to fail, or plain where these do not help. */
+/** Chooses between importance sampling and plain Monte Carlo, based on pilot replications. */
 import type { ReplicationRunner } from "../../workers/task.ts";
-import { type BranchPlan, scaled, sharedPlan } from "../engine/rare-events/plan.ts";
+import { type BranchPlan, scalePlan, sharedPlan } from "../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../engine/rare-events/source-classes.ts";
-import { ExperimentRecord, recordedModel } from "../metrics/accumulators/record.ts";
-import type { ServiceRecord } from "../metrics/accumulators/service-record.ts";
+import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../metrics/accumulators/service-accumulator.ts";
 import type { Model } from "../model/model.ts";
 import { momentsOf, variance } from "../statistics/moments.ts";
-import { type Learned, learnBranches, withBranches } from "./pool/branches.ts";
+import { type BranchTuning, tuneBranches, withBranches } from "./pool/branches.ts";
 import type { Progress } from "./pool/progress.ts";
 
+/**
+ * The sampling method: "forced" is importance sampling by forced failures, and "plain" is plain Monte Carlo.
+ */
 export type Method = "forced" | "plain";
 
-/** How the histories of a model are simulated. */
-export interface Simulated {
-  /** Has a plan if branches leave them. */
+/** The sampling method chosen for one model, with the pilot results behind the choice. */
+export interface SamplingSetup {
+  /** The runner for the model's replications. It has a `plan` if importance sampling is used. */
   readonly runner: ReplicationRunner;
-  /** Events of a replication, if some were simulated; those, if they were simulated like this. */
+  /** The mean cost of a replication, in events of a small site. Undefined if no pilot was run. */
   readonly events?: number;
-  readonly pilot?: ExperimentRecord;
-  /** Why there are no branches although they were wanted. */
+  /** The last round of pilot replications. Present only if importance sampling is used. */
+  readonly pilot?: RunAccumulator;
+  /** The reason for falling back to plain Monte Carlo although importance sampling was requested. */
   readonly plainBecause?: string;
 }
 
-export const NOTHING_BY_CHANCE = "the scenario has no random failures, so importance sampling was not used";
-const SEEN_OFTEN = "outages are frequent enough that importance sampling was not needed";
+export const NO_RANDOM_FAILURES = "the scenario has no random failures, so importance sampling was not used";
+const FREQUENT_OUTAGES = "outages are frequent enough that importance sampling was not needed";
 const MOSTLY_BROKEN = "a failure is in progress most of the time, so importance sampling was not used";
 
-/** Outages in a history from which on they are not rare. */
-const OFTEN = 0.3;
+/** The mean number of outages per replication at which a service's outages no longer count as rare. */
+const RARE_OUTAGE_LIMIT = 0.3;
 
 interface MethodOptions {
   readonly method?: Method;
   readonly seed: string;
   readonly signal?: AbortSignal;
-  /** Told with the place of the model that it is about. */
+  /** Called with the progress of the pilot and the index of the model that it belongs to. */
   readonly onProgress?: (progress: Progress, model: number) => void;
 }
 
 /**
- * Finds out for several models at once, so that in all the same failures are made to happen. Undefined when it was stopped before
- * that was known.
+ * Chooses the sampling method for all `models` together, so that the same failures are forced in each.
+ * Returns undefined if `signal` aborted the pilot.
  */
-export async function simulatedBy(
+export async function chooseSampling(
   runners: readonly ReplicationRunner[],
   models: readonly Model[],
   { method = "forced", seed, signal, onProgress }: MethodOptions,
-): Promise<Simulated[] | undefined> {
+): Promise<SamplingSetup[] | undefined> {
   const plain = (plainBecause?: string) => runners.map((runner) => ({ runner, plainBecause }));
   if (method === "plain") return plain();
   const sources = models.map(sourceClasses);
-  if (sources.every(({ length }) => length === 0)) return plain(NOTHING_BY_CHANCE);
-  const all: Learned[] = [];
+  if (sources.every(({ length }) => length === 0)) return plain(NO_RANDOM_FAILURES);
+  const tunings: BranchTuning[] = [];
   const shared = (model: number): BranchPlan =>
     sharedPlan(
-      all.map(({ plan }) => plan),
+      tunings.map(({ plan }) => plan),
       sources[model],
       models[model].horizon,
     );
   for (const [i, model] of models.entries()) {
     const started = performance.now();
-    const learned = await learnBranches(runners[i], model, seed, {
+    const tuning = await tuneBranches(runners[i], model, seed, {
       signal,
-      ...(i > 0 && { known: { plan: shared(i), part: all[0].part } }),
+      ...(i > 0 && { known: { plan: shared(i), part: tunings[0].part } }),
       onProgress: (done, of) =>
         onProgress?.({ phase: "learn", done, of, elapsed: (performance.now() - started) / 1000 }, i),
     });
-    if (learned === undefined) return undefined;
-    all.push(learned);
+    if (tuning === undefined) return undefined;
+    tunings.push(tuning);
   }
-  const pilots = all.map(({ last }, i) => {
-    const record = new ExperimentRecord(recordedModel(models[i]));
-    for (const { batches } of last) record.add(batches);
-    return record;
+  const pilots = tunings.map(({ last }, i) => {
+    const accumulator = new RunAccumulator(summarizeModel(models[i]));
+    for (const { batches } of last) accumulator.add(batches);
+    return accumulator;
   });
-  const isBroken = (learned: Learned, i: number) => learned.isMostlyBroken && !isAnyRare(pilots[i]);
-  const because = all.every(isBroken) ? MOSTLY_BROKEN : SEEN_OFTEN;
-  if (all.every((learned, i) => isBroken(learned, i) || isPlainAsGood(pilots[i], learned)))
-    return plain(because).map((one, i) => ({ ...one, events: all[i].ordinaryEvents }));
-  const part = models.some(({ unknowns }) => unknowns) ? partInWorlds(pilots) : 1;
-  return all.map(({ events, ordinaryEvents }, i) => ({
-    runner: withBranches(runners[i], scaled(shared(i), part)),
+  const isBroken = (tuning: BranchTuning, i: number) => tuning.isMostlyBroken && !isAnyRare(pilots[i]);
+  const reason = tunings.every(isBroken) ? MOSTLY_BROKEN : FREQUENT_OUTAGES;
+  if (tunings.every((tuning, i) => isBroken(tuning, i) || isPlainAsEfficient(pilots[i], tuning)))
+    return plain(reason).map((setup, i) => ({ ...setup, events: tunings[i].nominalEvents }));
+  const branchFraction = models.some(({ unknowns }) => unknowns) ? branchFractionWithUncertainty(pilots) : 1;
+  return tunings.map(({ events, nominalEvents }, i) => ({
+    runner: withBranches(runners[i], scalePlan(shared(i), branchFraction)),
     pilot: pilots[i],
-    events: events - (1 - part) * (events - ordinaryEvents),
+    events: events - (1 - branchFraction) * (events - nominalEvents),
   }));
 }
 
-/** Relative variance of a replication with which a world is known well enough; and the least part of the branches that it gets. */
-const IN_A_WORLD = 0.02;
-const PART_LEAST = 1 / 8;
+/** The relative variance of a replication's downtime that is small enough for one parameter sample. */
+const VARIANCE_PER_SAMPLE = 0.02;
+/** The smallest fraction of the planned branches that a run with uncertain parameters keeps. */
+const BRANCH_FRACTION_MIN = 1 / 8;
 
-/** To play all worlds takes many replications, so each may tell less. */
-function partInWorlds(pilots: readonly ExperimentRecord[]): number {
+/**
+ * Returns the fraction of the planned branches to keep if parameters are uncertain. Covering all parameter
+ * samples takes many replications anyway, so each replication can be less precise.
+ */
+function branchFractionWithUncertainty(pilots: readonly RunAccumulator[]): number {
   const variances = pilots.flatMap(({ services }) => services.map(relativeVariance)).filter(Number.isFinite);
-  return Math.min(1, Math.max(PART_LEAST, ...variances.map((own) => own / IN_A_WORLD)));
+  return Math.min(
+    1,
+    Math.max(BRANCH_FRACTION_MIN, ...variances.map((relative) => relative / VARIANCE_PER_SAMPLE)),
+  );
 }
 
-function isAnyRare({ services }: ExperimentRecord): boolean {
-  return services.some(({ outageCounts }) => momentsOf(outageCounts.values()).mean < OFTEN);
+function isAnyRare({ services }: RunAccumulator): boolean {
+  return services.some(({ outageCounts }) => momentsOf(outageCounts.values()).mean < RARE_OUTAGE_LIMIT);
 }
 
-/** Whether plain histories would know the service that takes most events to know as well with as many. */
-function isPlainAsGood({ services }: ExperimentRecord, { events, ordinaryEvents }: Learned): boolean {
-  const known = services.filter(({ downtimeShares }) => momentsOf(downtimeShares.values()).mean > 0);
-  if (known.length === 0) return false;
-  const most = (needed: (service: ServiceRecord) => number) => Math.max(...known.map(needed));
-  return most(plainVariance) * ordinaryEvents <= most(relativeVariance) * events;
+/**
+ * Returns whether plain Monte Carlo is at least as efficient as importance sampling. Each method is judged by
+ * its largest relative variance among the services, times its events per replication.
+ */
+function isPlainAsEfficient({ services }: RunAccumulator, { events, nominalEvents }: BranchTuning): boolean {
+  const withDowntime = services.filter(({ downtimeShares }) => momentsOf(downtimeShares.values()).mean > 0);
+  if (withDowntime.length === 0) return false;
+  const largest = (varianceOf: (service: ServiceAccumulator) => number) =>
+    Math.max(...withDowntime.map(varianceOf));
+  return largest(plainVariance) * nominalEvents <= largest(relativeVariance) * events;
 }
 
-/** Variance of a replication's downtime over its squared mean. */
-export function relativeVariance({ downtimeShares }: ServiceRecord): number {
+/** Returns the variance of a service's downtime per replication, divided by its squared mean. */
+export function relativeVariance({ downtimeShares }: ServiceAccumulator): number {
   const moments = momentsOf(downtimeShares.values());
   return variance(moments) / moments.mean ** 2;
 }
 
-/** Variance of a plain history's downtime over its squared mean, where outages come independently of each other. */
-export function plainVariance({ outages, downtimeShares, observed, replications }: ServiceRecord): number {
+/**
+ * Estimates the relative variance (variance over squared mean) that a service's downtime per replication
+ * would have in plain Monte Carlo, assuming independent outages.
+ */
+export function plainVariance({
+  outages,
+  downtimeShares,
+  observed,
+  replications,
+}: ServiceAccumulator): number {
   const weights = outages.weights.values();
   const squares = outages.durations
     .values()

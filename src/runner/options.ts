@@ -2,32 +2,40 @@ import type { Method } from "./method.ts";
 import type { Progress } from "./pool/progress.ts";
 import type { PrecisionGoal } from "./precision.ts";
 
-export interface RunOptions {
+/** The options of a run, after the command line or the API has filled in the defaults. */
+export interface RunnerOptions {
   readonly seed: string;
-  /** A number of replications, or the precision that decides it; all services are known well unless told. */
+  /** A fixed number of replications, or a precision goal. The default is `DEFAULT_PRECISION_GOAL`. */
   readonly replications?: number | PrecisionGoal;
-  /** Whether what is rare is made to fail in branches off the histories, as it is unless told, or left as it comes. */
+  /** The sampling method: importance sampling ("forced", the default) or plain Monte Carlo ("plain"). */
   readonly method?: Method;
-  /** Two-sided confidence of all intervals, 0..1. */
+  /** The two-sided confidence level of all intervals, between 0 and 1. */
   readonly confidence: number;
   readonly workers: number;
-  /** Where the run goes: a new or empty folder, or one with an earlier run; without one nothing is written. */
+  /**
+   * The results folder, which must be new or empty, or contain an earlier run. If absent, nothing is written.
+   */
   readonly folder?: string;
-  /** Write one row per live migration too. */
+  /** Whether to also write migrations.arrow, which has one row per live migration. */
   readonly migrations: boolean;
-  /** Version of quorate, for run.json and the tables. */
+  /** The version of quorate, which is stored in run.json and in the tables. */
   readonly version: string;
-  /** Replications per task; found by measuring unless told. Results do not depend on it. */
+  /**
+   * The number of replications per worker task, chosen adaptively by default. It does not affect the results.
+   */
   readonly batchSize?: number;
-  /** Stops the run; what is finished is written as a valid, shorter run. */
+  /** Stops the run when aborted. The finished replications are written as a valid, shorter run. */
   readonly signal?: AbortSignal;
-  /** The result in the folder counts as done, if it is of the same, and is replaced only by a complete one that has as much or more. */
+  /**
+   * Whether to continue from the result in the folder, if it is for the same request. That result is then
+   * replaced only by a complete one with at least as many replications.
+   */
   readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;
 }
 
-/** Of several designs that are run together. */
-export interface RunsOptions extends Omit<RunOptions, "onProgress"> {
-  /** Told with the place of the design that it is about. */
+/** The options for running several designs together, such as the variants of a comparison. */
+export interface MultiRunOptions extends Omit<RunnerOptions, "onProgress"> {
+  /** Called with the progress and the index of the design that it belongs to. */
   readonly onProgress?: (progress: Progress, design: number) => void;
 }

@@ -1,29 +1,32 @@
-/** How many replications a run begins with. */
+/** Determines the initial number of replications of a run. */
 import { legacyGoal } from "../compat/api/run-defaults.ts";
-import { recordedModel } from "../metrics/accumulators/record.ts";
+import { summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../model/model.ts";
-import { HALVES } from "../statistics/uncertainty/worlds.ts";
-import { HISTORIES } from "./default-replications.ts";
-import type { Simulated } from "./method.ts";
-import type { RunOptions } from "./options.ts";
+import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
+import { DEFAULT_REPLICATION_COUNT } from "./default-replications.ts";
+import type { SamplingSetup } from "./method.ts";
+import type { RunnerOptions } from "./options.ts";
 import { planReplications, REPLICATIONS_MIN } from "./pilot.ts";
-import { KNOWN_WELL, type Plan, type PrecisionGoal } from "./precision.ts";
+import { DEFAULT_PRECISION_GOAL, type Plan, type PrecisionGoal } from "./precision.ts";
 
-type PlanOptions = Omit<RunOptions, "workers" | "folder" | "migrations" | "version">;
+type PlanOptions = Omit<RunnerOptions, "workers" | "folder" | "migrations" | "version">;
 
-/** How many replications to run, found by a pilot if need be; undefined when it was stopped before that was known. */
-export async function planOf(
-  simulated: Simulated,
+/**
+ * Returns the initial size of a run, running a pilot if necessary. Returns undefined if the pilot was
+ * aborted.
+ */
+export async function initialPlan(
+  sampling: SamplingSetup,
   model: Model,
   options: PlanOptions,
 ): Promise<Plan | undefined> {
   const { seed, confidence, batchSize, signal, onProgress } = options;
-  const goal = goalOf(simulated, options);
+  const goal = goalOf(sampling, options);
   if (typeof goal === "number") return { replications: goal, pilotReplications: 0, services: [] };
-  if (model.unknowns !== undefined) return throughAllWorlds(goal, model);
+  if (model.unknowns !== undefined) return planOverAllSamples(goal, model);
   const started = performance.now();
-  return planReplications(simulated.runner, recordedModel(model), seed, legacyGoal(goal, model), confidence, {
-    pilot: simulated.pilot,
+  return planReplications(sampling.runner, summarizeModel(model), seed, legacyGoal(goal, model), confidence, {
+    pilot: sampling.pilot,
     batchSize,
     signal,
     onProgress: (done, of) =>
@@ -31,19 +34,25 @@ export async function planOf(
   });
 }
 
-/** A number of replications, or what decides it: at most so many as the events allow. */
+/**
+ * Returns a fixed number of replications, or the precision goal with its maximum reduced to fit its event
+ * budget.
+ */
 function goalOf(
-  { events: ofEach }: Simulated,
-  { replications: goal = KNOWN_WELL }: PlanOptions,
+  { events: eventsPerReplication }: SamplingSetup,
+  { replications: goal = DEFAULT_PRECISION_GOAL }: PlanOptions,
 ): number | PrecisionGoal {
   if (typeof goal === "number" || goal.events === undefined) return goal;
-  if (ofEach === undefined) return HISTORIES;
-  const most = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / ofEach));
-  return { ...goal, maximum: Math.min(goal.maximum, most) };
+  if (eventsPerReplication === undefined) return DEFAULT_REPLICATION_COUNT;
+  const affordable = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / eventsPerReplication));
+  return { ...goal, maximum: Math.min(goal.maximum, affordable) };
 }
 
-/** All worlds are played equally often: once at least, whatever that takes, unless a person has set a limit. That is the pilot too. */
-function throughAllWorlds(goal: PrecisionGoal, { services }: Model): Plan {
+/**
+ * Plans a run with uncertain parameters in whole passes over all parameter samples. The first pass doubles as
+ * the pilot and always runs in full, unless the user has set a lower maximum.
+ */
+function planOverAllSamples(goal: PrecisionGoal, { services }: Model): Plan {
   const maximum =
     goal.events === undefined ? goal.maximum : HALVES * Math.max(1, Math.floor(goal.maximum / HALVES));
   return {

@@ -1,26 +1,45 @@
-/** How well the downtime of each service is to be known, how many replications that takes, and what was reached. */
+/**
+ * Defines the target precision of a run, the replications planned for it, and the precision actually reached.
+ */
 
 import type { ServiceEstimates } from "../metrics/estimates/result.ts";
 import type { Estimate } from "../text/format/format.ts";
 import { toWarning } from "../warnings/catalog.ts";
 import type { Warning } from "../warnings/warning.ts";
 
-/** What decides how many replications are run. Precision: half the width of the interval of the mean downtime over it. */
+/**
+ * The stopping rule of a run. Precision is the half-width of the confidence interval of a service's mean
+ * downtime, relative to the estimate.
+ */
 export interface PrecisionGoal {
-  /** Of all services: 0.05 for ±5 %. */
+  /** The target precision for all services, such as 0.05 for ±5 %. */
   readonly precision: number;
-  /** Replaces `precision`: one for each service, undefined for a service that does not affect the size of the run. */
+  /**
+   * Overrides `precision` per service. A service whose entry is undefined does not affect the size of the
+   * run.
+   */
   readonly byService?: readonly (number | undefined)[];
-  /** Most replications to run; a quarter of it is the most a pilot may take. */
+  /** The maximum number of replications. The pilot may use up to a quarter of this number. */
   readonly maximum: number;
-  /** Most to simulate, in events of a small site, if that is less: the precision is then reached as nearly as these allow. */
+  /**
+   * The work budget, in events of a small site. The run stops there even if it has not reached the precision.
+   */
   readonly events?: number;
 }
 
-/** Unless somebody says how many or how exactly: some ten seconds on two cores as a rule, half a minute at most. */
-export const KNOWN_WELL = { precision: 0.05, maximum: 20_000, events: 20_000_000 } satisfies PrecisionGoal;
+/**
+ * The goal of a run that specifies neither replications nor a precision. Such a run usually takes about ten
+ * seconds on two cores, and at most half a minute.
+ */
+export const DEFAULT_PRECISION_GOAL = {
+  precision: 0.05,
+  maximum: 20_000,
+  events: 20_000_000,
+} satisfies PrecisionGoal;
 
-/** The services that a goal applies to, by their index among `count` services, each with its precision. */
+/**
+ * Returns the index and target precision of each of the `count` services to which a precision goal applies.
+ */
 export function serviceGoals(
   { precision: common, byService }: PrecisionGoal,
   count: number,
@@ -29,38 +48,50 @@ export function serviceGoals(
   return precisions.flatMap((precision, index) => (precision === undefined ? [] : { index, precision }));
 }
 
-/** What a service asks for, and what that takes by what was seen last. */
+/** A service's target precision and the latest estimate of the replications needed to reach it. */
 export interface ServicePlan {
   readonly service: string;
   readonly precision: number;
-  /** Undefined when it is more than the most allowed, or when it failed too rarely to tell. */
+  /**
+   * The replications needed. Undefined if they exceed the maximum, or if outages were too rare to estimate
+   * them.
+   */
   readonly replications?: number;
 }
 
+/** The planned size of a run. */
 export interface Plan {
-  /** What decided it; absent when a number was given. */
+  /** The precision goal that determined the size. Absent if the number of replications is fixed. */
   readonly goal?: PrecisionGoal;
-  /** The most that any of the services needs. */
+  /** The number of replications to run, which the most demanding service determines. */
   readonly replications: number;
   readonly pilotReplications: number;
-  /** It goes on by so many at a time; by one unless given. */
+  /** The run grows in multiples of this number of replications. The default is 1. */
   readonly step?: number;
-  /** Those that ask for a precision. */
+  /** The services that have a target precision. */
   readonly services: readonly ServicePlan[];
 }
 
-/** The one that needs the most replications, the first of several; undefined when none asks for a precision. */
+/**
+ * Returns the service that needs the most replications (the first, in a tie), or undefined if no service has
+ * a target precision.
+ */
 export function decidingService({ services }: Plan): ServicePlan | undefined {
   const needOf = ({ replications = Number.POSITIVE_INFINITY }: ServicePlan) => replications;
   return services.toSorted((a, b) => (needOf(a) === needOf(b) ? 0 : needOf(b) - needOf(a)))[0];
 }
 
-/** Undefined when nothing is known, as without any downtime. */
+/**
+ * Returns the relative half-width of the sampling error of a service's downtime, or undefined if it cannot be
+ * computed, as when there was no downtime.
+ */
 export function precisionReached({ metrics }: ServiceEstimates): number | undefined {
   return precisionOf(metrics.downtime_per_year_luck ?? metrics.downtime_per_year);
 }
 
-/** Half the width of an interval over its estimate; undefined where that is no number. */
+/**
+ * Returns the half-width of an interval divided by its estimate, or undefined if that ratio is not finite.
+ */
 export function precisionOf({ estimate, lower, upper }: Estimate): number | undefined {
   const reached = (upper - lower) / 2 / estimate;
   return Number.isFinite(reached) ? reached : undefined;
@@ -73,7 +104,7 @@ export function precisionWarnings(
 ): Warning[] {
   if (goal?.events !== undefined) return [];
   return services.flatMap(({ service: name, precision }) => {
-    const service = estimates.find((one) => one.name === name);
+    const service = estimates.find((candidate) => candidate.name === name);
     const reached = service && precisionReached(service);
     if (reached !== undefined && reached <= precision) return [];
     const figures = { precision, reached, maximum: goal?.maximum ?? replications };
@@ -81,7 +112,7 @@ export function precisionWarnings(
   });
 }
 
-/** `±4.6 %` */
+/** Formats a relative precision as a percentage, such as `±4.6 %` for 0.046. */
 export function formatPrecision(precision: number): string {
   return `±${Number((100 * precision).toPrecision(2))} %`;
 }

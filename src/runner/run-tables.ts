@@ -1,7 +1,7 @@
-/** The tables that a run writes while its replications come in. */
+/** Writes the tables that a run appends to as its replications finish. */
 import { join } from "node:path";
 import { batchOf } from "../metrics/accumulators/columns.ts";
-import { dictionaries } from "../metrics/accumulators/possible-rows.ts";
+import { dictionaries } from "../metrics/accumulators/row-validation.ts";
 import type { Model } from "../model/model.ts";
 import { makeFolders } from "../storage/folder/entries.ts";
 import { rewriteTable } from "../storage/rewrite-table.ts";
@@ -18,13 +18,16 @@ import {
   REPLICATIONS,
   VIOLATIONS,
 } from "../tables/tables.ts";
-import type { Design } from "./checkpoints/parts.ts";
-import { incidentsWithoutRoutine } from "./without-routine.ts";
+import type { Design } from "./checkpoints/checkpoint-store.ts";
+import { incidentsWithoutRoutine } from "./routine-incidents.ts";
 
-/** What is kept of the rows of a model; `number` is its place among those that are run together. */
+/**
+ * Returns the tables and rows that are stored for `model`. `number` is the model's index among the designs
+ * that are run together.
+ */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
-  // Migrations name their incidents: with them all are kept.
+  // Rows of migrations refer to their incidents, so routine incidents are kept too.
   if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
   // Version 0.1.0 wrote all incidents.
   if (model.legacy !== undefined) return { number, model, tables };
@@ -35,19 +38,20 @@ export function designOf(model: Model, number: number, migrations: boolean): Omi
   return { number, model, tables, thinned };
 }
 
-/** How the tables of one run are written. */
+/** The metadata and column types with which the tables of one run are written. */
 export interface TableLayout {
   readonly metadata: Readonly<Record<string, string>>;
   /** Returns a table with the column types that it has in the files of this run. */
   readonly stored: (table: Table) => Table;
 }
 
+/** The open table files of a run in progress. */
 export class RunTables {
   readonly #folder: string;
   readonly #model: Model;
   readonly #writers: { table: Table; writer: TableWriter }[] = [];
 
-  /** Opens all tables in `folder`. Whoever opens them closes or aborts them. */
+  /** Opens all tables in `folder`. The caller must call `close` or `abort`. */
   constructor(folder: string, model: Model, migrations: boolean, layout: TableLayout) {
     const names = dictionaries(model);
     this.#folder = folder;
@@ -73,7 +77,10 @@ export class RunTables {
     for (const { table, writer } of this.#writers) writer.append(batchOf(batches, table));
   }
 
-  /** Completes all tables, and adds what depends on the number of replications. Returns the rows of each by its file. */
+  /**
+   * Completes all tables and adds the column that depends on the number of replications. Returns the row
+   * count of each table by file name.
+   */
   async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};
     for (const { table, writer } of this.#writers) rows[table.file] = writer.close().rows;
@@ -84,7 +91,7 @@ export class RunTables {
     return rows;
   }
 
-  /** Gives all tables up and leaves no file behind. */
+  /** Discards all unfinished tables and removes their files. */
   abort(): void {
     for (const { writer } of this.#writers) writer.abort();
   }

@@ -1,39 +1,39 @@
-import { unavailabilitiesByLuck } from "../metrics/definitions/service/unavailability.ts";
+import { unavailabilitiesWithSamplingError } from "../metrics/definitions/service/unavailability.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
-import type { RunOptions } from "./options.ts";
-import { replanned } from "./pilot.ts";
-import { planOf } from "./plan.ts";
+import { ActiveRun, type FinishedRun, type PlannedRun } from "./active-run.ts";
+import type { RunnerOptions } from "./options.ts";
+import { replan } from "./pilot.ts";
+import { initialPlan } from "./plan.ts";
 import { withRuns } from "./run-job.ts";
 import type { RunScenario } from "./scenario.ts";
-import { type FinishedExperiment, type PlannedRun, RunUnderWay } from "./under-way.ts";
 
-/** A result and where it went. */
+/** The result of a run, and whether it replaced an earlier one. */
 export interface RunOutcome {
   readonly result: Result;
-  /** The folder held an earlier run, which this one takes the place of. */
+  /** True if the results folder contained an earlier run, which this run replaces. */
   readonly replaced: boolean;
 }
 
 /**
- * Runs a scenario and writes its folder, if there is to be one. Tables are the same, byte for byte, for any number of
- * workers. Rejects with a ResultsError when the folder cannot be used, and with a ReplicationError when a replication
- * fails; the folder then holds no new tables.
+ * Runs a scenario and writes its results folder, if `options.folder` is set. The tables are byte-identical
+ * for any number of workers. Rejects with a ResultsError if the folder cannot be used, and with a
+ * ReplicationError if a replication fails; the folder then contains no new tables.
  */
-export async function runExperiment(
+export async function executeRun(
   scenario: RunScenario,
   model: Model,
-  options: RunOptions,
+  options: RunnerOptions,
 ): Promise<RunOutcome> {
   const start = performance.now();
-  return withRuns("run", [{ scenario, model }], options, async ({ job, ways: [simulated], pool }) => {
-    const plan = simulated && (await planOf(simulated, model, options));
+  return withRuns("run", [{ scenario, model }], options, async ({ job, samplings: [chosen], pool }) => {
+    const plan = chosen && (await initialPlan(chosen, model, options));
     const pilot = (performance.now() - start) / 1000;
-    const how = simulated ?? { runner: pool.runner() };
+    const sampling = chosen ?? { runner: pool.runner() };
     const staged = { ...options, folder: job?.stage() };
     const [{ result }] = await runPlanned(
-      [{ scenario, model, simulated: how, plan, pilot, options: staged }],
-      job?.had,
+      [{ scenario, model, sampling: sampling, plan, pilot, options: staged }],
+      job?.earlierReplications,
     );
     if (result.run.replications.finished > 0) job?.publish();
     return { result, replaced: job?.replaces ?? false };
@@ -41,21 +41,22 @@ export async function runExperiment(
 }
 
 /**
- * Runs one after the other, all with as many replications as the one that needs most, and again while any falls short of its
- * precision, or of `least` replications. When it is stopped, those after the first that were not begun are left out.
+ * Executes the planned runs in stages. Each stage brings all runs, in turn, to the size of the largest plan.
+ * Stages continue while any run misses its precision or has fewer than `minimum` replications. After an
+ * interruption, runs that had not started are omitted, except the first.
  */
-export async function runPlanned(planned: readonly PlannedRun[], least = 0): Promise<FinishedExperiment[]> {
-  const runs: RunUnderWay[] = [];
-  const mostOf = (all: readonly Pick<PlannedRun, "plan">[]) =>
-    Math.max(0, ...all.map(({ plan }) => plan?.replications ?? 0));
+export async function runPlanned(planned: readonly PlannedRun[], minimum = 0): Promise<FinishedRun[]> {
+  const runs: ActiveRun[] = [];
+  const largestPlan = (candidates: readonly Pick<PlannedRun, "plan">[]) =>
+    Math.max(0, ...candidates.map(({ plan }) => plan?.replications ?? 0));
   try {
-    // Stages are those of a run that began with nothing, so that it ends where that does if it can.
-    for (let wanted = mostOf(planned); await runStage(planned, runs, wanted); ) {
-      const next = mostOf(runs) > wanted ? mostOf(runs) : least;
+    // A resumed run goes through the same stages as a new one, so that it stops at the same size if possible.
+    for (let wanted = largestPlan(planned); await runStage(planned, runs, wanted); ) {
+      const next = largestPlan(runs) > wanted ? largestPlan(runs) : minimum;
       if (next <= wanted) break;
       wanted = next;
     }
-    const finished: FinishedExperiment[] = [];
+    const finished: FinishedRun[] = [];
     for (const run of runs) finished.push(await run.finish());
     return finished;
   } finally {
@@ -63,18 +64,24 @@ export async function runPlanned(planned: readonly PlannedRun[], least = 0): Pro
   }
 }
 
-/** Brings all runs to so many replications, beginning them if need be, and plans them anew; false when it was stopped. */
+/**
+ * Extends every run to `replications`, starting it if necessary, and updates its plan. Returns false if
+ * interrupted.
+ */
 async function runStage(
   planned: readonly PlannedRun[],
-  runs: RunUnderWay[],
+  runs: ActiveRun[],
   replications: number,
 ): Promise<boolean> {
-  for (const [i, one] of planned.entries()) {
-    runs[i] ??= new RunUnderWay(one);
+  for (const [i, plannedRun] of planned.entries()) {
+    runs[i] ??= new ActiveRun(plannedRun);
     const run = runs[i];
-    await run.goOnTo(replications);
-    if (one.options.signal?.aborted) return false;
-    run.plan &&= replanned(run.plan, unavailabilitiesByLuck(run.record, one.options.confidence));
+    await run.advanceTo(replications);
+    if (plannedRun.options.signal?.aborted) return false;
+    run.plan &&= replan(
+      run.plan,
+      unavailabilitiesWithSamplingError(run.accumulator, plannedRun.options.confidence),
+    );
   }
   return true;
 }

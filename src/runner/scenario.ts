@@ -1,40 +1,44 @@
-/** The scenario as it was run, and what names it in run.json. */
+/** Describes the scenario of a run as it is stored with the results. */
 import { basename } from "node:path";
 import type { Model } from "../model/model.ts";
 import {
+  type DefaultRate,
+  defaultRates,
   type ExplainedValue,
   type FileTexts,
   type Resolved,
   scenarioHash,
-  type UnsaidRate,
-  unsaidRates,
 } from "../scenario/index.ts";
 import type { Warning } from "../warnings/warning.ts";
 import { plainWarning, warningsOn } from "../warnings/warnings.ts";
 
+/** The source text, overrides and resolved values of the scenario that a run simulates. */
 export interface RunScenario {
   readonly name: string;
   readonly title: string;
-  /** The variant of the text that it is; undefined as it is written. */
+  /** The name of the selected variant. Undefined for the baseline. */
   readonly variant?: string;
-  /** The name of its file without folders, so that a stored run holds no path of this machine. */
+  /** The scenario's file name without its folder, so that a stored run contains no local path. */
   readonly file: string;
   readonly text: string;
-  /** What was changed in it from outside, by path. */
+  /** The values that were overridden outside the scenario file, keyed by path. */
   readonly changes: Readonly<Record<string, unknown>>;
-  /** What it read besides itself. */
+  /** The texts of the other files that the scenario references. */
   readonly files: FileTexts;
-  /** SHA-256 of text and files, hex. */
+  /** The hexadecimal SHA-256 hash of `text` and `files`. */
   readonly sha256: string;
-  /** Every value that is in force, with its origin. */
+  /** Every effective value of the scenario, with its origin. */
   readonly values: readonly ExplainedValue[];
-  /** The failure rates that it leaves at their defaults. */
-  readonly defaultRates: readonly UnsaidRate[];
-  /** The warnings about its settings. The checks run once, and only if this is called. */
+  /** The failure rates that the scenario leaves at their defaults. */
+  readonly defaultRates: readonly DefaultRate[];
+  /** Returns the warnings about the scenario's settings. The checks run once, on the first call. */
   readonly warnings: () => readonly Warning[];
 }
 
-/** `model` is the compiled scenario. `file` is its original file name, if it was read from a stored copy. */
+/**
+ * Returns the description of a scenario that is stored with its run. `model` is the compiled scenario, and
+ * `file` is its original file name if it was read from a stored copy.
+ */
 export function runScenario(
   resolved: Resolved,
   model: Model,
@@ -44,7 +48,7 @@ export function runScenario(
   const { name, title } = model;
   const { text } = source;
   let warnings: readonly Warning[] | undefined;
-  // It is named beside them.
+  // The name has a separate field, so it is not listed among the changes.
   const { name: _, ...changes } = overrides;
   return {
     name,
@@ -56,12 +60,15 @@ export function runScenario(
     files,
     sha256: scenarioHash(text, files),
     values,
-    defaultRates: unsaidRates(resolved),
+    defaultRates: defaultRates(resolved),
     warnings: () => (warnings ??= storedWarnings(resolved, model, file)),
   };
 }
 
-/** Locations name the scenario as `file`, and an included file as the scenario names it. */
+/**
+ * Returns the scenario's warnings without local paths. Locations refer to the scenario as `file`, and to an
+ * included file by the path that the scenario uses.
+ */
 function storedWarnings(resolved: Resolved, model: Model, file: string): Warning[] {
   const { fileName } = resolved.source;
   const folderLength = fileName.length - basename(fileName).length;
@@ -70,7 +77,7 @@ function storedWarnings(resolved: Resolved, model: Model, file: string): Warning
   );
 }
 
-/** What of it is in run.json. */
+/** Returns the `scenario` field of run.json. */
 export function scenarioOf({ name, title, variant, changes, sha256 }: RunScenario) {
   return {
     name,

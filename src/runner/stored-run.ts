@@ -1,17 +1,20 @@
-/** A run read back from its folder: what ran, exactly, and the model it ran, compiled again. */
+/**
+ * Reads a run from its results folder and recompiles its scenario, so that its replications can be
+ * reproduced.
+ */
 import { join } from "node:path";
 import { z } from "zod";
-import type { BranchPlan } from "../engine/rare-events/plan.ts";
+import type { BranchPlan } from "../engine/rare-events/branch-plan.ts";
 import type { Model } from "../model/model.ts";
 import { compile, type FileTexts, parseScenario, type Resolved, scenarioHash } from "../scenario/index.ts";
-import { checked, checksumsIn, readJson } from "../storage/folder/checksums.ts";
+import { checksumsIn, readJson, verifiedPath } from "../storage/folder/checksums.ts";
 import { textOfFile } from "../storage/folder/entries.ts";
-import { runsBesideEachOther } from "../storage/folder/runs.ts";
+import { runSubfolders } from "../storage/folder/runs.ts";
 import { PROVENANCE, type Provenance, readableProvenance } from "../storage/provenance.ts";
 import { ResultsError } from "../storage/results-error.ts";
 import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../storage/run-folder.ts";
 
-/** What is needed of run.json. */
+/** The fields of run.json that are needed to reproduce a run. */
 const RUN = PROVENANCE.extend({
   version: z.literal(1),
   command: z.literal("run"),
@@ -26,12 +29,12 @@ const RUN = PROVENANCE.extend({
   failures: z.literal("forced").optional(),
 });
 
-/** Texts of files by their names. */
+/** The schema of files.json, which maps file names to their texts. */
 const FILES = z.record(z.string(), z.string());
 
 const BRANCHES = z.object({
   classes: z.array(z.string()),
-  frequencies: z.array(z.number()).transform((all) => Float64Array.from(all)),
+  frequencies: z.array(z.number()).transform((frequencies) => Float64Array.from(frequencies)),
 });
 
 export interface StoredRun {
@@ -39,45 +42,53 @@ export interface StoredRun {
   readonly resolved: Resolved;
   readonly model: Model;
   readonly seed: string;
-  /** The build that made it. `resolved` and `model` are compiled by the installed one. */
+  /** The build that produced the run. `resolved` and `model` are compiled by the installed build. */
   readonly provenance: Provenance;
-  /** Replications in it. */
+  /** The number of completed replications. */
   readonly finished: number;
-  /** By which branches left its histories; undefined when failures were left as they come. */
+  /** The importance sampling plan. Undefined if the run used plain Monte Carlo. */
   readonly plan: BranchPlan | undefined;
 }
 
-/** What says what another command than `run` left in a folder. */
-const OTHER = z.object({
+/**
+ * The fields of run.json that identify the results of any command, used to explain why a folder is not a run.
+ */
+const ANY_COMMAND = z.object({
   command: z.string(),
   variants: z.array(z.object({ folder: z.string() })).optional(),
 });
 
-/** Reads a run's folder. ResultsError for what is no run or was changed, ScenarioError for a scenario that is not right. */
+/**
+ * Reads the run in `folder` and compiles its scenario. Throws a ResultsError if the folder is not a run or
+ * was modified, and a ScenarioError if the scenario is invalid.
+ */
 export function readStoredRun(folder: string): StoredRun {
   const run = readRun(folder);
   const provenance = readableProvenance(run, join(folder, RUN_FILE));
   const { text, files } = readStoredScenario(folder, run.scenario.sha256);
-  // The copy in the folder has another file name than the scenario had.
+  // The stored copy has a different file name than the original, so the scenario's name is passed explicitly.
   const { name, changes, variant } = run.scenario;
   const resolved = parseScenario(text, join(folder, SCENARIO_FILE), { ...changes, name }, files, variant);
   const { seed, failures } = run;
   const { finished } = run.replications;
-  const plan = failures && readJson(checked(folder, BRANCHES_FILE), BRANCHES);
+  const plan = failures && readJson(verifiedPath(folder, BRANCHES_FILE), BRANCHES);
   return { folder, resolved, model: compile(resolved), seed, provenance, finished, plan };
 }
 
-/** The text of a run's scenario, and of the files that it names. */
+/** The stored texts of a run's scenario and of the files that it references. */
 export interface StoredScenario {
   readonly text: string;
   readonly files: FileTexts;
 }
 
-/** Reads them without compiling the scenario. Throws a ResultsError unless they have the hash `sha256` from run.json. */
+/**
+ * Reads the stored scenario without compiling it. Throws a ResultsError if its hash differs from `sha256`,
+ * the hash in run.json.
+ */
 export function readStoredScenario(folder: string, sha256: string): StoredScenario {
   const file = join(folder, SCENARIO_FILE);
   const text = textOfFile(file);
-  const files = checksumsIn(folder).has(FILES_FILE) ? readJson(checked(folder, FILES_FILE), FILES) : {};
+  const files = checksumsIn(folder).has(FILES_FILE) ? readJson(verifiedPath(folder, FILES_FILE), FILES) : {};
   if (scenarioHash(text, files) !== sha256) {
     throw new ResultsError(
       `${file} does not match the scenario hash in ${RUN_FILE} (it was modified, or belongs to another run); restore it, or repeat the run`,
@@ -87,13 +98,13 @@ export function readStoredScenario(folder: string, sha256: string): StoredScenar
 }
 
 function readRun(folder: string): z.infer<typeof RUN> {
-  const beside = runsBesideEachOther(folder);
-  if (beside !== undefined)
+  const siblings = runSubfolders(folder);
+  if (siblings !== undefined)
     throw new ResultsError(
-      `${folder} contains several runs; specify one, such as ${join(folder, beside[0])}`,
+      `${folder} contains several runs; specify one, such as ${join(folder, siblings[0])}`,
     );
-  const file = checked(folder, RUN_FILE);
-  const other = OTHER.safeParse(readJson(file, z.unknown()));
+  const file = verifiedPath(folder, RUN_FILE);
+  const other = ANY_COMMAND.safeParse(readJson(file, z.unknown()));
   if (other.success && other.data.command === "compare") {
     const variants = (other.data.variants ?? []).map((variant) => join(folder, variant.folder));
     throw new ResultsError(

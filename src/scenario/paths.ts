@@ -1,9 +1,15 @@
-/** Paths into a scenario: as lists of keys inside, as text (`clusters.prod.hosts.esx.count`) for people and overrides. */
+/**
+ * Paths into a scenario, as lists of keys and as dotted text (`clusters.prod.hosts.esx.count`) for messages
+ * and overrides.
+ */
 
-export type Path = readonly (string | number)[];
+export type KeyPath = readonly (string | number)[];
 
-/** `clusters.prod.hosts`; keys holding a dot, a quote or white space are quoted. */
-export function pathText(path: Path): string {
+/**
+ * Formats `path` as dotted text, such as `clusters.prod.hosts`. Keys with a dot, quote or white space are
+ * quoted.
+ */
+export function pathText(path: KeyPath): string {
   return path
     .map((key) => (/[.\s"]/.test(String(key)) || key === "" ? JSON.stringify(String(key)) : key))
     .join(".");
@@ -11,7 +17,10 @@ export function pathText(path: Path): string {
 
 const KEY = /"(?:[^"\\]|\\.)*"|[^."]+/g;
 
-/** The reverse of `pathText`. SyntaxError when a quote is not closed, or a key is missing. */
+/**
+ * Parses dotted text into keys; the inverse of `pathText`. Throws a SyntaxError for an unclosed quote or a
+ * missing key.
+ */
 export function parsePath(text: string): string[] {
   const keys = text.match(KEY) ?? [];
   if (text === "" || keys.join(".") !== text)
@@ -19,26 +28,29 @@ export function parsePath(text: string): string[] {
   return keys.map((key) => (key.startsWith('"') ? String(JSON.parse(key)) : key));
 }
 
-/** Keys with which a map would no longer behave as one. */
-export const NO_KEYS: readonly unknown[] = ["__proto__", "toString"];
+/** Keys that a scenario cannot use, because they would break the plain object that holds them. */
+export const FORBIDDEN_KEYS: readonly unknown[] = ["__proto__", "toString"];
 
+/** A YAML map that has been parsed but not validated. */
 export type RawMap = Record<string, unknown>;
 
 export function isMap(value: unknown): value is RawMap {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** What is made of each value, under the same keys. */
+/** Returns a record with the keys of `record` and the results of `transform` as values. */
 export function mapValues<V, W>(
-  things: Readonly<Record<string, V>>,
-  make: (value: V, key: string) => W,
+  record: Readonly<Record<string, V>>,
+  transform: (value: V, key: string) => W,
 ): Record<string, W> {
-  return Object.fromEntries(Object.entries(things).map(([key, value]) => [key, make(value, key)]));
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, transform(value, key)]));
 }
 
-/** The value at a path, or undefined. */
-export function valueAt(root: unknown, path: Path): unknown {
-  const holds = (value: unknown, key: string | number): value is RawMap =>
+/**
+ * Returns the value at `path` below `root`, or undefined if there is none. Inherited properties are ignored.
+ */
+export function valueAt(root: unknown, path: KeyPath): unknown {
+  const hasKey = (value: unknown, key: string | number): value is RawMap =>
     typeof value === "object" && value !== null && Object.hasOwn(value, key);
-  return path.reduce((value, key) => (holds(value, key) ? value[key] : undefined), root);
+  return path.reduce((value, key) => (hasKey(value, key) ? value[key] : undefined), root);
 }

@@ -1,16 +1,17 @@
+/** Confidence intervals for unavailability, by Hall's skewness-adjusted t or the rule of three. */
 import { checkConfidence, checkNotEmpty, clampInterval, type Interval } from "./interval.ts";
 import { hallMeanInterval } from "./mean-interval.ts";
 import { momentsOf } from "./moments.ts";
 
 /**
- * Unavailability with its interval, from the share of the horizon each replication was down. Where these shares are expected
- * values, added up from branches, some may come out above 1.
+ * Returns the mean unavailability and its confidence interval, from the fraction of time that each
+ * replication was down. Fractions that are weighted sums over importance-sampling branches may exceed 1.
  *
- * Downtime per replication is heavily skewed, so this is Hall's skewness-adjusted t: where one replication in ten
- * is down at all, 95 % intervals from 50 to 200 replications cover 94 to 97 %, plain t ones 82 to 91 % (measured,
- * exponential repairs). When no replication was down at all, or all were down equally long, there is no variance
- * to go by and the bound is what n equal observations allow, see
- * unvaryingInterval. Throws a RangeError on an empty array, a negative value or a bad confidence.
+ * Downtime per replication is heavily skewed, so this uses Hall's skewness-adjusted t. When one replication
+ * in ten has any downtime, 95 % intervals from 50 to 200 replications cover 94 to 97 %, compared with 82 to
+ * 91 % for plain t intervals (measured with exponential repair times). If all fractions are equal, there is
+ * no variance and `unvaryingInterval` gives the bounds. Throws a RangeError for an empty array, a negative
+ * value or an invalid confidence.
  */
 export function availabilityInterval(downtimeFractions: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);
@@ -27,16 +28,17 @@ export function availabilityInterval(downtimeFractions: Float64Array, confidence
 }
 
 /**
- * Interval for the mean of a variable in [0, 1] of which all n observations were equal.
+ * Returns a confidence interval for the mean of a variable in [0, 1] whose n `observations` all equal
+ * `value`.
  *
- * All zero: a chance above 1 - alpha^(1/n) of being non-zero would have shown with confidence 1 - alpha, and the
- * mean is at most that chance; one-sided, and about 3/n at 95 % (the rule of three). Equal but not zero: the
- * first observation only names the value, the n - 1 others bound the chance p of any other value, which could
- * lie anywhere in [0, 1]; the mean is then within [c (1 - p), c (1 - p) + p].
+ * If `value` is 0, the probability of a non-zero observation, and hence the mean, is at most 1 - alpha^(1/n)
+ * with confidence 1 - alpha. This one-sided bound is about 3/n at 95 % (the rule of three). Otherwise, the
+ * first observation only identifies the value c, and the other n - 1 bound the probability p of any different
+ * value in [0, 1]. The mean then lies in [c (1 - p), c (1 - p) + p].
  */
 export function unvaryingInterval(value: number, observations: number, confidence: number): Interval {
-  const witnesses = value === 0 ? observations : observations - 1;
-  const other = witnesses === 0 ? 1 : -Math.expm1(Math.log1p(-confidence) / witnesses);
+  const trials = value === 0 ? observations : observations - 1;
+  const other = trials === 0 ? 1 : -Math.expm1(Math.log1p(-confidence) / trials);
   return {
     estimate: value,
     lower: value * (1 - other),

@@ -1,3 +1,4 @@
+/** Ranking and selection of the best design by the Kim-Nelson (KN) indifference-zone procedure. */
 import { checkConfidence } from "./interval.ts";
 import {
   addObservations,
@@ -8,82 +9,95 @@ import {
   largestOfFirst,
   meanOfFirst,
   nextStage,
+  type ObservationRequest,
   type Selection,
   seenEnough,
-  type Wanted,
 } from "./selection.ts";
 
 export interface BestSelectionOptions {
-  /** number of designs, >= 1 */
+  /** The number of designs to compare, at least 1. */
   readonly designs: number;
-  /** chance in (0, 1) with which the design selected is to be the best */
+  /** The required probability, in (0, 1), that the selected design is the best. */
   readonly confidence: number;
-  /** smallest difference of means worth telling apart (> 0, unit of the values) */
+  /**
+   * The smallest difference between means that is worth detecting. It is positive, in the unit of the
+   * observations.
+   */
   readonly indifference: number;
-  /** most observations of one design (>= 2); 100,000 unless told */
+  /** The maximum number of observations per design, at least 2. The default is 100,000. */
   readonly maximum?: number;
 }
 
 export interface BestResult {
-  /** the best design; as long as several stand, the one of least mean among them */
+  /** The index of the best design. While several designs remain, it is the one with the lowest mean. */
   readonly selected: number;
-  /** false as long as several stand, for good when `maximum` is reached */
+  /** Whether only one design remains. It stays false if `maximum` is reached first. */
   readonly decided: boolean;
-  /** by design */
+  /** The result for each design, in design order. */
   readonly designs: readonly BestDesign[];
-  /** of all designs together, as far as decisions rest on them */
+  /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;
 }
 
 export interface BestDesign {
-  /** `alike`: given up for another of which it differed in no replication */
+  /**
+   * The design's status. `alike` means that it was dropped for another design with identical observations.
+   */
   readonly status: BestStatus;
-  /** number of observations it was judged by */
+  /** The number of observations on which the design was judged. */
   readonly observations: number;
-  /** mean of these, for show: what stopped at its own say-so is a little biased; NaN before the first decision */
+  /**
+   * The mean of the judged observations, or NaN before the first decision. It is for display only, because
+   * sequential stopping biases it slightly.
+   */
   readonly mean: number;
 }
 
 export type BestStatus = "standing" | "eliminated" | "alike";
 
-/** Two designs, by the replications they have in common. */
+/** The paired differences between two designs over their common replications. */
 interface Pair {
   readonly first: number;
   readonly second: number;
-  /** mean of first - second */
+  /** The mean of the first design's observations minus the second's. */
   readonly mean: number;
   readonly variance: number;
-  /** largest difference in one replication, whatever its sign */
+  /** The largest absolute difference between the two designs in any one replication. */
   readonly largest: number;
 }
 
 /**
- * Finds the design of least mean by Kim and Nelson's fully sequential procedure KN (source at decisionMargin): all
- * designs are observed equally often, and one is eliminated as soon as another is better by enough. Designs may
- * share their random numbers, which saves observations: only differences within replications are looked at.
+ * Finds the design with the lowest mean by Kim and Nelson's fully sequential procedure KN (see
+ * `decisionMargin` for the source). All remaining designs are observed equally often, and a design is
+ * eliminated as soon as another is sufficiently better. Only paired differences are used, so common random
+ * numbers save observations.
  *
- * With the chance `confidence` the best is selected if it is better by `indifference` or more than any other; if
- * others are nearer, one of those is a good choice too. See decisionMargin for what is done about rare long outages.
+ * With probability `confidence`, the best design is selected if it beats every other by at least
+ * `indifference`. Any design closer than that is also an acceptable choice. See `decisionMargin` for the
+ * safeguards against rare long outages.
  *
- * Measured at 95 % with all others worse by just the indifference. Of twenty designs (200 runs): the best in 99 % or
- * more with normal data, exponential outages once a year or in ten years, common outages, lognormal outages
- * (log-deviation 1 and 1.5), and in 97 % with others that fail once in 50 years but long. Of two designs, where the
- * error is not shared out (1,500 runs): 97 to 99 %; 95 % when the other fails once in 50 years but long, 92 % when
- * such outages are lognormal with log-deviation 1. Designs that get worse and worse take an eighth of what equal
- * allocation would.
+ * The probability of correct selection was measured at 95 %, with all other designs worse by exactly the
+ * indifference:
+ * - Twenty designs (200 runs): at least 99 % with normal data, exponential outages once in one or ten years,
+ *   common outages, and lognormal outages (sigma 1 and 1.5). It was 97 % when the others have one long outage
+ *   in 50 years.
+ * - Two designs, where the error probability is not split (1,500 runs): 97 to 99 %. It was 95 % when the
+ *   other has one long outage in 50 years, and 92 % when such outages are lognormal with sigma 1.
+ *
+ * A series of progressively worse designs needs an eighth of the observations of equal allocation.
  */
 export class BestSelection implements Selection {
   readonly #samples: number[][];
   readonly #status: BestStatus[];
   readonly #judgedBy: number[];
   readonly #indifference: number;
-  /** chance of a wrong decision between the best and one other */
+  /** The allowed probability of a wrong decision between the best design and one other. */
   readonly #error: number;
   readonly #maximum: number;
-  /** observations of each design standing at the last decision */
+  /** The number of observations per remaining design at the latest decision. */
   #observed = 0;
 
-  /** Throws a RangeError on options out of range. */
+  /** Creates the selection procedure. Throws a RangeError if an option is out of range. */
   constructor(options: BestSelectionOptions) {
     const { designs, confidence, indifference, maximum = defaultMaximum } = options;
     checkSelection(designs, maximum);
@@ -97,7 +111,7 @@ export class BestSelection implements Selection {
     this.#maximum = maximum;
   }
 
-  wanted(): readonly Wanted[] {
+  wanted(): readonly ObservationRequest[] {
     const standing = this.#standing();
     if (standing.length === 1) return [];
     const stage = nextStage(this.#observed, this.#maximum);
@@ -143,7 +157,10 @@ export class BestSelection implements Selection {
     return this.#samples[design] as number[];
   }
 
-  /** Compares all that stand by their first `stage` observations, once anything happened in them. */
+  /**
+   * Compares all remaining designs on their first `stage` observations, and eliminates the inferior ones.
+   * Nothing is eliminated while all observations are 0.
+   */
   #decide(standing: readonly number[], stage: number): void {
     this.#observed = stage;
     for (const design of standing) this.#judgedBy[design] = stage;
@@ -166,7 +183,10 @@ export class BestSelection implements Selection {
   }
 }
 
-/** The largest difference between any two designs; where none differ, it could be as large as their values. */
+/**
+ * Returns the largest absolute difference between any two designs in one replication. If no designs differ,
+ * returns the largest observation instead, because an unseen difference could be that large.
+ */
 function largestKnown(pairs: readonly Pair[], samples: readonly number[][], count: number): number {
   const largest = pairs.reduce((most, pair) => Math.max(most, pair.largest), 0);
   const any = samples[(pairs[0] as Pair).first] as number[];

@@ -1,3 +1,4 @@
+/** Selection of the cheapest feasible design by the Andradottir-Kim sequential feasibility check. */
 import { checkConfidence } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
 import {
@@ -9,60 +10,76 @@ import {
   largestOfFirst,
   meanOfFirst,
   nextStage,
+  type ObservationRequest,
   type Selection,
   seenEnough,
-  type Wanted,
 } from "./selection.ts";
 
 export interface CheapestSelectionOptions {
-  /** number of designs, >= 1, numbered from 0 in ascending order of their cost */
+  /** The number of designs, at least 1. They are numbered from 0 in ascending order of cost. */
   readonly designs: number;
-  /** a design meets the objective when its mean is at most this (finite, unit of the values) */
+  /**
+   * The highest mean with which a design meets the objective. It is finite, in the unit of the observations.
+   */
   readonly limit: number;
-  /** half the width of the zone around the limit in which either answer will do (> 0, unit of the values) */
+  /**
+   * The half-width of the zone around `limit` in which either verdict is acceptable. It is positive, in the
+   * unit of the observations.
+   */
   readonly tolerance: number;
-  /** chance in (0, 1) with which the design selected is to be the cheapest that meets the limit */
+  /** The required probability, in (0, 1), that the selected design is the cheapest that meets the limit. */
   readonly confidence: number;
-  /** most observations of one design (>= 2); 100,000 unless told */
+  /** The maximum number of observations per design, at least 2. The default is 100,000. */
   readonly maximum?: number;
 }
 
 export interface CheapestResult {
-  /** the cheapest design found to meet the limit; undefined when none was */
+  /** The index of the cheapest design found to meet the limit, or undefined if there is none. */
   readonly selected: number | undefined;
-  /** whether all cheaper ones (all, when none is selected) were found to miss it; false for good at `maximum` */
+  /**
+   * Whether every cheaper design (or every design, if none is selected) was found to miss the limit. It stays
+   * false if a design reaches `maximum` undecided.
+   */
   readonly decided: boolean;
-  /** by design */
+  /** The result for each design, in design order. */
   readonly designs: readonly CheapestDesign[];
-  /** of all designs together, as far as decisions rest on them */
+  /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;
 }
 
 export interface CheapestDesign {
-  /** `dropped`: dearer than one that meets the limit, so not looked at */
+  /**
+   * The design's status. `dropped` means that it was not tested, because a cheaper design meets the limit.
+   */
   readonly status: CheapestStatus;
-  /** number of observations it was judged by */
+  /** The number of observations on which the design was judged. */
   readonly observations: number;
-  /** mean of these, for show: what stopped at its own say-so is a little biased; NaN before the first decision */
+  /**
+   * The mean of the judged observations, or NaN before the first decision. It is for display only, because
+   * sequential stopping biases it slightly.
+   */
   readonly mean: number;
 }
 
 export type CheapestStatus = "meets" | "misses" | "undecided" | "dropped";
 
 /**
- * Finds the cheapest design whose mean is at most a limit. Each design has a sequential test against the limit, the
- * feasibility check of S. Andradottir, S.-H. Kim, "Fully sequential procedures for comparing constrained systems via
- * simulation", Nav. Res. Logist. 57 (2010) 403-421, with an equal part of the error. Designs are tested one
- * after the other from the cheapest up to the first that meets the limit: all cheaper ones must be decided
- * anyway, and nothing is spent on dearer ones. One that is still undecided at `maximum` is passed over.
+ * Finds the cheapest design whose mean is at most a limit. Each design gets a sequential test against the
+ * limit, with an equal share of the error probability (Bonferroni correction). The test is the feasibility
+ * check of S. Andradottir and S.-H. Kim, "Fully sequential procedures for comparing constrained systems via
+ * simulation", Nav. Res. Logist. 57 (2010) 403-421. Designs are tested in order of cost until one meets the
+ * limit, because all cheaper ones must be decided anyway and more expensive ones are irrelevant. A design
+ * that is still undecided at `maximum` is skipped.
  *
- * With the chance `confidence` the selected design's mean is below limit + tolerance, and no cheaper one's is at
- * or below limit - tolerance. See decisionMargin for what is done about rare long outages. Designs in which nothing
- * at all was seen are undecided as long as no other has shown how large a value can be.
+ * With probability `confidence`, the selected design's mean is below limit + tolerance, and no cheaper
+ * design's mean is at or below limit - tolerance. See `decisionMargin` for the safeguards against rare long
+ * outages. A design whose observations are all 0 stays undecided until some design has shown how large a
+ * value can be.
  *
- * Measured at 95 %, ten designs all just outside a tolerance of 30 %, only the last meeting the limit, 400 runs: right
- * in 97 to 100 % with exponential outages once a year, in ten or in 50 years, and with lognormal ones of
- * log-deviation 1. With log-deviation 1.5 96 % once a year, 85 % in ten years, 71 % in 50: such tails are out of reach.
+ * The probability of correct selection was measured at 95 % in 400 runs, with ten designs just outside a
+ * tolerance of 30 %, of which only the last meets the limit. It was 97 to 100 % with exponential or lognormal
+ * (sigma 1) outages once in 1, 10 or 50 years. With sigma 1.5 it was 96 %, 85 % and 71 % respectively, so the
+ * procedure is unreliable for such heavy tails.
  */
 export class CheapestSelection implements Selection {
   readonly #samples: number[][];
@@ -70,15 +87,15 @@ export class CheapestSelection implements Selection {
   readonly #judgedBy: number[];
   readonly #limit: number;
   readonly #tolerance: number;
-  /** chance of a wrong decision on one design */
+  /** The allowed probability of a wrong decision about one design. */
   readonly #error: number;
   readonly #maximum: number;
-  /** the design under test; the number of designs when all have been tested */
+  /** The index of the design under test. It equals the number of designs once testing has finished. */
   #current = 0;
-  /** largest value that a decision has seen, whatever its sign */
+  /** The largest absolute observation that any decision has used so far. */
   #largest = 0;
 
-  /** Throws a RangeError on options out of range. */
+  /** Creates the selection procedure. Throws a RangeError if an option is out of range. */
   constructor(options: CheapestSelectionOptions) {
     const { designs, limit, tolerance, confidence, maximum = defaultMaximum } = options;
     checkSelection(designs, maximum);
@@ -94,7 +111,7 @@ export class CheapestSelection implements Selection {
     this.#maximum = maximum;
   }
 
-  wanted(): readonly Wanted[] {
+  wanted(): readonly ObservationRequest[] {
     const design = this.#current;
     const sample = this.#samples[design];
     if (sample === undefined) return [];
@@ -132,7 +149,7 @@ export class CheapestSelection implements Selection {
     return nextStage(this.#judgedBy[this.#current] as number, this.#maximum);
   }
 
-  /** Tests a design by its first `stage` observations, and goes on to the next one if that settles it. */
+  /** Tests a design on its first `stage` observations, and moves on to the next design if that decides it. */
   #decide(design: number, stage: number): void {
     this.#judgedBy[design] = stage;
     const values = (this.#samples[design] as number[]).slice(0, stage);

@@ -1,27 +1,43 @@
 /**
- * Sums of a Poisson number of independent amounts, such as the downtime of a year in which episodes come at random: their
- * distribution on a grid, by Panjer's recursion (H. H. Panjer, ASTIN Bulletin 12 (1981) 22-26). Nothing is drawn.
+ * Computes compound Poisson distributions on a grid by Panjer's recursion (H. H. Panjer, ASTIN Bulletin 12
+ * (1981) 22-26), without random sampling. An example is the total downtime of a year in which outages occur
+ * at random.
  */
 
-/** Cells of the grid; a sum is known to about half a cell. A distribution takes half the square of it in operations. */
+/**
+ * The number of cells in the grid on which a compound Poisson distribution is computed. Sums are accurate to
+ * about half a cell, and one distribution costs CELLS^2 / 2 operations.
+ */
 export const CELLS = 500;
 
-/** exp(-rate) must not vanish; what comes more often is put together from parts. */
+/**
+ * The largest Poisson rate that Panjer's recursion handles directly, because exp(-rate) must not underflow.
+ * Higher rates are split into parts, whose distributions are convolved.
+ */
 const RATE_MAX = 500;
 
-/** Amounts with how many of each there are in so many periods. Amounts that take others back are below zero in number. */
-export interface Expected {
+/**
+ * The terms of a compound Poisson sum: `amounts[i]` is expected `counts[i]` times in `periods` periods. A
+ * negative count cancels occurrences of that amount.
+ */
+export interface ExpectedAmounts {
   readonly amounts: Float64Array;
   readonly counts: Float64Array;
   readonly periods: number;
 }
 
-/** By cell of a grid from 0 to `upTo`, the ends included: the chance of such a sum in a period. Sums beyond it are left out. */
-export function sumsUpTo({ amounts, counts, periods }: Expected, upTo: number): Float64Array {
-  const jumps = onGrid(amounts, counts, upTo).map((count) => count / periods);
+/**
+ * Returns the probability mass function of one period's sum, on a grid from 0 to `upTo` inclusive. The
+ * probability of larger sums is omitted.
+ */
+export function compoundPoissonMasses(
+  { amounts, counts, periods }: ExpectedAmounts,
+  upTo: number,
+): Float64Array {
+  const jumps = discretize(amounts, counts, upTo).map((count) => count / periods);
   let count = 0;
   for (let i = 0; i < counts.length; i++) count += counts[i];
-  // Amounts of nothing change nothing.
+  // Amounts of zero do not change the sum, so their rate is subtracted.
   const rate = count / periods - jumps[0];
   let parts = 1;
   while (rate / parts > RATE_MAX) parts *= 2;
@@ -29,15 +45,16 @@ export function sumsUpTo({ amounts, counts, periods }: Expected, upTo: number): 
     jumps.map((jump) => jump / parts),
     rate / parts,
   );
-  for (; parts > 1; parts /= 2) sums = convolved(sums, sums);
+  for (; parts > 1; parts /= 2) sums = convolve(sums, sums);
   return sums;
 }
 
 /**
- * So many of each amount by cell of a grid. One between cells goes to the three around it, to some of them less than nothing, so
- * that mean and variance stay: else many small amounts would vary too much in sum.
+ * Discretizes `amounts` with their `counts` onto a grid from 0 to `upTo`, by local moment matching. Each
+ * amount is split over the three nearest grid points, possibly with negative mass, so that its mean and
+ * variance are preserved. Otherwise the sum of many small amounts would have too much variance.
  */
-export function onGrid(amounts: Float64Array, counts: Float64Array, upTo: number): Float64Array {
+export function discretize(amounts: Float64Array, counts: Float64Array, upTo: number): Float64Array {
   const cells = new Float64Array(CELLS + 1);
   for (let i = 0; i < amounts.length; i++) {
     if (amounts[i] > upTo) continue;
@@ -51,8 +68,10 @@ export function onGrid(amounts: Float64Array, counts: Float64Array, upTo: number
   return cells;
 }
 
-/** The distribution of the sum of two amounts on the same grid. */
-export function convolved(a: Float64Array, b: Float64Array): Float64Array {
+/**
+ * Returns the distribution of the sum of two independent variables on the same grid, truncated to that grid.
+ */
+export function convolve(a: Float64Array, b: Float64Array): Float64Array {
   const sums = new Float64Array(a.length);
   for (let i = 0; i < a.length; i++) {
     if (a[i] === 0) continue;
@@ -61,7 +80,7 @@ export function convolved(a: Float64Array, b: Float64Array): Float64Array {
   return sums;
 }
 
-/** p(0) = exp(-rate), n p(n) = sum over k of k jumps(k) p(n - k). */
+/** Evaluates Panjer's recursion: p(0) = exp(-rate), and n p(n) = sum over k of k jumps(k) p(n - k). */
 function panjer(jumps: Float64Array, rate: number): Float64Array {
   const sums = new Float64Array(jumps.length);
   sums[0] = Math.exp(-rate);

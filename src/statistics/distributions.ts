@@ -1,43 +1,51 @@
 /**
- * Quantiles and distribution functions. Against SciPy and Cephes the relative error is below 4e-10 for t (1 to 1e5 degrees of
- * freedom), chi-square (1 to 4,000) and beta (parameters 1 to 1e6), and below 1e-8 for the binomial distribution up to a million trials.
+ * Quantiles and cumulative distribution functions of the normal, Student t, chi-square, beta and binomial
+ * distributions. Compared with SciPy and Cephes, the relative error is below 4e-10 for t (1 to 1e5 degrees of
+ * freedom), chi-square (1 to 4,000) and beta (parameters 1 to 1e6). It is below 1e-8 for the binomial
+ * distribution with up to a million trials.
  */
 import { exp, expm1, log } from "./numerics/elementary.ts";
 import { betaTail, type Tail } from "./numerics/incomplete-beta.ts";
 import { logNormalSurvival, logUpperGamma } from "./numerics/incomplete-gamma.ts";
 import { logGamma, normalQuantile as uncheckedNormalQuantile } from "./numerics/special-functions.ts";
 
-/** Standard normal quantile: the z with P(Z <= z) = probability, for probability in (0, 1). */
+/** Returns the standard normal quantile: the z with P(Z <= z) = `probability`, which must lie in (0, 1). */
 export function normalQuantile(probability: number): number {
   checkProbability(probability);
   return uncheckedNormalQuantile(probability);
 }
 
-/** Standard normal distribution function: P(Z <= z) for any z. */
+/** Returns the standard normal cumulative distribution function, P(Z <= z). */
 export function normalCdf(z: number): number {
   return exp(logNormalSurvival(-z));
 }
 
-/** Student t quantile for probability in (0, 1) and a whole number of degrees of freedom >= 1. */
+/**
+ * Returns the quantile of Student's t distribution. `probability` must lie in (0, 1), and `degreesOfFreedom`
+ * must be an integer of at least 1.
+ */
 export function studentQuantile(probability: number, degreesOfFreedom: number): number {
   checkProbability(probability);
   if (!(Number.isInteger(degreesOfFreedom) && degreesOfFreedom >= 1)) {
     throw new RangeError(`degrees of freedom must be a whole number >= 1, got ${degreesOfFreedom}`);
   }
   if (probability === 0.5) return 0;
-  // df / (df + t^2) has a beta distribution.
+  // With df degrees of freedom, df / (df + t^2) has a beta distribution.
   const odds = betaLogOdds(2 * Math.min(probability, 1 - probability), degreesOfFreedom / 2, 0.5);
   return Math.sign(probability - 0.5) * Math.sqrt(degreesOfFreedom) * exp(-odds / 2);
 }
 
-/** Series take ever more terms. */
+/**
+ * The most degrees of freedom for which the chi-square quantile is computed exactly. Beyond it, the series
+ * needs too many terms.
+ */
 const chiSquareExactMax = 4000;
 
 /**
- * Chi-square quantile for probability in (0, 1) and any degrees of freedom > 0.
+ * Returns the chi-square quantile for `probability` in (0, 1) and any positive `degreesOfFreedom`.
  *
- * Above 4,000 degrees of freedom it is Wilson and Hilferty's cube of a normal (Proc. Natl. Acad. Sci. 17 (1931)
- * 684-688): off by less than 3e-6 of its value for probabilities from 0.0005 to 0.9995.
+ * Above 4,000 degrees of freedom, it uses the Wilson-Hilferty approximation (Proc. Natl. Acad. Sci. 17 (1931)
+ * 684-688), whose relative error is below 3e-6 for probabilities from 0.0005 to 0.9995.
  */
 export function chiSquareQuantile(probability: number, degreesOfFreedom: number): number {
   checkProbability(probability);
@@ -48,7 +56,7 @@ export function chiSquareQuantile(probability: number, degreesOfFreedom: number)
   return degreesOfFreedom * root * root * root;
 }
 
-/** Beta quantile for probability in (0, 1) and parameters a, b > 0. */
+/** Returns the quantile of the beta distribution, for `probability` in (0, 1) and positive `a` and `b`. */
 export function betaQuantile(probability: number, a: number, b: number): number {
   checkProbability(probability);
   checkPositive(a, "a");
@@ -56,12 +64,15 @@ export function betaQuantile(probability: number, a: number, b: number): number 
   return 1 / (1 + exp(-betaLogOdds(probability, a, b)));
 }
 
-/** With more trials digits are lost. */
+/**
+ * The most trials for which the binomial distribution is computed exactly. More trials would lose precision.
+ */
 const binomialExactMax = 1_000_000;
 
 /**
- * P(B <= successes) for B binomial(trials, chance); 0 below 0 successes and 1 from `trials` on. Beyond a million
- * trials it is the normal approximation with continuity correction.
+ * Returns P(B <= `successes`) for a binomial variable B with `trials` trials and success probability
+ * `chance`. The result is 0 for negative `successes` and 1 from `trials` on. Above a million trials, it uses
+ * the normal approximation with continuity correction.
  */
 export function binomialCdf(successes: number, trials: number, chance: number): number {
   if (successes < 0) return 0;
@@ -72,17 +83,20 @@ export function binomialCdf(successes: number, trials: number, chance: number): 
   return normalCdf((successes + 0.5 - trials * chance) / Math.sqrt(trials * chance * (1 - chance)));
 }
 
-/** log(x / (1 - x)) of the quantile x. */
+/** Returns the log-odds log(x / (1 - x)) of the quantile x of the beta(a, b) distribution. */
 function betaLogOdds(probability: number, a: number, b: number): number {
   if (probability > 0.5) return -betaLogOdds(1 - probability, b, a);
-  return endOfTail(
+  return invertTail(
     betaTail(a, b),
     probability,
     log(a / b) + normalQuantile(probability) * Math.sqrt(1 / a + 1 / b),
   );
 }
 
-/** Of scale 1. The lower tail is looked at over log(x), the upper one over -log(x). */
+/**
+ * Returns the quantile of the gamma distribution with scale 1. It solves for log(x) in the lower tail and for
+ * -log(x) in the upper tail.
+ */
 function gammaQuantile(probability: number, shape: number): number {
   const [sign, share] = probability > 0.5 ? [-1, 1 - probability] : [1, probability];
   const whole = logGamma(shape);
@@ -94,20 +108,23 @@ function gammaQuantile(probability: number, shape: number): number {
     };
   };
   const start = log(shape + 1) + normalQuantile(probability) / Math.sqrt(shape + 1);
-  return exp(sign * endOfTail(tail, share, sign * start));
+  return exp(sign * invertTail(tail, share, sign * start));
 }
 
 const STEPS_MAX = 100;
 
-/** Where a tail holds this share, by Newton's method; the logarithms of these tails are concave, so it gets there from anywhere. */
-function endOfTail(tail: Tail, share: number, start: number): number {
+/**
+ * Returns the point at which `tail` has probability `share`, by Newton's method from `start`. The tails are
+ * log-concave, so the iteration converges from any start.
+ */
+function invertTail(tail: Tail, share: number, start: number): number {
   let u = start;
   for (let steps = 0; steps < STEPS_MAX; steps++) {
     const { logShare, logDensity } = tail(u);
-    const off = logShare - log(share);
-    u -= off * exp(logShare - logDensity);
-    // The step just made has squared that error.
-    if (Math.abs(off) < 1e-7) break;
+    const residual = logShare - log(share);
+    u -= residual * exp(logShare - logDensity);
+    // Convergence is quadratic, so the step just taken has already squared this residual.
+    if (Math.abs(residual) < 1e-7) break;
   }
   return u;
 }

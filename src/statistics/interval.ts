@@ -17,25 +17,30 @@ export interface Interval {
   readonly method: string;
 }
 
-/** Throws a RangeError unless the confidence is a share strictly between 0 and 1 (0.95, not 95). */
+/** Throws a RangeError unless `confidence` lies strictly between 0 and 1 (0.95, not 95). */
 export function checkConfidence(confidence: number): void {
   if (!(confidence > 0 && confidence < 1)) {
     throw new RangeError(`confidence must lie strictly between 0 and 1, got ${confidence}`);
   }
 }
 
-/** Throws a RangeError unless there is at least one value. */
+/** Throws a RangeError if `values` is empty. `what` names the estimate in the error message. */
 export function checkNotEmpty(values: ArrayLike<number>, what: string): void {
   if (values.length === 0) throw new RangeError(`${what} needs at least one observation`);
 }
 
-/** The part of an interval that lies in [lowest, highest], for a quantity that cannot leave that range. */
+/**
+ * Returns `interval` with its bounds clamped to [`lowest`, `highest`], the possible range of the quantity.
+ */
 export function clampInterval(interval: Interval, lowest: number, highest: number): Interval {
   const clamp = (bound: number) => Math.min(Math.max(bound, lowest), highest);
   return { ...interval, lower: clamp(interval.lower), upper: clamp(interval.upper) };
 }
 
-/** The interval of `factor` times the quantity, factor > 0: a change of unit, or a mean per hour from one per year. */
+/**
+ * Returns `interval` with its estimate and bounds multiplied by the positive `factor`, as for a change of
+ * unit.
+ */
 export function scaleInterval(interval: Interval, factor: number): Interval {
   if (!(factor > 0 && factor < Infinity)) throw new RangeError(`factor must be positive, got ${factor}`);
   return {

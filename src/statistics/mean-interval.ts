@@ -1,11 +1,13 @@
+/** Confidence intervals for a mean: Student's t, and Student's t with Hall's skewness transformation. */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { type Moments, skewness, variance } from "./moments.ts";
 
 /**
- * Student's t interval for the mean of independent observations. Exact for normal data, close to it for many
- * observations of mild skewness; the differences of paired replications (common random numbers) are such data.
- * With one observation the bounds are infinite. Throws a RangeError on no observation or a bad confidence.
+ * Returns Student's t interval for the mean of independent observations. It is exact for normal data, and
+ * nearly so for many mildly skewed observations, such as the differences of paired replications. With one
+ * observation, the bounds are infinite. Throws a RangeError if there is no observation or the confidence is
+ * invalid.
  */
 export function studentMeanInterval(moments: Moments, confidence: number): Interval {
   checkConfidence(confidence);
@@ -25,13 +27,15 @@ export function studentMeanInterval(moments: Moments, confidence: number): Inter
 }
 
 /**
- * The t interval corrected for skewness, for the mean of heavily skewed data such as downtime per replication.
+ * Returns Hall's skewness-adjusted t interval for the mean of heavily skewed data, such as downtime per
+ * replication.
  *
- * With T = sqrt(n) (mean - mu) / s and a = skewness / (3 sqrt(n)), the monotone cubic
- * g(T) = T + a T^2 + a^2 T^3 / 3 + a / 2 = ((1 + a T)^3 - 1) / (3 a) + a / 2 is normal up to O(1/n), while T
- * itself is so up to O(1/sqrt(n)) only; the interval is mean - s/sqrt(n) g^-1(+-t). Source: P. Hall, "On the
- * removal of skewness by transformation", J. R. Stat. Soc. B 54 (1992) 221-228. Student's quantile takes the
- * place of the normal one, so that it is the t interval when the sample has no skewness.
+ * Let T = sqrt(n) (mean - mu) / s and a = skewness / (3 sqrt(n)). The monotone cubic
+ *     g(T) = T + a T^2 + a^2 T^3 / 3 + a / 2 = ((1 + a T)^3 - 1) / (3 a) + a / 2
+ * is normal up to O(1/n), whereas T is normal only up to O(1/sqrt(n)). The interval is mean - s/sqrt(n)
+ * g^-1(+-t). Student's quantile t replaces the normal one, so that a sample without skewness gets the plain t
+ * interval. Source: P. Hall, "On the removal of skewness by transformation", J. R. Stat. Soc. B 54 (1992)
+ * 221-228.
  */
 export function hallMeanInterval(moments: Moments, confidence: number): Interval {
   checkConfidence(confidence);
@@ -51,8 +55,9 @@ export function hallMeanInterval(moments: Moments, confidence: number): Interval
 }
 
 /**
- * The two values between which T = (mean - mu) / standard error lies with the given confidence, for a sample of
- * that size and skewness (see hallMeanInterval); +- Student's quantile when there is no skewness.
+ * Returns the limits between which T = (mean - mu) / standard error lies with the given `confidence`, for a
+ * sample of size `count` and skewness `skew` (see `hallMeanInterval`). Without skewness, they are plus and
+ * minus Student's quantile.
  */
 export function hallLimits(
   count: number,
@@ -64,7 +69,10 @@ export function hallLimits(
   return { below: inverseHall(-quantile, a), above: inverseHall(quantile, a) };
 }
 
-/** The T with g(T) = x: (cbrt(1 + 3 a y) - 1) / a with y = x - a/2, in a form that also holds at a = 0. */
+/**
+ * Inverts Hall's transformation: returns (cbrt(1 + 3 a y) - 1) / a with y = x - a/2, rearranged so that it
+ * also holds at a = 0.
+ */
 function inverseHall(x: number, a: number): number {
   const y = x - a / 2;
   const root = Math.cbrt(1 + 3 * a * y);

@@ -1,17 +1,18 @@
 /**
- * Count, mean and central moments of a stream of numbers, for where rows are not kept.
+ * The count, mean and central moments of a stream of numbers, updated in one pass by Pebay's formulas (an
+ * extension of Welford's algorithm), so that the values need not be stored.
  *
- * One update costs a dozen flops and no allocation. Merging is exact up to rounding, but rounding depends on
- * the order: merge parts of a fixed size in a fixed order where results must not depend on the worker count.
- * Formulas: P. Pebay, "Formulas for robust, one-pass parallel computation of covariances and arbitrary-order
+ * An update costs a dozen floating-point operations and allocates nothing. Rounding depends on the order of
+ * the values, so add them in a fixed order wherever results must not depend on the number of workers. Source:
+ * P. Pebay, "Formulas for robust, one-pass parallel computation of covariances and arbitrary-order
  * statistical moments", SAND2008-6212.
  */
 export interface Moments {
   count: number;
   mean: number;
-  /** sum of (x - mean)^2 */
+  /** The sum of squared deviations, (x - mean)^2. */
   m2: number;
-  /** sum of (x - mean)^3 */
+  /** The sum of cubed deviations, (x - mean)^3. */
   m3: number;
 }
 
@@ -19,7 +20,7 @@ export function emptyMoments(): Moments {
   return { count: 0, mean: 0, m2: 0, m3: 0 };
 }
 
-/** Adds one observation in place. */
+/** Adds the observation `value` to `moments`, in place. */
 export function addToMoments(moments: Moments, value: number): void {
   const before = moments.count;
   const count = before + 1;
@@ -32,7 +33,10 @@ export function addToMoments(moments: Moments, value: number): void {
   moments.count = count;
 }
 
-/** Moments of a whole array, in two passes: more precise than the stream when the mean dwarfs the spread. */
+/**
+ * Returns the moments of an array in two passes, which is more precise than streaming updates when the mean
+ * is much larger than the spread.
+ */
 export function momentsOf(values: ArrayLike<number>): Moments {
   const count = values.length;
   if (count === 0) return emptyMoments();
@@ -51,12 +55,14 @@ export function momentsOf(values: ArrayLike<number>): Moments {
   return { count, mean, m2, m3 };
 }
 
-/** Unbiased sample variance; NaN below two observations. */
+/** Returns the unbiased sample variance, or NaN for fewer than two observations. */
 export function variance(moments: Moments): number {
   return moments.count < 2 ? Number.NaN : moments.m2 / (moments.count - 1);
 }
 
-/** Moment coefficient of skewness g1 = (m3/n) / (m2/n)^(3/2); 0 when all observations are equal. */
+/**
+ * Returns the moment coefficient of skewness, g1 = (m3/n) / (m2/n)^(3/2), or 0 if all observations are equal.
+ */
 export function skewness(moments: Moments): number {
   if (moments.m2 === 0) return 0;
   const spread = moments.m2 / moments.count;

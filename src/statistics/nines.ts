@@ -1,6 +1,9 @@
 import type { Interval } from "./interval.ts";
 
-/** Nines of an unavailability in [0, 1]: -log10, so 0.001 is 3 nines, 1 is none and 0 infinitely many. */
+/**
+ * Returns the "nines" of availability, -log10(`unavailability`). An unavailability of 0.001 gives 3, 1 gives
+ * 0, and 0 gives Infinity.
+ */
 export function nines(unavailability: number): number {
   if (!(unavailability >= 0 && unavailability <= 1)) {
     throw new RangeError(`unavailability must lie in [0, 1], got ${unavailability}`);
@@ -8,7 +11,7 @@ export function nines(unavailability: number): number {
   return 0 - Math.log10(unavailability);
 }
 
-/** The nines of an interval of unavailability; the upper bound of one is the lower bound of the other. */
+/** Converts a confidence interval for unavailability into nines of availability, which swaps its bounds. */
 export function ninesInterval(unavailability: Interval): Interval {
   return {
     ...unavailability,
@@ -18,7 +21,7 @@ export function ninesInterval(unavailability: Interval): Interval {
   };
 }
 
-/** Availability from unavailability, or back: one minus the interval. */
+/** Returns one minus `interval`, which converts between availability and unavailability. */
 export function complementInterval(interval: Interval): Interval {
   return {
     ...interval,

@@ -1,13 +1,13 @@
 /**
- * Sums over replications of a part and its whole (x and y, 0 <= x <= y): all that the interval of a share needs, for
- * where there are too many pairs to keep the values of every replication.
+ * The delta-method interval for a share, computed from running sums over replications of a part x and its
+ * whole y (0 <= x <= y). It is for cases with too many shares to keep every replication's values.
  */
 import { unvaryingInterval } from "./availability.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
 export interface PairSums {
-  /** Replications in which the whole is above zero. */
+  /** The number of replications in which the whole is positive. */
   count: number;
   part: number;
   whole: number;
@@ -16,12 +16,12 @@ export interface PairSums {
   products: number;
 }
 
-/** Rest of a whole that is rounding, relative to the whole. */
+/** The relative difference between a part and its whole below which they are treated as equal. */
 const ROUNDING = 1e-9;
 
 /**
- * Interval for the share of the part in the whole: the delta method for log(part / rest) with Student's t, as
- * `shareInterval` does it from the values themselves. Its source is named there.
+ * Returns the confidence interval for a part's share of the whole, by the delta method for log(part / rest)
+ * with Student's t. It is the equivalent of `shareInterval`, which cites the source, for running sums.
  */
 export function shareOfSums(sums: PairSums, confidence: number): Interval {
   checkConfidence(confidence);
@@ -44,16 +44,16 @@ export function shareOfSums(sums: PairSums, confidence: number): Interval {
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;
   const partTimesRest = sums.products - sums.partSquares;
-  // Sum of (x / X - y / Y)^2, X and Y being the totals of part and rest.
+  // This is the sum of (x / X - y / Y)^2, where x is the part, y the rest, and X and Y are their totals.
   const spread =
     sums.partSquares / (part * part) - (2 * partTimesRest) / (part * rest) + restSquares / (rest * rest);
   const error = Math.sqrt((Math.max(0, spread) * count) / (count - 1));
-  const reach = studentQuantile((1 + confidence) / 2, count - 1) * error;
+  const margin = studentQuantile((1 + confidence) / 2, count - 1) * error;
   const logit = Math.log(part / rest);
   return {
     estimate: part / whole,
-    lower: 1 / (1 + Math.exp(reach - logit)),
-    upper: 1 / (1 + Math.exp(-reach - logit)),
+    lower: 1 / (1 + Math.exp(margin - logit)),
+    upper: 1 / (1 + Math.exp(-margin - logit)),
     confidence,
     observations: count,
     method: "ratio of totals, delta method on the logit",

@@ -1,51 +1,66 @@
+/** Paired comparison of two variants under common random numbers, with a Bonferroni correction. */
 import { normalQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { type Moments, momentsOf, variance } from "./moments.ts";
 import { countNonZero } from "./pilot.ts";
 import { smallestThat } from "./replications-needed.ts";
-import { signedMeanInterval, signedMeanReach, signedMomentsOf } from "./signed-mean-interval.ts";
+import { signedMeanInterval, signedMeanMargins, signedMomentsOf } from "./signed-mean-interval.ts";
 
-/** The second variant against the first, where less is better; `alike` when no replication differs at all. */
+/**
+ * The outcome for the second variant relative to the first, where lower values are better. `alike` means that
+ * they were identical in every replication.
+ */
 export type Verdict = "better" | "worse" | "undecided" | "alike";
 
 export interface PairedDifference {
-  /** mean of second - first, in the unit of the values; unbounded when no replication differs */
+  /**
+   * The mean of the second variant minus the first, in the unit of the values. The interval is unbounded if
+   * no replication differs.
+   */
   readonly difference: Interval;
-  /** number of replications in which the two differ */
+  /** The number of replications in which the two variants differ. */
   readonly differing: number;
-  /** correlation of the two within replications; NaN when one of them does not vary */
+  /** The correlation between the two variants over replications, or NaN if one of them is constant. */
   readonly correlation: number;
-  /** share of the variance of independent variants that pairing saved, < 0 when it did harm; NaN when nothing varies */
+  /**
+   * The share of variance that pairing saved compared with independent runs. It is negative if pairing did
+   * harm, and NaN if neither variant varies.
+   */
   readonly varianceSaved: number;
   readonly verdict: Verdict;
   /**
-   * replications in all that would settle it with a chance of 90 % if the difference is as estimated, which it seldom
-   * is to within a factor of two: an order of magnitude. Undefined when it is settled, or nothing can be foretold.
+   * The total number of replications that would decide the comparison with 90 % probability if the difference
+   * is as estimated. This is only an order of magnitude, because that estimate is seldom within a factor of
+   * two. It is undefined if the comparison is already decided or no prediction is possible.
    */
   readonly replicationsNeeded: number | undefined;
 }
 
-/** Chance that the replications asked for settle it, if the difference is as estimated. */
+/**
+ * The probability with which the suggested number of replications decides a comparison, if the difference is
+ * as estimated.
+ */
 const assurance = 0.9;
 
-/** More replications than this are not foretold. */
+/** The largest number of replications that is ever suggested for deciding a comparison. */
 const replicationsMax = 1e9;
 
 /**
- * Difference of two variants run on common random numbers: replication i of one is paired with replication i of
- * the other, and only the differences are looked at. Interval: signedMeanInterval, with what was measured.
+ * Compares two variants that ran with common random numbers, using the differences between their paired
+ * replications. See `signedMeanInterval` for the interval and its measured coverage.
  *
- * `comparisons` such intervals hold together with `confidence` (Bonferroni); the interval's `confidence` is this
- * joint one. A winner is named when the interval leaves 0 out, and never on fewer differing replications than
- * could all favour one side by chance: 6 at 95 %. Equal variants with outages of their own get a winner in 5 % of
- * runs or fewer, within the error of the measurement (normal, exponential, and lognormal with log-deviation 1 and 1.5;
- * 30 to 2,000 replications, 500 to 1,500 runs). Where few long outages are traded for many short ones of equal
- * mean, it is about 10 % as long as one to three long ones are expected, and 5 % from ten on: nothing tells of a
- * harm not seen yet.
+ * A Bonferroni correction makes `comparisons` such intervals hold jointly with `confidence`, and the returned
+ * interval reports that joint level. A winner is named if the interval excludes 0 and enough replications
+ * differ that they could not all favor one side by chance (6 at 95 %).
  *
- * When none differs they are `alike` as far as was seen: no more is known than that the share of histories that
- * differ is probably below `shareUnseen`.
- * Throws a RangeError on no pair, arrays of unequal length, a value that is not finite, or bad numbers.
+ * Equal variants with independent outages get a winner in at most 5 % of runs, within measurement error
+ * (normal, exponential, and lognormal with sigma 1 and 1.5; 30 to 2,000 replications; 500 to 1,500 runs). If
+ * a few long outages offset many short ones, that rate is about 10 % while one to three long outages are
+ * expected, and 5 % from ten on, because the data cannot reveal an outage that has not occurred yet.
+ *
+ * If no replication differs, the verdict is `alike`, which shows only that the share of differing
+ * replications is probably below `shareUnseen`. Throws a RangeError for empty arrays, unequal lengths, a
+ * non-finite value, or an invalid `confidence` or `comparisons`.
  */
 export function pairedDifference(
   first: Float64Array,
@@ -54,23 +69,26 @@ export function pairedDifference(
   comparisons = 1,
 ): PairedDifference {
   checkPairs(first, second);
-  const own = bonferroniConfidence(confidence, comparisons);
+  const adjustedConfidence = bonferroniConfidence(confidence, comparisons);
   const differences = first.map((value, i) => (second[i] as number) - value);
   const differing = countNonZero(differences);
-  const interval = differenceInterval(differences, differing, own);
+  const interval = differenceInterval(differences, differing, adjustedConfidence);
   const verdict = verdictOn(interval, differing);
   const together = comparisons === 1 ? "" : `, ${comparisons} intervals that hold together (Bonferroni)`;
   return {
     difference: { ...interval, confidence, method: `paired differences, ${interval.method}${together}` },
     differing,
-    ...likeness(momentsOf(first), momentsOf(second), momentsOf(differences)),
+    ...pairingEffect(momentsOf(first), momentsOf(second), momentsOf(differences)),
     verdict,
     replicationsNeeded:
-      verdict === "undecided" ? replicationsToSettle(differences, differing, own) : undefined,
+      verdict === "undecided" ? replicationsToSettle(differences, differing, adjustedConfidence) : undefined,
   };
 }
 
-/** Confidence of each of several intervals that are to hold all at once with `confidence` (Bonferroni). */
+/**
+ * Returns the Bonferroni-adjusted confidence level at which `intervals` intervals hold jointly with
+ * `confidence`.
+ */
 export function bonferroniConfidence(confidence: number, intervals: number): number {
   checkConfidence(confidence);
   if (!(Number.isInteger(intervals) && intervals >= 1)) {
@@ -80,8 +98,8 @@ export function bonferroniConfidence(confidence: number, intervals: number): num
 }
 
 /**
- * Largest share of something that n replications in a row could fail to show, with the given confidence:
- * 1 - (1 - confidence)^(1/n), about 3/n at 95 % (the rule of three).
+ * Returns the upper confidence bound on the probability of an event that occurred in none of n
+ * `replications`: 1 - (1 - confidence)^(1/n). This is about 3/n at 95 % (the rule of three).
  */
 export function shareUnseen(replications: number, confidence: number): number {
   checkConfidence(confidence);
@@ -109,23 +127,25 @@ function differenceInterval(differences: Float64Array, differing: number, confid
 }
 
 /**
- * Fewest differing replications that can name a winner: were neither better, k differences would all have the
- * same sign with chance 2^(1 - k), which must not exceed 1 - confidence.
+ * Returns the fewest differing replications that can establish a winner (a sign test). If neither variant is
+ * better, k differences all have the same sign with probability 2^(1 - k), which must not exceed 1 -
+ * `confidence`.
  */
 function differingMin(confidence: number): number {
   return Math.ceil(1 - Math.log2(1 - confidence));
 }
 
 /**
- * All n differences equal, not zero: the n - 1 that repeat the first bound the share of others, which are taken to
- * lie no further off than twice the value, as far as its opposite. So 0 is left out from differingMin on.
+ * Returns the interval for n paired differences that all equal the same non-zero `value`. The n - 1
+ * repetitions bound the share of other values, which are assumed to lie within twice the magnitude of `value`
+ * from it. The interval therefore excludes 0 from `differingMin` observations on.
  */
 function equalDifferences(value: number, observations: number, confidence: number): Interval {
-  const reach = 2 * Math.abs(value) * shareUnseen(observations - 1, confidence);
+  const margin = 2 * Math.abs(value) * shareUnseen(observations - 1, confidence);
   return {
     estimate: value,
-    lower: value - reach,
-    upper: value + reach,
+    lower: value - margin,
+    upper: value + margin,
     confidence,
     observations,
     method: "all equal: bound for others of the same size",
@@ -140,12 +160,15 @@ function verdictOn(interval: Interval, differing: number): Verdict {
 }
 
 /**
- * Smallest number of replications whose interval leaves 0 out with chance `assurance`, if further differences are
- * like those seen: |mean| is the interval's reach and z standard errors more, and enough of them differ.
+ * Returns the smallest number of replications whose interval would exclude 0 with probability `assurance`, if
+ * future differences resemble the observed ones. That requires enough differing replications, and an absolute
+ * mean that exceeds the interval's margin by z standard errors. Returns undefined if no prediction is
+ * possible.
  *
- * Measured with pilots of 50 to 400 that ended undecided, their own luck included: settled in 92 % (normal
- * differences), 97 % (few exponential outages to one side), 72 % (to both sides, three to one), 60 and 49 % (so, but
- * lognormal with log-deviation 1 and 1.5, whose tails a pilot has not seen).
+ * For undecided pilots of 50 to 400 replications, including their sampling error, the suggestion decided 92 %
+ * of comparisons with normal differences, 97 % with a few exponential outages on one side, and 72 % with
+ * outages on both sides at three to one. With lognormal outages on both sides, whose tails a pilot misses, it
+ * decided 60 % (sigma 1) and 49 % (sigma 1.5).
  */
 function replicationsToSettle(
   differences: Float64Array,
@@ -159,7 +182,7 @@ function replicationsToSettle(
   const least = differingMin(confidence);
   const settles = (n: number) => {
     const expected = (differing / count) * n;
-    const { down, up } = signedMeanReach(moments, n, confidence);
+    const { down, up } = signedMeanMargins(moments, n, confidence);
     const standardError = Math.sqrt(variance(moments.all) / n);
     return (
       expected - z * Math.sqrt(expected * (1 - differing / count)) >= least &&
@@ -172,14 +195,17 @@ function replicationsToSettle(
   return smallestThat(settles, Math.max(count + 1, enough / 4), enough);
 }
 
-/** Both from Var(b - a) = Var(a) + Var(b) - 2 Cov(a, b). */
-function likeness(a: Moments, b: Moments, difference: Moments) {
-  const apart = a.m2 + b.m2;
+/**
+ * Returns the correlation of two paired samples and the share of variance that pairing saves. Both follow
+ * from Var(b - a) = Var(a) + Var(b) - 2 Cov(a, b).
+ */
+function pairingEffect(a: Moments, b: Moments, difference: Moments) {
+  const unpaired = a.m2 + b.m2;
   const product = Math.sqrt(a.m2) * Math.sqrt(b.m2);
-  const correlation = product > 0 ? (apart - difference.m2) / (2 * product) : Number.NaN;
+  const correlation = product > 0 ? (unpaired - difference.m2) / (2 * product) : Number.NaN;
   return {
     correlation: Math.min(1, Math.max(-1, correlation)),
-    varianceSaved: 1 - difference.m2 / apart,
+    varianceSaved: 1 - difference.m2 / unpaired,
   };
 }
 

@@ -1,155 +1,176 @@
 /**
- * How single periods fare, such as years, when none was simulated as a whole: to what was seen in each come episodes, of which
- * is known how many of each sort are to be expected. These come independently of each other, as a Poisson process, so that
- * what they add to a period is a compound Poisson sum.
+ * Estimates the distribution of downtime in a single period, such as a year, as a compound Poisson sum.
+ * Importance sampling never simulates such a period as a whole. Instead, each period's downtime on the
+ * nominal path is combined with the episodes found in branches, which are assumed to occur as a Poisson
+ * process with known expected counts.
  *
- * Intervals: one more episode of size y in a period changes the share P(S <= x) by P(S + y <= x) - P(S <= x). The sum of that over
- * the episodes of a history, each as often as it counts, is what the history adds to the estimate; histories are independent.
+ * Intervals use the influence function and the delta method. One more episode of size y changes P(S <= x) by
+ * P(S + y <= x) - P(S <= x). The weighted sum of these changes over a replication's episodes is its
+ * contribution to the estimate, and replications are independent.
  */
 
 import { unvaryingInterval } from "./availability.ts";
-import { CELLS, convolved, onGrid, sumsUpTo } from "./compound-poisson.ts";
+import { CELLS, compoundPoissonMasses, convolve, discretize } from "./compound-poisson.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
 import { logistic } from "./share.ts";
 
-export interface Found {
-  /** How much was seen in each period, history by history: as many of each. */
+/** The simulated data from which the distribution of a single period's downtime is estimated. */
+export interface PeriodData {
+  /**
+   * The amount observed on the nominal path in each period, grouped by replication. All replications have the
+   * same number of periods.
+   */
   readonly seen: Float64Array;
+  /** The number of replications. */
   readonly histories: number;
-  /** Length of a history in periods, what is left after the last whole one included. */
+  /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
-  /** What comes beside it: sizes, how often in a history each is to be expected, and the history it was found in. */
+  /** The episodes found in importance-sampling branches, which add to the amounts in `seen`. */
   readonly episodes: Episodes;
 }
 
+/**
+ * Parallel arrays of each episode's size, its expected count per replication, and the replication in which it
+ * was found.
+ */
 export interface Episodes {
   readonly amounts: Float64Array;
   readonly weights: Float64Array;
   readonly histories: Float64Array;
 }
 
-/** By cell of a grid up to a level, shares of periods up to there: of all they have, and of what comes beside what was seen. */
-interface Shares {
-  readonly all: Float64Array;
-  readonly beside: Float64Array;
+/**
+ * Two cumulative distribution functions on a grid from 0 to some level: `total` for a period's whole amount,
+ * and `episodes` for the amount from branch episodes alone.
+ */
+interface PeriodCdfs {
+  readonly total: Float64Array;
+  readonly episodes: Float64Array;
 }
 
-/** Each grid that levels are looked for on is so many times finer than the one before. */
-const FINER = 4;
+/** The factor by which each successive grid is finer when searching for a quantile. */
+const REFINEMENT = 4;
 
 const ROUNDING = 1e-12;
 
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
 
 export class Periods {
-  readonly #found: Found;
+  readonly #data: PeriodData;
   readonly #highest: number;
-  readonly #shares = new Map<number, Shares>();
+  readonly #shares = new Map<number, PeriodCdfs>();
 
-  /** No period has more than `highest`. */
-  constructor(found: Found, highest: number) {
-    this.#found = found;
+  /** Creates the estimator. `highest` is the largest possible amount in one period. */
+  constructor(data: PeriodData, highest: number) {
+    this.#data = data;
     this.#highest = highest;
   }
 
-  /** Share of periods with so much or less. */
+  /** Returns the share of periods whose amount is at most `level`, with its confidence interval. */
   upTo(level: number, confidence: number): Interval {
     const share = this.shareAt(level);
-    // All or none, but for rounding: so it was in the ordinary histories too.
-    const unseen = unvaryingInterval(0, this.#found.histories, confidence).upper;
+    // If the share is 0 or 1 up to rounding, no nominal path showed an exception, so the rule of three
+    // applies.
+    const unseen = unvaryingInterval(0, this.#data.histories, confidence).upper;
     if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
-    const reach = this.#reachAt(level, confidence);
-    return this.#interval(share, moved(share, -reach), moved(share, reach), confidence);
+    const margin = this.#logitMarginAt(level, confidence);
+    return this.#interval(share, shiftLogit(share, -margin), shiftLogit(share, margin), confidence);
   }
 
   /**
-   * What a share `probability` of the periods does not exceed. Interval: the levels at which the interval of the share up to there
-   * ends at `probability` (R. S. Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
+   * Returns the amount that a share `probability` of the periods does not exceed. Woodruff's interval
+   * consists of the levels at which the interval of the cumulative share contains `probability` (R. S.
+   * Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
    */
   quantile(probability: number, confidence: number): Interval {
     const estimate = this.levelOf(probability);
-    /** The reach is that at the level itself, which is found in two steps. */
+    /**
+     * Returns one bound. The margin must be evaluated at the bound itself, so two fixed-point steps are used.
+     */
     const boundOf = (side: 1 | -1) => {
-      const near = this.levelOf(moved(probability, side * this.#reachAt(estimate, confidence)));
-      return this.levelOf(moved(probability, side * this.#reachAt(near, confidence)));
+      const near = this.levelOf(shiftLogit(probability, side * this.#logitMarginAt(estimate, confidence)));
+      return this.levelOf(shiftLogit(probability, side * this.#logitMarginAt(near, confidence)));
     };
     return this.#interval(estimate, boundOf(-1), boundOf(1), confidence);
   }
 
-  /** The lowest level up to which there is such a share of the periods. */
+  /** Returns the lowest amount that at least `share` of the periods do not exceed. */
   levelOf(share: number): number {
     if (share <= this.shareAt(0)) return 0;
-    for (let upTo = this.#highest; ; upTo /= FINER) {
-      const { all } = this.#sharesUpTo(upTo);
-      const cell = all.findIndex((value) => value >= share);
+    for (let upTo = this.#highest; ; upTo /= REFINEMENT) {
+      const { total } = this.#cdfsUpTo(upTo);
+      const cell = total.findIndex((value) => value >= share);
       if (cell < 0) return upTo;
-      if (cell <= CELLS / FINER) continue;
-      const over = (share - all[cell - 1]) / (all[cell] - all[cell - 1]);
+      if (cell <= CELLS / REFINEMENT) continue;
+      const over = (share - total[cell - 1]) / (total[cell] - total[cell - 1]);
       return ((cell - 1 + over) / CELLS) * upTo;
     }
   }
 
   #interval(estimate: number, lower: number, upper: number, confidence: number): Interval {
     checkConfidence(confidence);
-    return { estimate, lower, upper, confidence, observations: this.#found.histories, method: METHOD };
+    return { estimate, lower, upper, confidence, observations: this.#data.histories, method: METHOD };
   }
 
-  /** The estimate of `upTo`, read off the grids of `levelOf`: for looking at many levels. */
+  /**
+   * Returns an approximation of `shareAt` that is interpolated from cached grids, which is faster for many
+   * levels.
+   */
   shareNear(level: number): number {
     if (level === 0) return this.shareAt(0);
     let upTo = this.#highest;
-    while (upTo / FINER >= level) upTo /= FINER;
-    return at(this.#sharesUpTo(upTo).all, level / upTo);
+    while (upTo / REFINEMENT >= level) upTo /= REFINEMENT;
+    return interpolate(this.#cdfsUpTo(upTo).total, level / upTo);
   }
 
-  /** The estimate of `upTo`. */
+  /** Returns the estimated share of periods whose amount is at most `level`. */
   shareAt(level: number): number {
-    return this.#sharesUpTo(level).all[CELLS];
+    return this.#cdfsUpTo(level).total[CELLS];
   }
 
-  #sharesUpTo(level: number): Shares {
+  #cdfsUpTo(level: number): PeriodCdfs {
     let shares = this.#shares.get(level);
     if (shares === undefined) {
-      const { seen, histories, length, episodes } = this.#found;
+      const { seen, histories, length, episodes } = this.#data;
       const { amounts, weights: counts } = episodes;
-      const beside = sumsUpTo({ amounts, counts, periods: histories * length }, level);
-      const ordinary = onGrid(seen, new Float64Array(seen.length).fill(1 / seen.length), level);
-      shares = { all: cumulated(convolved(ordinary, beside)), beside: cumulated(beside) };
+      const episodeMasses = compoundPoissonMasses({ amounts, counts, periods: histories * length }, level);
+      const nominal = discretize(seen, new Float64Array(seen.length).fill(1 / seen.length), level);
+      shares = { total: cumulated(convolve(nominal, episodeMasses)), episodes: cumulated(episodeMasses) };
       this.#shares.set(level, shares);
     }
     return shares;
   }
 
-  /** How far the interval reaches to either side of the logit of the share of periods up to a level. */
-  #reachAt(level: number, confidence: number): number {
-    const { seen, histories, length, episodes } = this.#found;
-    const { all, beside } = this.#sharesUpTo(level);
-    const share = all[CELLS];
+  /** Returns the half-width, on the logit scale, of the interval for the share of periods up to `level`. */
+  #logitMarginAt(level: number, confidence: number): number {
+    const { seen, histories, length, episodes } = this.#data;
+    const { total, episodes: episodeCdf } = this.#cdfsUpTo(level);
+    const share = total[CELLS];
     if (histories < 2 || share <= 0 || share >= 1) return Number.POSITIVE_INFINITY;
     const shareUpTo = (shares: Float64Array, rest: number) =>
-      rest < 0 ? 0 : at(shares, rest / (level || 1));
-    const parts = new Float64Array(histories);
+      rest < 0 ? 0 : interpolate(shares, rest / (level || 1));
+    const influences = new Float64Array(histories);
     const size = seen.length / histories;
     seen.forEach((amount, period) => {
-      parts[Math.floor(period / size)] += shareUpTo(beside, level - amount) / size;
+      influences[Math.floor(period / size)] += shareUpTo(episodeCdf, level - amount) / size;
     });
     episodes.amounts.forEach((amount, i) => {
-      const change = shareUpTo(all, level - amount) - share;
-      parts[episodes.histories[i]] += (episodes.weights[i] / length) * change;
+      const change = shareUpTo(total, level - amount) - share;
+      influences[episodes.histories[i]] += (episodes.weights[i] / length) * change;
     });
-    const error = Math.sqrt(variance(momentsOf(parts)) / histories);
+    const error = Math.sqrt(variance(momentsOf(influences)) / histories);
     return (studentQuantile((1 + confidence) / 2, histories - 1) * error) / (share * (1 - share));
   }
 }
 
-/** A share whose logit is moved by so much. */
-function moved(share: number, by: number): number {
-  if (by === Number.NEGATIVE_INFINITY) return 0;
-  if (by === Number.POSITIVE_INFINITY) return 1;
-  return logistic(Math.log(share / (1 - share)) + by);
+/** Returns the proportion whose logit is that of `share` plus `shift`. */
+function shiftLogit(share: number, shift: number): number {
+  if (shift === Number.NEGATIVE_INFINITY) return 0;
+  if (shift === Number.POSITIVE_INFINITY) return 1;
+  return logistic(Math.log(share / (1 - share)) + shift);
 }
 
 function cumulated(cells: Float64Array): Float64Array {
@@ -160,9 +181,9 @@ function cumulated(cells: Float64Array): Float64Array {
   });
 }
 
-/** Between the cells of a grid; `place` is 0 at its beginning and 1 at its end. */
-function at(cells: Float64Array, place: number): number {
-  const cell = Math.min(Math.floor(place * CELLS), CELLS - 1);
-  const over = place * CELLS - cell;
+/** Interpolates linearly between grid values. `position` runs from 0 at the grid's start to 1 at its end. */
+function interpolate(cells: Float64Array, position: number): number {
+  const cell = Math.min(Math.floor(position * CELLS), CELLS - 1);
+  const over = position * CELLS - cell;
   return cells[cell] + over * (cells[cell + 1] - cells[cell]);
 }

@@ -1,19 +1,20 @@
-/** Fewest replications of a pilot, and fewest among them that saw the event at all. */
+/** The minimum number of replications in a pilot run. */
 const pilotReplicationsMin = 30;
+/** The minimum number of pilot replications with a non-zero value. */
 const pilotNonZeroMin = 10;
 
-/** Most replications of a run per replication of the pilot that planned it. */
+/** The maximum ratio of a run's replications to those of the pilot run that planned it. */
 const runPerPilotMax = 10;
 
-/** First size of a pilot; it grows by doubling, at sizes that depend on nothing but this. */
+/** The initial number of pilot replications. The pilot doubles from here, so its possible sizes are fixed. */
 const pilotSizeFirst = 64;
 
 /**
- * Whether a pilot has seen enough to plan a run by: at least `least` replications, and 10 of them with a value other
- * than zero. With fewer its coefficient of variation is little more than a guess.
+ * Returns whether a pilot sample is large enough to plan a run: it needs at least `least` replications, 10 of
+ * them non-zero. With fewer, its coefficient of variation is little more than a guess.
  *
- * Given the number of replications that replicationsNeeded made of it, it must also be a tenth of that: a pilot
- * far shorter than the run has not seen the tail that the run will, and a longer one saves more than it costs.
+ * The pilot must also have a tenth of `plannedReplications`, the result of `replicationsNeeded`. A much
+ * shorter pilot misses the tail that the run will see, and extending it saves more than it costs.
  */
 export function pilotIsEnough(
   pilot: Float64Array,
@@ -28,8 +29,9 @@ export function pilotIsEnough(
 }
 
 /**
- * The next size of a pilot that is not enough: 64, 128, 256, ... Undefined when that would exceed `cap`: the
- * event is then too rare for this rule, and the caller runs what it can afford and reports the interval it gets.
+ * Returns the next pilot size above `current` (64, 128, 256, ...), or undefined if that would exceed `cap`.
+ * The event is then too rare for this rule, and the caller runs what it can afford and reports the resulting
+ * interval.
  */
 export function nextPilotSize(current: number, cap: number): number | undefined {
   let size = pilotSizeFirst;
@@ -37,7 +39,7 @@ export function nextPilotSize(current: number, cap: number): number | undefined 
   return size <= cap ? size : undefined;
 }
 
-/** How many values are not zero: replications that saw the event. */
+/** Returns the number of non-zero values, such as the replications that had any downtime. */
 export function countNonZero(values: Float64Array): number {
   let count = 0;
   for (const value of values) if (value !== 0) count++;

@@ -1,26 +1,30 @@
+/** The Wilson score and Clopper-Pearson confidence intervals for a binomial proportion. */
 import { betaQuantile, normalQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 
 /**
- * Wilson's score interval for a proportion, such as the share of years that meet the objective. Covers close to
- * the confidence on average, at times a little less; never leaves [0, 1], also for 0 or all successes.
- * Source: E. B. Wilson, J. Am. Stat. Assoc. 22 (1927) 209-212.
+ * Returns Wilson's score interval for a proportion, such as the share of years that meet an SLO. Its coverage
+ * is close to `confidence` on average, and sometimes slightly lower. It stays within [0, 1], even if no trial
+ * or every trial succeeds. Source: E. B. Wilson, J. Am. Stat. Assoc. 22 (1927) 209-212.
  */
 export function wilsonInterval(successes: number, trials: number, confidence: number): Interval {
   checkProportion(successes, trials, confidence);
   return scoreInterval(successes / trials, trials, confidence);
 }
 
-/** Wilson's interval for a share in [0, 1] that is known as well as from `trials` independent ones, >= 1, whole or not. */
+/**
+ * Returns Wilson's score interval for the proportion `share`. `trials` is the effective sample size, which
+ * must be at least 1 but need not be an integer.
+ */
 export function scoreInterval(share: number, trials: number, confidence: number): Interval {
   const z = normalQuantile((1 + confidence) / 2);
   const weight = (z * z) / trials;
-  const centre = (share + weight / 2) / (1 + weight);
+  const center = (share + weight / 2) / (1 + weight);
   const halfWidth = (z * Math.sqrt((share * (1 - share)) / trials + weight / (4 * trials))) / (1 + weight);
   return {
     estimate: share,
-    lower: share === 0 ? 0 : centre - halfWidth,
-    upper: share === 1 ? 1 : centre + halfWidth,
+    lower: share === 0 ? 0 : center - halfWidth,
+    upper: share === 1 ? 1 : center + halfWidth,
     confidence,
     observations: trials,
     method: "Wilson score",
@@ -28,8 +32,8 @@ export function scoreInterval(share: number, trials: number, confidence: number)
 }
 
 /**
- * The exact interval of Clopper and Pearson (Biometrika 26 (1934) 404-413): never covers less than the
- * confidence, usually more, and is wider than Wilson's. For claims that must hold.
+ * Returns the exact Clopper-Pearson interval for a proportion (Biometrika 26 (1934) 404-413). It is wider
+ * than Wilson's interval, but its coverage is never below `confidence`, so use it for claims that must hold.
  */
 export function clopperPearsonInterval(successes: number, trials: number, confidence: number): Interval {
   checkProportion(successes, trials, confidence);

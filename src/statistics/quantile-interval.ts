@@ -1,24 +1,25 @@
+/** Distribution-free confidence intervals for quantiles, from order statistics. */
 import { binomialCdf } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 
 /**
- * Quantile of independent observations with the interval between two of them (order statistics), which holds
- * for any distribution: the number of observations below the true quantile is binomial(n, probability).
+ * Returns a quantile of independent observations, with a confidence interval between two order statistics.
+ * The interval holds for any distribution, because the number of observations below the true quantile is
+ * binomial(n, `probability`).
  *
- * It covers at least the confidence, with at most half the rest on either side. Where the sample is too small
- * to bound a side (the 95 % quantile needs 72 observations at 95 %), that bound is infinite. The estimate
- * interpolates between order statistics as NumPy and R do by default (Hyndman and Fan's type 7). Durations of
- * outages that cluster within replications are not quite independent: the interval is then somewhat too narrow.
+ * Coverage is at least `confidence`, with at most half of the error probability on each side. A bound is
+ * infinite if the sample is too small for it (the 95 % quantile needs 72 observations at 95 %). The estimate
+ * is interpolated as in NumPy and R by default (Hyndman and Fan's type 7). Outage durations that cluster
+ * within replications are not quite independent, which makes the interval somewhat too narrow.
  *
- * `worth` is how many independent observations the values are worth, where that is known (see clustered.ts): the
- * interval is then that of so many, read off at the same shares of the sample (Woodruff, J. Am. Stat. Assoc. 47
- * (1952) 635-646).
+ * If `effectiveSize` is given (see clustered.ts), the ranks are computed for that many observations and read
+ * off at the same relative positions in the sample (Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
  */
 export function quantileInterval(
   values: Float64Array,
   probability: number,
   confidence: number,
-  worth = values.length,
+  effectiveSize = values.length,
 ): Interval {
   checkConfidence(confidence);
   checkNotEmpty(values, "a quantile");
@@ -28,10 +29,11 @@ export function quantileInterval(
   const sorted = values.slice().sort();
   const n = sorted.length;
   const tail = (1 - confidence) / 2;
-  const trials = Math.floor(worth);
-  // Ranks count from 1. X(l) exceeds the quantile when fewer than l observations lie below it.
+  const trials = Math.floor(effectiveSize);
+  // Ranks start at 1. The order statistic X(l) exceeds the quantile if fewer than l observations lie below
+  // it.
   const lowerTrial = binomialQuantile(tail, trials, probability);
-  // X(u) falls short of it when at least u lie below: 1 - P(B <= u - 1) <= tail.
+  // X(u) is below the quantile if at least u observations are, so u must satisfy 1 - P(B <= u - 1) <= tail.
   const upperTrial = binomialQuantile(1 - tail, trials, probability) + 1;
   const lowerRank = Math.floor(((lowerTrial - 1) * n) / trials) + 1;
   const upperRank = Math.ceil((upperTrial * n) / trials);
@@ -45,7 +47,10 @@ export function quantileInterval(
   };
 }
 
-/** Type 7 of Hyndman and Fan (1996) on values in ascending order: linear between ranks 1 + (n - 1) p. */
+/**
+ * Returns a quantile of ascending values by linear interpolation at rank 1 + (n - 1) p, which is type 7 of
+ * Hyndman and Fan (1996).
+ */
 export function interpolatedQuantile(sorted: Float64Array, probability: number): number {
   const position = (sorted.length - 1) * probability;
   const below = Math.floor(position);
@@ -54,7 +59,7 @@ export function interpolatedQuantile(sorted: Float64Array, probability: number):
   return low + (high - low) * (position - below);
 }
 
-/** The smallest k with P(B <= k) >= share, B binomial(trials, chance). */
+/** Returns the smallest k with P(B <= k) >= `share`, where B is binomial(`trials`, `chance`). */
 function binomialQuantile(share: number, trials: number, chance: number): number {
   let first = 0;
   let last = trials;

@@ -1,14 +1,18 @@
+/**
+ * Confidence intervals for event rates: Garwood's exact Poisson interval, and Hall's t for overdispersed
+ * counts.
+ */
 import { chiSquareQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, clampInterval, type Interval, scaleInterval } from "./interval.ts";
 import { hallMeanInterval } from "./mean-interval.ts";
 import { momentsOf } from "./moments.ts";
 
 /**
- * Rate of a Poisson process from a number of events in a total exposure (hours, years: the rate is per that
- * unit). Exact: covers at least the confidence. F. Garwood, Biometrika 28 (1936) 437-442.
+ * Returns the rate of a Poisson process, in `events` per unit of `exposure`, with Garwood's exact interval,
+ * whose coverage is at least `confidence` (F. Garwood, Biometrika 28 (1936) 437-442).
  *
- * With no event it is the one-sided bound -ln(1 - confidence) / exposure: 3.0 / exposure at 95 %, the rule of
- * three. `observations` is the number of events.
+ * Without events, it returns the one-sided bound -ln(1 - confidence) / exposure, which is 3.0 / exposure at
+ * 95 % (the rule of three). The result's `observations` is the number of events.
  */
 export function poissonRateInterval(events: number, exposure: number, confidence: number): Interval {
   checkConfidence(confidence);
@@ -31,10 +35,10 @@ export function poissonRateInterval(events: number, exposure: number, confidence
 }
 
 /**
- * Rate from the number of events in each replication, of equal exposure each, without assuming that events
- * come one by one: common causes make counts vary more than Poisson's law would. Hall's skewness-adjusted t on
- * the counts. Where they do not vary (no event anywhere, one replication, all equal) it falls back on
- * poissonRateInterval over the whole exposure. Counts may be expected numbers, which are not whole.
+ * Returns an event rate and its interval from the event count of each replication, using Hall's
+ * skewness-adjusted t. It does not assume a Poisson process, because common causes make the counts
+ * overdispersed. If the counts do not vary (no events, one replication, or all equal), it falls back to
+ * `poissonRateInterval` over the total exposure. Counts may be fractional expected values.
  */
 export function replicationRateInterval(
   counts: Float64Array,

@@ -1,18 +1,21 @@
+/** The delta-method confidence interval for a ratio estimator. */
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 import { hallMeanInterval } from "./mean-interval.ts";
 import { momentsOf } from "./moments.ts";
 
 /**
- * Interval for a ratio of totals, such as mean outage duration = total downtime / number of outages, where both
- * come in clusters: one pair (numerators[i], denominators[i]) per replication, all values >= 0.
+ * Returns a ratio of totals with its confidence interval, such as mean outage duration = total downtime /
+ * number of outages. Each replication contributes one non-negative pair (`numerators[i]`, `denominators[i]`).
  *
- * Delta method: the ratio R of the totals behaves like the mean of R + (y_i - R x_i) / mean(x). To it goes
- * Hall's skewness-adjusted t. Replications without any event (x = y = 0) say nothing about a ratio and are left
- * out, which also gives the honest number of degrees of freedom when events are rare; `observations` counts the
- * others. Source of the linearisation: W. G. Cochran, "Sampling Techniques", chapter 6.
+ * By the delta method, the ratio R behaves like the mean of R + (y_i - R x_i) / mean(x), to which Hall's
+ * skewness-adjusted t is applied. Replications without events (x = y = 0) carry no information about the
+ * ratio and are omitted, which also gives the correct degrees of freedom when events are rare. The result's
+ * `observations` counts the others. Source of the linearization: W. G. Cochran, "Sampling Techniques",
+ * chapter 6.
  *
- * No event at all: the estimate is NaN and the bounds are 0 and infinity. Events in one replication only: the
- * estimate without a bound. Throws a RangeError on arrays of unequal length or a negative value.
+ * Without any event, the estimate is NaN and the bounds are 0 and Infinity. With events in only one
+ * replication, there is an estimate with those same bounds. Throws a RangeError for unequal lengths or a
+ * negative value.
  */
 export function ratioInterval(
   numerators: Float64Array,
@@ -48,7 +51,7 @@ export function ratioInterval(
   };
 }
 
-/** The two totals, and how many replications have any part in them. */
+/** Returns the totals of both arrays, and the number of replications in which either value is positive. */
 function totalsOf(numerators: Float64Array, denominators: Float64Array) {
   if (numerators.length !== denominators.length) {
     throw new RangeError(

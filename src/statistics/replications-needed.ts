@@ -1,3 +1,6 @@
+/**
+ * Two-stage sample size determination: a pilot run decides how many replications reach a relative precision.
+ */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence } from "./interval.ts";
 import { hallLimits } from "./mean-interval.ts";
@@ -5,43 +8,48 @@ import { type Moments, momentsOf, skewness, variance } from "./moments.ts";
 import { countNonZero } from "./pilot.ts";
 
 export interface ReplicationsNeededOptions {
-  /** chance in (0, 1) with which the run is to reach the precision; 0.9 unless told */
+  /** The probability, in (0, 1), with which the run should reach the precision. The default is 0.9. */
   readonly assurance?: number;
-  /** fewest replications to run, >= 2; 30 unless told */
+  /** The minimum number of replications to run, at least 2. The default is 30. */
   readonly minimum?: number;
-  /** most replications to run; 1,000,000 unless told */
+  /** The maximum number of replications to run. The default is 1,000,000. */
   readonly maximum?: number;
 }
 
 export interface ReplicationsNeeded {
-  /** how many fresh replications to run */
+  /** The number of replications to run, in addition to the discarded pilot. */
   readonly replications: number;
-  /** true when `maximum` is not enough for the precision, or nothing was observed to plan with */
+  /** Whether `maximum` is too low for the precision, or the pilot observed nothing to plan with. */
   readonly capped: boolean;
-  /** (standard deviation / mean)^2 of the pilot; NaN when all its values are zero */
+  /**
+   * The pilot's squared coefficient of variation, (standard deviation / mean)^2, or NaN if all its values are
+   * 0.
+   */
   readonly squaredCv: number;
-  /** the value of it that the run's own will stay below with the assurance asked for */
+  /** The limit that the run's squared coefficient of variation stays below, with the requested assurance. */
   readonly squaredCvUpper: number;
 }
 
 /**
- * How many replications give the mean of a non-negative quantity to a relative precision: half the width of
- * hallMeanInterval, divided by the estimate, at most `relativePrecision` (0.1 for +-10 %).
+ * Returns the number of replications needed to estimate the mean of a non-negative quantity to a relative
+ * precision. The half-width of `hallMeanInterval`, divided by the estimate, should be at most
+ * `relativePrecision` (0.1 for +-10 %).
  *
- * The rule has two stages and throws its pilot away: the pilot decides the number N, then exactly N fresh
- * replications with numbers of their own give estimate and interval. N does not depend on what these N show, so
- *   - guaranteed: the estimate is as unbiased, and the interval covers as often, as with an N fixed beforehand
- *     (growing the pilot after looking at it does no harm either, for the same reason);
- *   - aimed at, not guaranteed: the precision is reached with chance `assurance`. Measured at 0.9 with a pilot
- *     that is enough (pilotIsEnough, planned N included): 90 to 94 % with exponential repairs, about 75 % with
- *     lognormal ones of log-deviation 1 and half the time at 1.5, as a pilot seldom sees such tails. A run that
- *     falls short still has a valid interval, a wider one.
+ * This is a two-stage rule that discards its pilot. The pilot determines N, and exactly N new replications
+ * with independent random numbers give the estimate and interval. N does not depend on their outcome, so:
+ * - Bias and coverage are guaranteed to be the same as with an N fixed in advance. For the same reason,
+ *   extending the pilot after inspecting it does no harm.
+ * - Reaching the precision with probability `assurance` is a target, not a guarantee. At 0.9, with a pilot
+ *   that satisfies `pilotIsEnough` for the planned N, it was reached in 90 to 94 % of runs with exponential
+ *   repair times. With lognormal ones, whose tails a pilot seldom sees, it was about 75 % at sigma 1 and 50 %
+ *   at sigma 1.5. A run that falls short has a wider but still valid interval.
  *
- * N comes from an upper prediction limit on the squared coefficient of variation c. log c is estimated with
- * standard deviation sd(psi) / sqrt(n), where psi_i = (x_i - m)^2 / s^2 - 1 - 2 (x_i - m) / m is the influence of
- * one observation on it; the run's own c varies likewise, hence sqrt(1/n + 1/N). The limit is the upper end of
- * the two-sided `assurance` interval, which makes up for part of the skewness of psi, by Student's t with
- * degrees of freedom from the replications that are not zero, as the others say nothing about sizes.
+ * N comes from an upper prediction limit on the squared coefficient of variation c. The estimate of log c has
+ * standard deviation sd(psi) / sqrt(n), where psi_i = (x_i - m)^2 / s^2 - 1 - 2 (x_i - m) / m is the
+ * influence of one observation. The run's own c varies likewise, which gives the factor sqrt(1/n + 1/N). The
+ * limit is the upper end of the two-sided `assurance` interval, which partly compensates for the skewness of
+ * psi. It uses Student's t with degrees of freedom from the non-zero replications, because zeros carry no
+ * information about magnitudes.
  */
 export function replicationsNeeded(
   pilot: Float64Array,
@@ -73,7 +81,10 @@ export function replicationsNeeded(
   };
 }
 
-/** The smallest whole number in [low, high] for which a condition that stays true once true holds; else `high`. */
+/**
+ * Returns the smallest integer in [`low`, `high`] that satisfies `condition`, or `high` if none does. It uses
+ * binary search, so `condition` must stay true once it is true.
+ */
 export function smallestThat(condition: (n: number) => boolean, low: number, high: number): number {
   let first = low;
   let last = high;
@@ -85,7 +96,10 @@ export function smallestThat(condition: (n: number) => boolean, low: number, hig
   return first;
 }
 
-/** How far log(variance / mean^2) may lie above its estimate, times sqrt(n); see replicationsNeeded. */
+/**
+ * Returns the margin by which log(variance / mean^2) may exceed its estimate, multiplied by sqrt(n). See
+ * `replicationsNeeded` for the derivation.
+ */
 function influenceMargin(values: Float64Array, moments: Moments, assurance: number): number {
   const spread = variance(moments);
   if (spread === 0) return 0;

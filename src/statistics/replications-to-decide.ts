@@ -1,26 +1,34 @@
+/**
+ * Sample size determination by Bayesian predictive power, for deciding whether a mean is above or below a
+ * limit.
+ */
 import { normalCdf } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty } from "./interval.ts";
 import { hallLimits } from "./mean-interval.ts";
 import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestThat } from "./replications-needed.ts";
 
-/** More than so many times the replications at hand are not foretold; 61 times decide at 95 %, 240 at 99.99 %. */
+/**
+ * The largest predicted sample size, as a multiple of the current one. A mean exactly at the limit needs a
+ * factor of 61 at 95 % confidence, and 240 at 99.99 %.
+ */
 const GROWTH_MAX = 10_000;
 
 /**
- * How many replications in all, those at hand included, would probably (with `chance`, 0.8 unless told) put the whole
- * interval of the mean on one side of `limit`, for values in [0, 1] whose interval now includes it. Infinite when no
- * number would: the values do not vary and are the limit itself.
+ * Returns the total number of replications, including the current ones, that would put the whole confidence
+ * interval of the mean on one side of `limit` with probability `chance`. `values` lie in [0, 1], and their
+ * current interval includes `limit`. Returns Infinity if the values all equal `limit`, and NaN for a single
+ * non-zero value.
  *
- * Predictive: where the true mean lies is known as well as the values tell (its error is normal), so that of n
- * replications the mean will be normal around the present one with variance s^2 (1/N - 1/n), and its interval as wide
- * as hallMeanInterval's with the present spread and skewness. A mean right at the limit thus still has an answer, some
- * sixty times N at 95 %: it is not known to be there. If in truth it is, no number decides, which has no chance of
- * being so by itself. Source of the idea: D. J. Spiegelhalter, K. R. Abrams, J. P. Myles, "Bayesian Approaches to
- * Clinical Trials and Health-Care Evaluation" (2004), section 6.6.
+ * The calculation is predictive. The true mean is treated as normal around the mean of the N current values,
+ * so the mean of n replications is normal around it with variance s^2 (1/N - 1/n). The future interval is
+ * that of `hallMeanInterval` with the current spread and skewness. Even a sample mean exactly at the limit
+ * gets a finite answer (about 60 N at 95 %), because the true mean is exactly there with probability 0.
+ * Source of the idea: D. J. Spiegelhalter, K. R. Abrams, J. P. Myles, "Bayesian Approaches to Clinical Trials
+ * and Health-Care Evaluation" (2004), section 6.6.
  *
- * Without any variance it is the number at which the bound of availabilityInterval leaves the limit out, if nothing
- * else shows till then. NaN from a single value.
+ * If the values have no variance, the result is the number at which the bound of `availabilityInterval` would
+ * exclude `limit`, provided that no different value occurs.
  */
 export function replicationsToDecide(
   values: Float64Array,
@@ -47,10 +55,12 @@ export function replicationsToDecide(
   return smallestThat(isProbable, count + 1, GROWTH_MAX * count);
 }
 
-/** When 1 - alpha^(1/witnesses) has come down to what keeps unvaryingInterval off the limit. */
+/**
+ * Returns the number of observations, all equal to `value`, at which `unvaryingInterval` excludes `limit`.
+ */
 function unvaryingToDecide(value: number, limit: number, confidence: number): number {
   const other = value <= limit ? (limit - value) / (1 - value) : 1 - limit / value;
   if (!(other > 0)) return Number.POSITIVE_INFINITY;
-  const witnesses = Math.ceil(Math.log1p(-confidence) / Math.log1p(-other));
-  return value === 0 ? witnesses : witnesses + 1;
+  const trials = Math.ceil(Math.log1p(-confidence) / Math.log1p(-other));
+  return value === 0 ? trials : trials + 1;
 }

@@ -1,6 +1,6 @@
 /**
- * What the selection procedures share: they are asked which observations they want next and are given them, and
- * know nothing of simulation.
+ * The common interface of the sequential ranking-and-selection procedures (Kim-Nelson and Andradottir-Kim). A
+ * procedure requests observations and receives them, and knows nothing about the simulation:
  *
  *     for (let wanted = selection.wanted(); wanted.length > 0; wanted = selection.wanted()) {
  *       for (const { design, count } of wanted) selection.add(design, simulate(design, count));
@@ -8,48 +8,59 @@
  *     selection.result();
  */
 export interface Selection {
-  /** the observations to make next; empty when decided, or when `maximum` is reached */
-  wanted(): readonly Wanted[];
   /**
-   * The next observations of a design, in the order of its replications: value j of one design is paired with
-   * value j of any other (common random numbers). More or fewer than wanted may come: decisions are taken at
-   * fixed numbers of observations, so they do not depend on how these are handed over.
-   * Throws a RangeError for a design that does not exist or a value that is not finite.
+   * Returns the observations to make next. The list is empty once the selection is decided or `maximum` is
+   * reached.
+   */
+  wanted(): readonly ObservationRequest[];
+  /**
+   * Adds the next observations of `design`, in replication order. Value j of one design is paired with value
+   * j of every other (common random numbers). The caller may add more or fewer than requested: decisions are
+   * made at fixed sample sizes, so they do not depend on batching. Throws a RangeError for an unknown design
+   * or a non-finite value.
    */
   add(design: number, values: Float64Array): void;
 }
 
-export interface Wanted {
-  /** index of the design */
+export interface ObservationRequest {
+  /** The index of the design to observe. */
   readonly design: number;
-  /** how many more observations of it */
+  /** The number of additional observations needed. */
   readonly count: number;
 }
 
-/** Observations of each design before the first decision. */
+/** The number of observations of each design before the first decision. */
 const firstStage = 100;
-/** Observations from one decision to the next: a tenth of those before, but not fewer than keep a pool busy. */
+/** The minimum number of observations between two decisions, chosen to keep a worker pool busy. */
 const stageMin = 50;
+/** The fraction by which the sample grows between two decisions, subject to `stageMin`. */
 const growth = 0.1;
 
-/** Most observations of a design unless told. */
+/** The default limit on the number of observations per design. */
 export const defaultMaximum = 100_000;
 
-/** The number of observations of a design at which the next decision is taken. */
+/**
+ * Returns the sample size at which the next decision is made, given the `observations` at the previous one.
+ */
 export function nextStage(observations: number, maximum: number): number {
   if (observations === 0) return Math.min(firstStage, maximum);
   return Math.min(maximum, observations + Math.max(stageMin, Math.ceil(growth * observations)));
 }
 
-/** How many more observations of the largest size the data are taken to hide: the rule of three. */
-const unseen = 3;
+/**
+ * The number of extra observations of the largest known size that the variance allows for (the rule of
+ * three).
+ */
+const unseenObservations = 3;
 
-/** A design is not judged before it has shown so many values other than zero, */
+/**
+ * The number of non-zero observations that a design needs before it is judged, unless `patience` is reached.
+ */
 const nonZeroMin = 10;
-/** unless they do not come in so many observations. */
+/** The number of observations after which a design is judged even if few of them are non-zero. */
 const patience = 1000;
 
-/** Whether the first `count` observations of a design are enough to judge it by. */
+/** Returns whether the first `count` observations of a design are sufficient for judging it. */
 export function seenEnough(values: readonly number[], count: number): boolean {
   let nonZero = 0;
   for (let i = 0; i < count; i++) if (values[i] !== 0) nonZero++;
@@ -57,46 +68,52 @@ export function seenEnough(values: readonly number[], count: number): boolean {
 }
 
 export interface Evidence {
-  /** number of observations, >= 2 */
+  /** The number of observations, at least 2. */
   readonly observations: number;
-  /** their variance */
+  /** The sample variance of the observations. */
   readonly variance: number;
-  /** the largest size known, also from other designs */
+  /** The largest absolute value known, including values from other designs. */
   readonly largest: number;
 }
 
 /**
- * How far a mean must lie from what it is tested against for a decision now: the triangular continuation region of
- * S.-H. Kim, B. L. Nelson, "A fully sequential procedure for indifference-zone selection in simulation", ACM TOMACS
- * 11 (2001) 251-273, with c = 1. A mean that is off by `indifference` or more is put on the wrong side with chance
- * `error` at most, however often it is looked at; the region closes, so that a decision always comes.
+ * Returns how far a mean must lie from its reference value for a decision at the current sample size. This is
+ * the triangular continuation region, with c = 1, of S.-H. Kim and B. L. Nelson, "A fully sequential
+ * procedure for indifference-zone selection in simulation", ACM TOMACS 11 (2001) 251-273. A mean that is off
+ * by at least `indifference` is misclassified with probability at most `error`, however often it is tested.
+ * The region closes, so a decision is always reached.
  *
- * The theorem is for normal data. Downtime is mostly zero with a few large values, and a sample that has not seen
- * those has both a mean and a variance that are too small; as the theorem has it, with first stages of 24 batches of 20
- * replications, a rare long outage in each of ten designs lets one of them pass for the best in half of all cases.
- * So here
- *   - a design is not judged before it has shown some outages, see seenEnough;
- *   - the variance is that of all observations so far (as in their KN++, Oper. Res. 54 (2006) 475-488), and takes
- *     in `unseen` more observations of the largest size known, which weigh less and less;
- *   - half of the error is kept for what skewness does.
- * What was measured stands at BestSelection and CheapestSelection.
+ * The theorem assumes normal data, but downtime is mostly zero with a few large values, and a sample that
+ * lacks them underestimates both mean and variance. With the unmodified procedure and a first stage of 24
+ * batches of 20 replications, a rare long outage in each of ten designs lets one of them pass for the best in
+ * half of all cases. There are therefore three safeguards:
+ * - A design is not judged before it has shown some outages; see `seenEnough`.
+ * - The variance is updated with all observations so far, as in KN++ (Oper. Res. 54 (2006) 475-488). It also
+ *   includes `unseenObservations` extra values of the largest known size, whose influence fades as the sample
+ *   grows.
+ * - Half of the error probability is reserved for the effect of skewness.
+ *
+ * See `BestSelection` and `CheapestSelection` for measured error rates.
  */
 export function decisionMargin(evidence: Evidence, indifference: number, error: number): number {
   const { observations, largest } = evidence;
   const degreesOfFreedom = observations - 1;
   const h2 = degreesOfFreedom * Math.expm1((-2 * Math.log(error)) / degreesOfFreedom);
-  const variance = evidence.variance + (unseen * largest * largest) / observations;
+  const variance = evidence.variance + (unseenObservations * largest * largest) / observations;
   return Math.max(0, (h2 * variance) / (indifference * observations) - indifference) / 2;
 }
 
-/** Size of the largest of the first `count` values. */
+/** Returns the largest absolute value among the first `count` values. */
 export function largestOfFirst(values: readonly number[], count: number): number {
   let largest = 0;
   for (let i = 0; i < count; i++) largest = Math.max(largest, Math.abs(values[i] as number));
   return largest;
 }
 
-/** Appends observations of a design. Throws a RangeError, see Selection.add. */
+/**
+ * Appends `values` to the sample of `design`. Throws a RangeError for an unknown design or a non-finite
+ * value.
+ */
 export function addObservations(samples: readonly number[][], design: number, values: Float64Array): void {
   const sample = samples[design];
   if (sample === undefined) {
@@ -107,14 +124,16 @@ export function addObservations(samples: readonly number[][], design: number, va
   for (const value of values) sample.push(value);
 }
 
-/** Mean of the first `count` values; NaN of none. */
+/** Returns the mean of the first `count` values, or NaN if `count` is 0. */
 export function meanOfFirst(values: readonly number[], count: number): number {
   let sum = 0;
   for (let i = 0; i < count; i++) sum += values[i] as number;
   return sum / count;
 }
 
-/** Throws a RangeError unless there is a design, and at least two observations are allowed. */
+/**
+ * Throws a RangeError unless `designs` is an integer of at least 1 and `maximum` is an integer of at least 2.
+ */
 export function checkSelection(designs: number, maximum: number): void {
   if (!(Number.isInteger(designs) && designs >= 1)) {
     throw new RangeError(`designs must be a whole number >= 1, got ${designs}`);
@@ -124,7 +143,7 @@ export function checkSelection(designs: number, maximum: number): void {
   }
 }
 
-/** Throws a RangeError unless a quantity is positive and finite. */
+/** Throws a RangeError unless `value` is positive and finite. `what` names the value in the error message. */
 export function checkPositive(value: number, what: string): void {
   if (!(value > 0 && value < Infinity)) throw new RangeError(`${what} must be positive, got ${value}`);
 }

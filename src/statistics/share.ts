@@ -1,19 +1,21 @@
+/** The delta-method confidence interval for a share of a total, on the logit scale. */
 import { unvaryingInterval } from "./availability.ts";
 import { studentQuantile } from "./distributions.ts";
 import { clampInterval, type Interval } from "./interval.ts";
 import { addToMoments, emptyMoments, variance } from "./moments.ts";
 
-/** Rest of a whole that is rounding, relative to the whole. */
+/** The relative difference between a part and its whole below which they are treated as equal. */
 const ROUNDING = 1e-9;
 
 /**
- * Interval for the share of a part in a whole, such as downtime by one cause in all downtime: one pair (parts[i],
- * wholes[i]) per replication, 0 <= part <= whole.
+ * Returns a part's share of a whole with its confidence interval, such as the share of all downtime that is
+ * due to one cause. Each replication contributes one pair with 0 <= `parts[i]` <= `wholes[i]`.
  *
- * Delta method for log(part / rest), whose distribution is near normal even where a few long outages make up either, so
- * that the interval stays within 0..1: log(X / Y) varies like the mean of x_i / mean(x) - y_i / mean(y). Replications
- * without anything say nothing about a share and are left out. Where the part is all or nothing in every replication, the
- * bound that so many observations allow. Source: A. Agresti, "Categorical Data Analysis", 3rd ed., section 16.1.
+ * It applies the delta method to log(part / rest), which is nearly normal even if a few long outages
+ * dominate, and keeps the interval within [0, 1]. With x the part and y the rest, log(X / Y) varies like the
+ * mean of x_i / mean(x) - y_i / mean(y). Replications whose whole is 0 carry no information and are omitted.
+ * If the part is always 0 or always the whole, `unvaryingInterval` gives the bounds. Source: A. Agresti,
+ * "Categorical Data Analysis", 3rd ed., section 16.1.
  */
 export function shareInterval(parts: Float64Array, wholes: Float64Array, confidence: number): Interval {
   const used = Array.from(wholes.keys()).filter((i) => (wholes[i] as number) > 0);
@@ -41,19 +43,19 @@ export function shareInterval(parts: Float64Array, wholes: Float64Array, confide
     addToMoments(moments, used.length * (x / part - y / rest));
   }
   const error = Math.sqrt(variance(moments) / used.length);
-  const reach = studentQuantile((1 + confidence) / 2, used.length - 1) * error;
+  const margin = studentQuantile((1 + confidence) / 2, used.length - 1) * error;
   const logit = Math.log(part / rest);
   return {
     estimate: part / whole,
-    lower: logistic(logit - reach),
-    upper: logistic(logit + reach),
+    lower: logistic(logit - margin),
+    upper: logistic(logit + margin),
     confidence,
     observations: used.length,
     method: "ratio of totals, delta method on the logit",
   };
 }
 
-/** The share whose logit, log(share / rest), this is. */
+/** Returns the logistic function of `x`, which is the inverse of the logit log(p / (1 - p)). */
 export function logistic(x: number): number {
   return 1 / (1 + Math.exp(-x));
 }

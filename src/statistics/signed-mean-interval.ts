@@ -1,9 +1,16 @@
+/**
+ * A confidence interval for the mean of signed, heavy-tailed values, by the method of variance estimates
+ * recovery (MOVER) applied to two Hall intervals.
+ */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { hallLimits, hallMeanInterval } from "./mean-interval.ts";
 import { type Moments, momentsOf, skewness, variance } from "./moments.ts";
 
-/** Moments of values of either sign, and of their two parts: max(0, x) and max(0, -x). */
+/**
+ * The moments of signed values x (`all`), of their positive parts max(0, x) (`above`), and of their negative
+ * parts max(0, -x) (`below`).
+ */
 export interface SignedMoments {
   readonly all: Moments;
   readonly above: Moments;
@@ -19,23 +26,29 @@ export function signedMomentsOf(values: Float64Array): SignedMoments {
 }
 
 /**
- * Interval for the mean of independent values of either sign, mostly zero, with heavy tails to both sides: what the
- * differences of two variants are that fail in the same histories, except a few.
+ * Returns a confidence interval for the mean of independent signed values that are mostly zero and have heavy
+ * tails on both sides. Paired differences look like this when two variants behave identically in most
+ * replications.
  *
- * Hall's interval goes by the sample's skewness, and of such values that is the luck of the largest one: it leaves
- * the true mean out twice as often as it should. So each side is taken by itself, where skewness means something,
- * and the two are put together by the method of variance estimates recovery: G. Y. Zou, A. Donner, Stat. Med. 27
- * (2008) 1693-1702, with the correlation of the two parts. It is never narrower than Student's, and equals
- * Hall's, or Student's where that is wider, when all values have one sign.
+ * Hall's interval relies on the sample skewness, which the single largest such value determines, so it misses
+ * the true mean twice as often as it should. The positive and negative parts therefore get separate Hall
+ * intervals. These are combined, using the correlation of the parts, by the method of variance estimates
+ * recovery (G. Y. Zou, A. Donner, Stat. Med. 27 (2008) 1693-1702). The result is never narrower than
+ * Student's interval. If all values have the same sign, each bound is the wider of Hall's and Student's.
  *
- * Measured coverage at 95 %, 30 to 2,000 values, 400 to 1,500 runs each (standard error 0.6 to 1.1 %):
- *   - normal values: 94 to 97 %;
- *   - exponential outages to both sides alike: 95 % and more, Hall's alone 87 to 95 %; with three times as many to one
- *     side 94 to 99 % from six values other than zero on, 90 % at two (Hall's 81 to 96 %); to one side only 94 % and
- *     more from four on, 92 % below;
- *   - lognormal outages of log-deviation 1: the same within 1 %;
- *   - of log-deviation 1.5: the same to both sides; to one side only 82 to 86 % below ten, 92 to 96 % from ten on.
- * It is as wide as Hall's where the values other than zero are many, up to twice as wide where they are few.
+ * Coverage was measured at 95 % with 30 to 2,000 values, in 400 to 1,500 runs each (standard error 0.6 to 1.1
+ * %):
+ * - Normal values: 94 to 97 %.
+ * - Exponential outages, balanced between the sides: at least 95 % (Hall's alone: 87 to 95 %).
+ * - Exponential outages, three to one: 94 to 99 % with six or more non-zero values, and 90 % with two (Hall's
+ *   alone: 81 to 96 %).
+ * - Exponential outages on one side only: at least 94 % with four or more non-zero values, and 92 % with
+ *   fewer.
+ * - Lognormal outages with sigma 1: within 1 % of the exponential figures.
+ * - Lognormal outages with sigma 1.5: unchanged if they are on both sides. On one side only, 82 to 86 % with
+ *   fewer than ten non-zero values, and 92 to 96 % with more.
+ *
+ * The interval is as wide as Hall's with many non-zero values, and up to twice as wide with few.
  */
 export function signedMeanInterval(values: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);
@@ -43,44 +56,50 @@ export function signedMeanInterval(values: Float64Array, confidence: number): In
   const moments = signedMomentsOf(values);
   if (values.length === 1) return hallMeanInterval(moments.all, confidence);
   const { mean } = moments.all;
-  const reach = signedMeanReach(moments, values.length, confidence);
+  const margins = signedMeanMargins(moments, values.length, confidence);
   return {
     estimate: mean,
-    lower: mean - reach.down,
-    upper: mean + reach.up,
+    lower: mean - margins.down,
+    upper: mean + margins.up,
     confidence,
     observations: values.length,
     method: "skewness-adjusted t by sign (Hall 1992, Zou and Donner 2008)",
   };
 }
 
-/** How far the interval reaches below and above the mean, were there `count` values with these moments. */
-export function signedMeanReach(
+/**
+ * Returns how far the interval of `signedMeanInterval` would extend below and above the mean, for `count`
+ * values with the given `moments`.
+ */
+export function signedMeanMargins(
   moments: SignedMoments,
   count: number,
   confidence: number,
 ): { down: number; up: number } {
   const { all, above, below } = moments;
-  const gain = hallReach(above, count, confidence);
-  const loss = hallReach(below, count, confidence);
-  // No value is in both parts, so their sample covariance is -mean * mean * n / (n - 1).
+  const gain = hallMargins(above, count, confidence);
+  const loss = hallMargins(below, count, confidence);
+  // No value is non-zero in both parts, so their sample covariance is -above.mean * below.mean * n / (n - 1).
   const product = (above.mean * below.mean * all.count) / (all.count - 1);
   const spread = Math.sqrt(variance(above) * variance(below));
   const correlation = spread > 0 ? -product / spread : 0;
   const student = studentQuantile((1 + confidence) / 2, count - 1) * Math.sqrt(variance(all) / count);
   return {
-    down: Math.max(student, joined(gain.down, loss.up, correlation)),
-    up: Math.max(student, joined(gain.up, loss.down, correlation)),
+    down: Math.max(student, combineMargins(gain.down, loss.up, correlation)),
+    up: Math.max(student, combineMargins(gain.up, loss.down, correlation)),
   };
 }
 
-function hallReach(moments: Moments, count: number, confidence: number): { down: number; up: number } {
+function hallMargins(moments: Moments, count: number, confidence: number): { down: number; up: number } {
   const standardError = Math.sqrt(variance(moments) / count);
   const limits = hallLimits(count, skewness(moments), confidence);
   return { down: standardError * limits.above, up: -standardError * limits.below };
 }
 
-/** Reach of a difference from those of its two parts, towards the limit in question. */
-function joined(a: number, b: number, correlation: number): number {
+/**
+ * Returns the margin of a difference from the one-sided margins `a` and `b` of its two terms and their
+ * `correlation` (the MOVER formula).
+ */
+function combineMargins(a: number, b: number, correlation: number): number {
   return Math.sqrt(a * a + b * b - 2 * correlation * a * b);
 }

@@ -1,15 +1,22 @@
+/** The Kaplan-Meier estimator for right-censored durations, with log-log confidence intervals. */
 import { normalQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 
-/** A Kaplan-Meier curve: one entry per time at which something ended; survival is 1 before the first. */
+/**
+ * A Kaplan-Meier curve, with one entry for each time at which a duration ended. Survival is 1 before the
+ * first.
+ */
 export interface SurvivalCurve {
-  /** ascending, in the unit of the durations */
+  /** The event times in ascending order, in the unit of the durations. */
   readonly times: Float64Array;
-  /** how many were still under observation just before that time */
+  /** The number of durations still under observation just before each event time. */
   readonly atRisk: Float64Array;
-  /** how many ended at that time */
+  /** The number of durations that ended at each event time. */
   readonly events: Float64Array;
-  /** share that lasts longer than that time, with its pointwise interval */
+  /**
+   * The estimated share of durations that exceed each event time. `lower` and `upper` are its pointwise
+   * bounds.
+   */
   readonly survival: Float64Array;
   readonly lower: Float64Array;
   readonly upper: Float64Array;
@@ -17,17 +24,18 @@ export interface SurvivalCurve {
   readonly observations: number;
 }
 
-/** Products of survival shares are compared with a probability up to this much rounding. */
+/** The tolerance for rounding errors when a survival estimate is compared with a probability. */
 const survivalTolerance = 1e-12;
 
 /**
- * Share of durations (outages, repairs) that last longer than t, where some were cut off by the horizon.
+ * Returns the Kaplan-Meier survival curve of right-censored durations, such as outages cut off by the
+ * horizon.
  *
- * `ended[i]` is 1 when duration i was seen to its end, 0 when it was censored: it lasted at least that long.
- * What is censored at the time of an event counts as at risk there. Pointwise intervals are those of
- * log(-log S) with Greenwood's variance; where S is 0 it has none, so there the lower bound is 0 and the upper
- * one stays where it was. Sources: E. L. Kaplan, P. Meier, J. Am. Stat. Assoc. 53 (1958) 457-481;
- * J. D. Kalbfleisch, R. L. Prentice, "The Statistical Analysis of Failure Time Data".
+ * `ended[i]` is 1 if duration i was observed to its end, and 0 if it was censored. A duration censored at an
+ * event time counts as at risk at that time. Pointwise intervals use log(-log S) with Greenwood's variance.
+ * That is undefined where S is 0, so the lower bound is then 0 and the upper bound keeps its previous value.
+ * Sources: E. L. Kaplan, P. Meier, J. Am. Stat. Assoc. 53 (1958) 457-481; J. D. Kalbfleisch, R. L. Prentice,
+ * "The Statistical Analysis of Failure Time Data".
  */
 export function survivalCurve(
   durations: Float64Array,
@@ -63,9 +71,10 @@ export function survivalCurve(
 }
 
 /**
- * The time by which a share `probability` has ended (0.5: the median), with the interval of Brookmeyer and
- * Crowley (Biometrics 38 (1982) 29-41): the times whose band contains 1 - probability. Infinite where the
- * curve, or its band, does not come down that far.
+ * Returns the time by which a share `probability` of the durations has ended (0.5 gives the median). The
+ * Brookmeyer-Crowley interval (Biometrics 38 (1982) 29-41) consists of the times whose confidence band
+ * contains 1 - `probability`. The estimate or a bound is Infinity if the curve or its band never falls that
+ * low.
  */
 export function survivalQuantile(curve: SurvivalCurve, probability: number): Interval {
   if (!(probability > 0 && probability < 1)) {
@@ -82,7 +91,9 @@ export function survivalQuantile(curve: SurvivalCurve, probability: number): Int
   };
 }
 
-/** Distinct times at which something ended, how many did, and how many were at risk. */
+/**
+ * Returns the distinct event times, with the number of durations at risk and the number that ended at each.
+ */
 function eventTable(durations: Float64Array, ended: ArrayLike<number>) {
   const order = Uint32Array.from(durations.keys()).sort(
     (a, b) => (durations[a] as number) - (durations[b] as number),
@@ -112,7 +123,10 @@ function eventTable(durations: Float64Array, ended: ArrayLike<number>) {
   };
 }
 
-/** S^exp(+-d) with d = z sqrt(greenwood) / |log S|, for 0 < S < 1. */
+/**
+ * Returns the log-log confidence bounds S^exp(+-d) of the survival S = `share`, where d = z sqrt(greenwood) /
+ * |log S| and 0 < S < 1.
+ */
 function logLogBand(share: number, greenwood: number, z: number): { lower: number; upper: number } {
   const logShare = Math.log(share);
   const stretch = Math.exp((z * Math.sqrt(greenwood)) / -logShare);

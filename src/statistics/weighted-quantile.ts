@@ -1,18 +1,20 @@
+/** Quantiles of weighted, clustered values, with Woodruff's confidence interval. */
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { shareInterval } from "./share.ts";
 
-/** Values that count more or less often, in clusters that are independent of each other, such as outages of replications. */
+/** Weighted values in mutually independent clusters, such as outage durations grouped by replication. */
 export interface WeightedValues {
   readonly values: Float64Array;
   readonly weights: Float64Array;
-  /** By value, the number of its cluster. */
+  /** The index of the cluster that each value belongs to. */
   readonly clusters: Float64Array;
 }
 
 /**
- * Quantile of weighted values. The share of them up to a level is a ratio of totals over clusters, and has the interval of one;
- * the interval of the quantile is made of the levels at which that holds `probability` (R. S. Woodruff, J. Am. Stat. Assoc. 47
- * (1952) 635-646). Infinite where the sample is too small to bound a side. `observations` are the clusters.
+ * Returns a quantile of weighted values with Woodruff's interval (R. S. Woodruff, J. Am. Stat. Assoc. 47
+ * (1952) 635-646). The weighted share of values up to a level is a ratio of totals over clusters, and the
+ * quantile's interval consists of the levels at which that ratio's interval contains `probability`. A bound
+ * is infinite if the sample is too small for it. The result's `observations` is the number of clusters.
  */
 export function weightedQuantileInterval(
   { values, weights, clusters }: WeightedValues,
@@ -43,7 +45,7 @@ export function weightedQuantileInterval(
   };
 }
 
-/** Tells the share of weighted values up to a level. */
+/** Returns a function that gives the weighted share of values up to a level, with its confidence interval. */
 export function weightedShares(
   { values, weights, clusters }: WeightedValues,
   confidence: number,
@@ -59,7 +61,7 @@ export function weightedShares(
   };
 }
 
-/** Values in ascending order, each once. */
+/** Returns the distinct values in ascending order. */
 export function distinct(values: Float64Array): Float64Array {
   const sorted = values.slice().sort();
   return sorted.filter((value, i) => value !== sorted[i - 1]);

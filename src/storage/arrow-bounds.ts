@@ -1,6 +1,7 @@
 /**
- * Importing this makes the Arrow library refuse a list that is longer than the message it is in. It believes the length, reads zeros
- * beyond the end, and so fills the memory with the two thousand million columns that a few bytes can claim.
+ * Patches the Arrow library, on import, to reject a list that claims to be longer than its message.
+ * Unpatched, the library trusts the length and reads zeros past the end, so a few damaged bytes can claim two
+ * billion columns and exhaust memory.
  */
 import { Field } from "apache-arrow/fb/field";
 import { Footer } from "apache-arrow/fb/footer";
@@ -10,7 +11,7 @@ import { Schema } from "apache-arrow/fb/schema";
 
 for (const { prototype } of [Field, Footer, Message, RecordBatch, Schema]) {
   for (const name of Object.getOwnPropertyNames(prototype)) {
-    // A body follows its message.
+    // `bodyLength` is exempt, because the body is stored after its message and not inside it.
     if (!name.endsWith("Length") || name === "bodyLength") continue;
     const claimed = Reflect.get(prototype, name);
     Reflect.set(prototype, name, function (this: typeof prototype): number {

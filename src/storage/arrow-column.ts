@@ -1,21 +1,22 @@
 import { Data, type DataType } from "apache-arrow";
 import { type Column, type ColumnArray, createColumnArray } from "../tables/table.ts";
-import type { Names } from "./table-schema.ts";
+import type { NameDictionary } from "./table-schema.ts";
 
 /**
- * The Arrow form of a column: bit-packed booleans, a validity bitmap where there are nulls, codes bound to their
- * names. Under a null the value written is 0, since NaN has many bit patterns and files are compared byte by byte.
- * Shares memory with `given` where nothing has to change. Throws at a value the column cannot take.
+ * Converts a column to Arrow data, with bit-packed booleans, a validity bitmap if there are nulls, and
+ * dictionary codes bound to their names. Null slots are written as 0, because NaN has many bit patterns and
+ * files are compared byte by byte. Shares memory with `source` where possible. Throws if a value is invalid
+ * for the column.
  */
 export function arrowColumn(
   column: Column,
   type: DataType,
-  given: ColumnArray,
-  names: Names | undefined,
+  source: ColumnArray,
+  names: NameDictionary | undefined,
 ): Data {
-  const length = given.length;
-  if (column.type === "bool") return new Data(type, 0, length, 0, [undefined, packBits(given)]);
-  const values = names === undefined ? given : placesOf(given, names);
+  const length = source.length;
+  if (column.type === "bool") return new Data(type, 0, length, 0, [undefined, packBits(source)]);
+  const values = names === undefined ? source : deduplicatedCodes(source, names);
 
   const nullCount = countNulls(column, values);
   if (nullCount > 0 && !column.nullable)
@@ -33,7 +34,10 @@ export function arrowColumn(
   return new Data(type, 0, length, nullCount, [undefined, data, nullBitmap], [], names?.vector);
 }
 
-/** NaN is missing in any float64 column; -1 is missing in names, and in int32 columns that may be null. */
+/**
+ * Returns whether `value` represents null: NaN in float64 columns, and -1 in name columns and nullable int32
+ * columns.
+ */
 function isNull(column: Column, value: number): boolean {
   if (column.type === "float64") return Number.isNaN(value);
   if (column.type === "name") return value === -1;
@@ -46,11 +50,11 @@ function countNulls(column: Column, values: ColumnArray): number {
   return count;
 }
 
-/** Codes of names in the list that was given, as codes of the names that are written. */
-function placesOf(codes: ColumnArray, { vector, places }: Names): ColumnArray {
-  checkCodes(codes, places.length);
-  if (vector.length === places.length) return codes;
-  return Int32Array.from(codes, (code) => (code === -1 ? -1 : places[code]));
+/** Translates indexes of the original list of names into indexes of the deduplicated dictionary. */
+function deduplicatedCodes(codes: ColumnArray, { vector, indexes }: NameDictionary): ColumnArray {
+  checkCodes(codes, indexes.length);
+  if (vector.length === indexes.length) return codes;
+  return Int32Array.from(codes, (code) => (code === -1 ? -1 : indexes[code]));
 }
 
 function checkCodes(codes: ColumnArray, names: number): void {
@@ -69,7 +73,10 @@ function packBits(values: ColumnArray): Uint8Array {
   return bits;
 }
 
-/** Bitmaps are padded to whole 8-byte words, as the format recommends and the library expects. */
+/**
+ * Returns the size in bytes of a bitmap of `length` bits, padded to 8-byte words as the Arrow format
+ * recommends and the library expects.
+ */
 function bitmapBytes(length: number): number {
   return Math.ceil(length / 64) * 8;
 }

@@ -1,44 +1,47 @@
 import { AsyncByteQueue, Message, type RecordBatch, RecordBatchFileWriter, type Schema } from "apache-arrow";
-import { WholeFile } from "./whole-file.ts";
+import { AtomicFile } from "./atomic-file.ts";
 
 /**
- * Writes an Arrow IPC file (Feather v2) batch by batch, as a `WholeFile`. Memory stays flat: each batch is on its way to the disk when
- * `write` returns.
+ * Writes an Arrow IPC file (Feather v2) atomically, one record batch at a time. Memory use stays constant,
+ * because each batch has been passed to the file when `write` returns.
  *
- * There is no compression: apache-arrow 21.2.0 writes compressed files that no other reader accepts.
+ * Files are not compressed, because apache-arrow 21.2.0 writes compressed files that no other reader accepts.
  */
 export class ArrowFileWriter {
   readonly path: string;
   readonly #schema: Schema;
-  readonly #file: WholeFile;
+  readonly #file: AtomicFile;
   readonly #writer: StreamableFileWriter;
   #isOpen = true;
 
-  /** ResultsError if the file cannot be made. */
+  /** Opens a temporary file for `path`. Throws a ResultsError if it cannot be created. */
   constructor(path: string, schema: Schema) {
     this.path = path;
     this.#schema = schema;
-    this.#file = new WholeFile(path);
+    this.#file = new AtomicFile(path);
     this.#writer = new StreamableFileWriter();
     this.#orAbort(() => this.#writer.reset(new FileSink(this.#file), schema));
   }
 
-  /** False once the file was closed or given up. */
+  /** False once the file has been closed or aborted. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
-  /** Rows in the file so far. */
+  /** The number of rows written so far. */
   get rows(): number {
     return this.#writer.rowsWritten;
   }
 
-  /** Record batches in the file so far. */
+  /** The number of record batches written so far. */
   get batches(): number {
     return this.#writer.batchesWritten;
   }
 
-  /** Appends a batch, which must have the schema, and the type objects in it, that the file was opened with. */
+  /**
+   * Appends a batch. Its schema must match the one that the file was opened with, and use the same type
+   * objects.
+   */
   write(batch: RecordBatch): void {
     // On a different schema apache-arrow would close the file and drop this batch and all that follow.
     if (!sameFields(batch.schema, this.#schema)) {
@@ -48,7 +51,7 @@ export class ArrowFileWriter {
     this.#orAbort(() => this.#writer.write(batch));
   }
 
-  /** Completes the file and gives it its name, replacing a file of that name. */
+  /** Completes the file and renames it to its final path, replacing any existing file. */
   close(): void {
     this.#orAbort(() => {
       this.#writer.close();
@@ -58,7 +61,10 @@ export class ArrowFileWriter {
     this.#isOpen = false;
   }
 
-  /** Gives up: removes the unfinished file and leaves a file under the final name alone. May be called twice. */
+  /**
+   * Removes the unfinished file and leaves any file at the final path untouched. Repeated calls have no
+   * effect.
+   */
   abort(): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
@@ -85,11 +91,14 @@ function sameFields(schema: Schema, other: Schema): boolean {
   });
 }
 
-/** Hands each chunk on at once; apache-arrow's own queue has no back-pressure and would fill memory. */
+/**
+ * Writes each chunk to the file immediately. The queue of apache-arrow has no backpressure and would fill
+ * memory.
+ */
 class FileSink extends AsyncByteQueue {
-  readonly #file: WholeFile;
+  readonly #file: AtomicFile;
 
-  constructor(file: WholeFile) {
+  constructor(file: AtomicFile) {
     super();
     this.#file = file;
   }
@@ -100,8 +109,9 @@ class FileSink extends AsyncByteQueue {
 }
 
 /**
- * The library's file writer, made to write the schema message that the IPC format asks for after the magic bytes
- * (https://github.com/apache/arrow-js/issues/51). Without it, readers that skip the magic and read a stream fail.
+ * Extends the library's file writer to write the schema message that the IPC format requires after the magic
+ * bytes (https://github.com/apache/arrow-js/issues/51). Without it, readers that skip the magic bytes and
+ * read a stream fail.
  */
 class StreamableFileWriter extends RecordBatchFileWriter {
   rowsWritten = 0;

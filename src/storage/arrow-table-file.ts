@@ -12,9 +12,9 @@ import type { ColumnType } from "../tables/table.ts";
 import { damaged, ResultsError, reasonOf } from "./results-error.ts";
 import type { FileColumn, TableSource } from "./table-source.ts";
 
-const NO_ARROW = "it is truncated or contains invalid Arrow data";
+const INVALID_ARROW = "it is truncated or contains invalid Arrow data";
 
-/** An Arrow file that is read one record batch at a time, in memory bounded by one of them and the names. */
+/** Reads an Arrow file one record batch at a time, holding only that batch and the dictionaries in memory. */
 export class ArrowTableFile implements TableSource {
   readonly path: string;
   readonly schema: Schema;
@@ -30,9 +30,12 @@ export class ArrowTableFile implements TableSource {
     this.columns = reader.schema.fields.map((field) => columnOf(field, path));
   }
 
-  /** Reads schema and footer. Rejects with a ResultsError for a file that is not there, damaged or of other types. */
+  /**
+   * Opens a file and reads its schema and footer. Rejects with a ResultsError if the file is missing or
+   * damaged, or has an unsupported column type.
+   */
   static async open(path: string): Promise<ArrowTableFile> {
-    const handle = await opened(path);
+    const handle = await openFile(path);
     try {
       await checkMagic(path, handle);
       const reader = await orDamaged(path, async () => (await RecordBatchReader.from(handle)).open());
@@ -43,13 +46,13 @@ export class ArrowTableFile implements TableSource {
     }
   }
 
-  /** The record batches in order. Rejects with a ResultsError where the file is damaged. */
+  /** Yields the record batches in order. Rejects with a ResultsError if the file is damaged. */
   async *batches(): AsyncGenerator<RecordBatch> {
-    // One by one, as the library's iterator never ends at a message that is no record batch.
+    // Batches are read by index, because the library's iterator loops forever on a message of another kind.
     for (let index = 0; index < this.#reader.numRecordBatches; index++) {
       const batch = await orDamaged(this.path, async () => this.#reader.readRecordBatch(index));
       if (batch === null || !batch.data.children.every((data) => hasRows(data, batch.numRows)))
-        throw damaged(this.path, NO_ARROW);
+        throw damaged(this.path, INVALID_ARROW);
       yield batch;
     }
   }
@@ -59,13 +62,16 @@ export class ArrowTableFile implements TableSource {
   }
 }
 
-/** A damaged file can claim more rows than it has values for. */
+/**
+ * Returns whether a column's buffers really hold `rows` values. A damaged file can claim more rows than it
+ * has.
+ */
 function hasRows({ length, values, nullBitmap, nullCount, type }: Data, rows: number): boolean {
   const held = DataType.isBool(type) ? values.length * 8 : values.length;
   return length === rows && held >= rows && (nullCount === 0 || nullBitmap.length * 8 >= rows);
 }
 
-async function opened(path: string): Promise<FileHandle> {
+async function openFile(path: string): Promise<FileHandle> {
   try {
     return await open(path);
   } catch (error) {
@@ -73,7 +79,10 @@ async function opened(path: string): Promise<FileHandle> {
   }
 }
 
-/** The library takes bytes without the magic for a stream and may find an empty table in them. */
+/**
+ * Throws unless the file starts with the Arrow magic bytes. The library would read any other file as a
+ * stream, and might report an empty table.
+ */
 async function checkMagic(path: string, handle: FileHandle): Promise<void> {
   const { buffer } = await handle.read({ buffer: Buffer.alloc(6), position: 0 });
   if (buffer.toString("latin1") !== "ARROW1") throw damaged(path, "it is not an Arrow file");
@@ -83,7 +92,7 @@ async function orDamaged<T>(path: string, step: () => Promise<T>): Promise<T> {
   try {
     return await step();
   } catch (error) {
-    throw damaged(path, NO_ARROW, error);
+    throw damaged(path, INVALID_ARROW, error);
   }
 }
 

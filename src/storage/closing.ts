@@ -1,11 +1,14 @@
-/** Closes something when the work is over, however it ends; of two errors the first is told. */
-export async function closing<T>(thing: { close(): void }, work: () => Promise<T>): Promise<T> {
+/**
+ * Runs `work` and then closes `resource`, even if `work` fails. If both throw, the error of `work` is
+ * reported.
+ */
+export async function closing<T>(resource: { close(): void }, work: () => Promise<T>): Promise<T> {
   const done = await work().catch((error) => {
     try {
-      thing.close();
+      resource.close();
     } catch {}
     throw error;
   });
-  thing.close();
+  resource.close();
   return done;
 }

@@ -1,9 +1,12 @@
-/** Names of files and folders made from texts that may hold anything. */
+/** Derives safe file and folder names from arbitrary text. */
 import { join } from "node:path";
 
 const LENGTH_MAX = 120;
 
-/** Letters, digits, dots, hyphens and underscores, not hidden, at most 120 characters. */
+/**
+ * Converts `text` to a file name of at most 120 letters, digits, dots, hyphens and underscores that does not
+ * start with a dot.
+ */
 export function fileName(text: string): string {
   return text
     .replaceAll(/[^\p{L}\p{N}._-]+/gu, "_")
@@ -11,7 +14,7 @@ export function fileName(text: string): string {
     .slice(0, LENGTH_MAX);
 }
 
-/** Where results go unless told. */
+/** Returns the default results folder for the scenario called `name`. */
 export function resultsFolder(name: string): string {
   return join("results", fileName(name));
 }

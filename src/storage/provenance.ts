@@ -1,16 +1,16 @@
-/** Which build wrote a result: the package version, the stored format and the engine version. */
+/** Identifies the build that wrote a result by its package version, stored format and engine version. */
 import { z } from "zod";
 import { ResultsError } from "./results-error.ts";
 
 /**
- * The layout of a result folder. Raise it when a table gains a column or a stored file changes its structure, and add a
- * migration to table-migrations.ts.
+ * The version of the results folder's layout. Increment it when a table gains a column or a stored file
+ * changes its structure, and add a migration to table-migrations.ts.
  */
 export const STORED_FORMAT = 3;
 
 /**
- * The version of the engine's results. Raise it when any scenario and seed give other numbers. Replications of two engine
- * versions are never mixed.
+ * The version of the engine's results. Increment it when any scenario and seed produce different numbers.
+ * Replications from different engine versions are never mixed.
  */
 export const ENGINE_VERSION = 2;
 
@@ -30,18 +30,24 @@ export const PROVENANCE = z.object({
 
 export type StoredProvenance = z.infer<typeof PROVENANCE>;
 
-/** The provenance that this build writes, given its package version. */
+/** Returns the provenance that this build writes. `quorate` is the package version. */
 export function currentProvenance(quorate: string): Provenance {
   return { quorate, format: STORED_FORMAT, engine: ENGINE_VERSION };
 }
 
-/** Fills in the numbers of the two releases that did not store them. */
+/**
+ * Returns a complete provenance, inferring the format and engine version for the two releases that did not
+ * store them.
+ */
 export function provenanceOf({ quorate, format, engine }: StoredProvenance): Provenance {
   const released = quorate === "0.1.0" ? { format: 1, engine: 0 } : { format: 2, engine: 1 };
   return { quorate, format: format ?? released.format, engine: engine ?? released.engine };
 }
 
-/** Returns the provenance of the file at `path`. Throws a ResultsError if its format is newer than this build can read. */
+/**
+ * Returns the provenance of the file at `path`. Throws a ResultsError if its format is newer than this build
+ * can read.
+ */
 export function readableProvenance(stored: StoredProvenance, path: string): Provenance {
   const provenance = provenanceOf(stored);
   if (provenance.format <= STORED_FORMAT) return provenance;
@@ -50,7 +56,10 @@ export function readableProvenance(stored: StoredProvenance, path: string): Prov
   );
 }
 
-/** Says that a run was made by another engine than this build's. Returns undefined if the engine is the same. */
+/**
+ * Returns a notice that a run was produced by a different engine version, or undefined if the version
+ * matches.
+ */
 export function engineNotice(stored: StoredProvenance): string | undefined {
   const { quorate, engine } = provenanceOf(stored);
   if (engine === ENGINE_VERSION) return undefined;

@@ -3,8 +3,8 @@ import { readTable } from "./read-table.ts";
 import { damaged } from "./results-error.ts";
 
 /**
- * Reads a small table as the objects it was written from (see write-rows.ts). For what has rows by the million use
- * `readTable`. Rejects with a ResultsError as that does, and for a name that is not there.
+ * Reads a small table as row objects, the inverse of `writeRows`. Use `readTable` for large tables. Rejects
+ * with a ResultsError if the file is missing or damaged, or has an invalid dictionary code.
  */
 export async function readRows<T extends Table>(path: string, table: T): Promise<RowOf<T>[]> {
   const { rows, columns, names } = await readTable<Table>(path, table);

@@ -10,25 +10,26 @@ import {
 } from "../tables/table.ts";
 import { damaged } from "./results-error.ts";
 
-/** A table read back: the same arrays that were written, null again as NaN or -1. */
+/** A table read from a file, as typed arrays in which null is NaN or -1, just as when it was written. */
 export interface ReadTable<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
-  /** The names that the codes of a `name` column stand for, by column name. */
+  /** The dictionary of each `name` column, keyed by column name. */
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly metadata: Readonly<Record<string, string>>;
 }
 
 /**
- * Reads a table one record batch after the other, of which there is at least one. An older format is migrated, and extra columns
- * are ignored. Rejects with a ResultsError if the file is not there, is not Arrow or lacks a column of the table.
+ * Yields the record batches of a table; there is always at least one. Older formats are migrated, and extra
+ * columns are ignored. Rejects with a ResultsError if the file is missing, is not Arrow, or lacks a column of
+ * `table`.
  */
 export async function* readInBatches<T extends Table>(path: string, table: T): AsyncGenerator<ReadTable<T>> {
   const { openTable } = await import("./table-migrations.ts");
   const { positionOf } = await import("./table-source.ts");
   const file = await openTable(path);
   try {
-    const places = table.columns.map(({ name, type }) =>
+    const positions = table.columns.map(({ name, type }) =>
       type === "float64" ? positionOf(file, name, type, "uint32") : positionOf(file, name, type),
     );
     const metadata = Object.fromEntries(file.schema.metadata);
@@ -36,7 +37,7 @@ export async function* readInBatches<T extends Table>(path: string, table: T): A
     for await (const { data, numRows: rows } of file.batches()) {
       const byName = <Value>(of: (data: Data, column: Column) => Value) =>
         Object.fromEntries(
-          table.columns.map((column, i) => [column.name, of(data.children[places[i]], column)]),
+          table.columns.map((column, i) => [column.name, of(data.children[positions[i]], column)]),
         );
       names ??= namesIn(byName(({ dictionary }) => dictionary));
       yield { rows, columns: byName(plainColumn) as ColumnsOf<T>, names, metadata };
@@ -47,15 +48,15 @@ export async function* readInBatches<T extends Table>(path: string, table: T): A
   }
 }
 
-/** Reads a whole table into memory; rejects as `readInBatches` does. */
+/** Reads a whole table into memory. Rejects with the same errors as `readInBatches`. */
 export async function readTable<T extends Table>(path: string, table: T): Promise<ReadTable<T>> {
-  const all: ReadTable<T>[] = [];
-  for await (const batch of readInBatches(path, table)) all.push(batch);
+  const batches: ReadTable<T>[] = [];
+  for await (const batch of readInBatches(path, table)) batches.push(batch);
   const { rows, columns } = joinedBatches(
-    all.map((batch) => ({ table: table.name, rows: batch.rows, columns: Object.values(batch.columns) })),
+    batches.map((batch) => ({ table: table.name, rows: batch.rows, columns: Object.values(batch.columns) })),
   );
   const pairs = table.columns.map(({ name }, i) => [name, columns[i]]);
-  return { ...all[0], rows, columns: Object.fromEntries(pairs) };
+  return { ...batches[0], rows, columns: Object.fromEntries(pairs) };
 }
 
 function plainColumn(data: Data, column: Column): ColumnArray {

@@ -3,14 +3,14 @@ export class ResultsError extends Error {
   override readonly name = "ResultsError";
 }
 
-/** What to say of a file that is not as it was written. */
-export function damaged(path: string, why: string, cause?: unknown): ResultsError {
-  return new ResultsError(`${path} is damaged: ${why}; restore it, or repeat the run in a new folder`, {
+/** Returns the error for a stored file that is corrupt or was modified. `reason` describes the problem. */
+export function damaged(path: string, reason: string, cause?: unknown): ResultsError {
+  return new ResultsError(`${path} is damaged: ${reason}; restore it, or repeat the run in a new folder`, {
     cause,
   });
 }
 
-const WHY: Readonly<Record<string, string>> = {
+const REASONS: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EPERM: "the operation is not permitted",
   EROFS: "the file system is read-only",
@@ -23,22 +23,25 @@ const WHY: Readonly<Record<string, string>> = {
   ELOOP: "too many levels of symbolic links",
 };
 
-/** What the file system says, for a person. */
+/** Returns a readable description of a file system error. */
 export function reasonOf(error: unknown): string {
-  return WHY[codeOf(error)] ?? (error instanceof Error ? error.message : String(error));
+  return REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error));
 }
 
-/** `ENOENT` and its like; empty for other errors. */
+/** Returns the system error code of `error`, such as `ENOENT`, or an empty string if it has none. */
 export function codeOf(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 
-/** Does something with a file or folder; what the file system refuses is a ResultsError. */
-export function onDisk<T>(path: string, done: "read" | "written", step: () => T): T {
+/**
+ * Runs the file operation `step` and converts a system error into a ResultsError, which says that `path`
+ * cannot be read or written.
+ */
+export function onDisk<T>(path: string, access: "read" | "written", step: () => T): T {
   try {
     return step();
   } catch (error) {
     if (codeOf(error) === "") throw error;
-    throw new ResultsError(`${path} cannot be ${done}: ${reasonOf(error)}`, { cause: error });
+    throw new ResultsError(`${path} cannot be ${access}: ${reasonOf(error)}`, { cause: error });
   }
 }

@@ -1,37 +1,45 @@
-/** What the folder of a run holds besides its tables. */
+/** Names the files of a results folder, and writes its JSON and scenario files. */
 import { join } from "node:path";
 import { TABLES } from "../tables/tables.ts";
-import { writeWhole } from "./whole-file.ts";
+import { writeAtomically } from "./atomic-file.ts";
 
-/** Present in every folder that holds a result; a folder with it may be written again. */
+/**
+ * The manifest that every results folder contains. A folder with this file may be overwritten by a new run.
+ */
 export const RUN_FILE = "run.json";
-/** Of all files of the result, as `sha256sum` writes and checks them. */
+/** The file with the checksums of all result files, in the format of `sha256sum`. */
 export const CHECKSUMS_FILE = "SHA256SUMS";
-/** What was asked for, to go on with it. */
+/** The file that stores a command's request, so that the command can be resumed. */
 export const REQUEST_FILE = "request.json";
-/** The scenario as it was run. */
+/** The file with a copy of the scenario that was run. */
 export const SCENARIO_FILE = "scenario.yaml";
-/** Texts of the files the scenario names, if it names any, by their names: a JSON object. */
+/**
+ * The file that maps the names of the files that the scenario references to their texts. Absent if there are
+ * none.
+ */
 export const FILES_FILE = "files.json";
-/** The plan by which branches left the histories, where failures were forced: a JSON object. */
+/** The file with the importance sampling plan. Absent for plain Monte Carlo. */
 export const BRANCHES_FILE = "branches.json";
-/** Every input value that was in force, with its origin, and the services and rules of the model. */
+/** The file with every effective input value and its origin, and with the model's services and rules. */
 export const RESOLVED_FILE = "resolved.json";
-/** The worst timeline, as the report shows it. */
+/** The file with the timeline of the worst replication, which the report displays. */
 export const WORST_FILE = "worst.json";
-/** Which files the results are of, where nobody named the folder. */
+/**
+ * The file that lists the scenario files behind the results. It is written only if the folder name was chosen
+ * automatically.
+ */
 export const SOURCE_FILE = "source.txt";
 export const REPORT_FILE = "report.html";
-/** The report that an older release wrote, which is kept when `quorate report` replaces it. */
+/** The name under which `quorate report` keeps the report of an older release when it writes a new one. */
 export const ORIGINAL_REPORT_FILE = "report-original.html";
-/** The folder of all that is no result yet: parts, what they are of, and who works on them. */
+/** The subfolder for work in progress: checkpoints, their request, locks and the staged result. */
 export const UNFINISHED = "unfinished";
 
-/** The points of a sweep; its columns depend on the parameters. */
+/** The table with the points of a sweep. Its columns depend on the swept parameters. */
 export const SWEEP_FILE = "sweep.arrow";
 
 export const TABLE_FILES = [...TABLES.map((table) => table.file), SWEEP_FILE];
-/** All that a result is made of. */
+/** The names of all files that a result can consist of. */
 export const RUN_FILES = [
   RUN_FILE,
   REPORT_FILE,
@@ -46,16 +54,16 @@ export const RUN_FILES = [
   CHECKSUMS_FILE,
 ];
 
-/** Writes a value as indented JSON, whole or not at all. */
+/** Atomically writes `value` as indented JSON to the file `name` in `folder`. */
 export function writeJson(folder: string, name: string, value: unknown): void {
-  writeWhole(join(folder, name), [`${JSON.stringify(value, null, 2)}\n`]);
+  writeAtomically(join(folder, name), [`${JSON.stringify(value, null, 2)}\n`]);
 }
 
-/** Writes a scenario and what it read besides itself. */
+/** Writes a scenario and the files that it references to `folder`. */
 export function writeScenario(
   folder: string,
   { text, files }: { readonly text: string; readonly files: Readonly<Record<string, string>> },
 ): void {
-  writeWhole(join(folder, SCENARIO_FILE), [text]);
+  writeAtomically(join(folder, SCENARIO_FILE), [text]);
   if (Object.keys(files).length > 0) writeJson(folder, FILES_FILE, files);
 }

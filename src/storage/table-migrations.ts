@@ -7,16 +7,19 @@ import { damaged } from "./results-error.ts";
 import { type TableSource, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
-/** What a migration may need to know about the run that a table belongs to. */
+/** The size of the run that a table belongs to, which some migrations need. */
 export interface RunSize {
   /** The observed time of all replications together, in seconds. */
   readonly observed: number;
 }
 
-/** Turns a table into one of the next format. `table` is its name, such as "outages". */
+/** Converts a table to the next stored format. `table` is its name, such as "outages". */
 type Migration = (source: TableSource, table: string, run: RunSize | undefined) => TableSource;
 
-/** By the format that each one reads. A migration only appends columns, so every stored value stays visible. */
+/**
+ * The migrations, keyed by the format that they read. They only append columns, so every stored value stays
+ * visible.
+ */
 const MIGRATIONS: Readonly<Record<number, Migration>> = {
   1: tableFromFormat1,
   2: (source, table, run) =>
@@ -24,8 +27,9 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
 };
 
 /**
- * Opens the table at `path`. Without `run`, columns that depend on the size of the run are not added to an older table.
- * Rejects with a ResultsError for a file that is missing, damaged or of a newer format.
+ * Opens the table at `path` in the current format. Without `run`, columns that depend on the size of the run
+ * are not added to an older table. Rejects with a ResultsError if the file is missing, damaged or of a newer
+ * format.
  */
 export async function openTable(path: string, run?: RunSize): Promise<TableSource> {
   const file = await ArrowTableFile.open(path);

@@ -15,25 +15,29 @@ import {
 import type { Column, Table } from "../tables/table.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "./provenance.ts";
 
-/** An Arrow schema with, for each column of names, the names that all record batches share. */
+/** An Arrow schema with the dictionary of each name column, which all record batches share. */
 export interface TableSchema {
   readonly schema: Schema;
-  /** By position of the column; undefined where the column holds no names. */
-  readonly names: readonly (Names | undefined)[];
+  /** The dictionaries by column position, with undefined for columns that hold no names. */
+  readonly names: readonly (NameDictionary | undefined)[];
 }
 
-/** Names as they are written: each once, as two things may have the same name and pandas refuses names that repeat. */
-export interface Names {
+/**
+ * The dictionary of a name column as it is written. It is deduplicated, because two components can share a
+ * name and pandas rejects duplicate categories.
+ */
+export interface NameDictionary {
   readonly vector: Vector<Utf8>;
-  /** Of each name of the given list, its place in the vector. */
-  readonly places: Int32Array;
+  /** The index in `vector` of each name in the original list. */
+  readonly indexes: Int32Array;
 }
 
 const VERSIONS = { format: String(STORED_FORMAT), engine: String(ENGINE_VERSION) };
 
 /**
- * The Arrow schema of a table. Schema metadata is `table`, `description`, `units` (by column, as JSON), the given
- * pairs in their order, `format` and `engine`; each field carries its description and unit. Throws if a list of names is missing.
+ * Builds the Arrow schema of a table. Its metadata is `table`, `description`, `units` (JSON by column), the
+ * entries of `metadata` in order, `format` and `engine`. Each field carries its description and unit. Throws
+ * if a dictionary is missing.
  */
 export function tableSchema(
   table: Table,
@@ -41,7 +45,7 @@ export function tableSchema(
   metadata: Readonly<Record<string, string>>,
 ): TableSchema {
   const names = table.columns.map((column) =>
-    column.type === "name" ? eachOnce(namesOf(table, column, dictionaries)) : undefined,
+    column.type === "name" ? deduplicate(namesOf(table, column, dictionaries)) : undefined,
   );
   const fields = table.columns.map(fieldOf);
   const { name, description } = table;
@@ -49,7 +53,10 @@ export function tableSchema(
   return { schema: new Schema(fields, new Map(pairs)), names };
 }
 
-/** The Arrow field of a column. Its position is its dictionary id, because the library throws if two columns share one. */
+/**
+ * Returns the Arrow field for a column. `position` serves as its dictionary id, because the library throws if
+ * two columns share an id.
+ */
 export function fieldOf(column: Column, position: number): Field {
   return new Field(column.name, arrowType(column, position), column.nullable ?? false, fieldMetadata(column));
 }
@@ -81,7 +88,7 @@ function arrowType(column: Column, index: number): DataType {
   }
 }
 
-/** For readers that drop the metadata of fields. */
+/** Returns the units of all columns as JSON, for readers that drop field metadata. */
 function units({ columns }: Table): string {
   const pairs = columns.flatMap(({ name, unit }) => (unit === undefined ? [] : [[name, unit]]));
   return JSON.stringify(Object.fromEntries(pairs));
@@ -93,13 +100,16 @@ function fieldMetadata(column: Column): Map<string, string> {
   return metadata;
 }
 
-function eachOnce(names: readonly string[]): Names {
+function deduplicate(names: readonly string[]): NameDictionary {
   const unique = [...new Set(names)];
-  const places = new Map(unique.map((name, place) => [name, place]));
-  return { vector: nameVector(unique), places: Int32Array.from(names, (name) => places.get(name) ?? -1) };
+  const indexes = new Map(unique.map((name, index) => [name, index]));
+  return { vector: nameVector(unique), indexes: Int32Array.from(names, (name) => indexes.get(name) ?? -1) };
 }
 
-/** Built by hand rather than with a builder, so that an empty list is a proper vector too. */
+/**
+ * Returns `names` as an Arrow string vector. It avoids the library's builder, so that an empty list also
+ * gives a valid vector.
+ */
 function nameVector(names: readonly string[]): Vector<Utf8> {
   const encoded = names.map((name) => Buffer.from(name, "utf8"));
   const valueOffsets = new Int32Array(names.length + 1);

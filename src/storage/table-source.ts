@@ -1,4 +1,6 @@
-/** An Arrow table that is read one record batch at a time, and views of it with more columns. */
+/**
+ * Defines the interface for reading an Arrow table in record batches, and views that add columns or metadata.
+ */
 import { type Data, makeData, RecordBatch, Schema, Struct, type Vector } from "apache-arrow";
 import {
   blankOf,
@@ -24,19 +26,25 @@ export interface TableSource {
   readonly path: string;
   readonly schema: Schema;
   readonly columns: readonly FileColumn[];
-  /** Yields the record batches in order. Rejects with a ResultsError where the file is damaged. */
+  /** Yields the record batches in order. Rejects with a ResultsError if the file is damaged. */
   batches(): AsyncGenerator<RecordBatch>;
   close(): Promise<void>;
 }
 
-/** Returns the position of a column in the source. Throws a ResultsError if there is none of that name and type. */
+/**
+ * Returns the position of the column `name` in `source`. Throws a ResultsError if no such column has one of
+ * `types`.
+ */
 export function positionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
   const position = source.columns.findIndex((column) => column.name === name && types.includes(column.type));
   if (position < 0) throw damaged(source.path, `it has no column "${name}" of type ${types[0]}`);
   return position;
 }
 
-/** Appends a numeric column whose values `compute` derives from each record batch. NaN and -1 stand for null, as in `Column`. */
+/**
+ * Returns a view with an extra numeric column, whose values `compute` derives from each record batch. NaN and
+ * -1 represent null, as in `Column`.
+ */
 export function withComputedColumn(
   source: TableSource,
   column: Column,
@@ -45,7 +53,7 @@ export function withComputedColumn(
   return withColumn(source, column, (batch, type) => arrowColumn(column, type, compute(batch), undefined));
 }
 
-/** Appends a numeric column with the same value in every row, by default null. */
+/** Returns a view with an extra numeric column that has `value`, by default null, in every row. */
 export function withConstantColumn(
   source: TableSource,
   column: Column,
@@ -56,7 +64,9 @@ export function withConstantColumn(
   );
 }
 
-/** Appends a column with the values of the existing column `from`, which has the same type. */
+/**
+ * Returns a view with an extra column that copies the existing column `from`, which must have the same type.
+ */
 export function withCopiedColumn(source: TableSource, column: Column, from: string): TableSource {
   const position = positionOf(source, from, column.type);
   return withColumn(source, column, ({ data }, type) => {
@@ -67,7 +77,9 @@ export function withCopiedColumn(source: TableSource, column: Column, from: stri
   });
 }
 
-/** Adds entries to the metadata of the table, or replaces them. */
+/**
+ * Returns a view in which `entries` are added to the table's metadata, replacing those with the same keys.
+ */
 export function withMetadata(source: TableSource, entries: Readonly<Record<string, string>>): TableSource {
   const metadata = new Map([...source.schema.metadata, ...Object.entries(entries)]);
   return viewOf(

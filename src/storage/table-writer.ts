@@ -6,12 +6,15 @@ import { arrowColumn } from "./arrow-column.ts";
 import { ArrowFileWriter } from "./arrow-file.ts";
 import { type TableSchema, tableSchema } from "./table-schema.ts";
 
-/** Rows per record batch. Fixed, so that the bytes of a file do not depend on how its rows were delivered. */
+/**
+ * The number of rows per record batch. It is fixed, so that a file's bytes do not depend on how its rows
+ * arrived.
+ */
 export const ROWS_PER_RECORD_BATCH = 65_536;
 
 /**
- * Writes a table to an Arrow file as its rows arrive, in memory bounded by one record batch. The file appears
- * under its name when `close` returns. Any error, also in the given rows, gives the file up.
+ * Writes a table to an Arrow file as its rows arrive, holding at most one record batch in memory. The file
+ * appears under its final name when `close` returns. Any error, including an invalid row, discards the file.
  */
 export class TableWriter {
   readonly #table: Table;
@@ -24,9 +27,10 @@ export class TableWriter {
   #rows = 0;
 
   /**
-   * `dictionaries` holds the list of names for each `dictionary` key of the table, complete from the start.
-   * `metadata` goes into the file (scenario name and hash, seed, version); it must not hold what differs from run to
-   * run, such as the time of day. Throws if a list of names is missing or the file cannot be created.
+   * `dictionaries` must hold the complete list of names for each `dictionary` key of the table. `metadata` is
+   * stored in the file (scenario name and hash, seed, version), and must not include anything that differs
+   * between identical runs, such as the time of day. Throws if a dictionary is missing or the file cannot be
+   * created.
    */
   constructor(
     path: string,
@@ -51,7 +55,7 @@ export class TableWriter {
     this.#file = new ArrowFileWriter(path, this.#schema.schema);
   }
 
-  /** Appends a batch of any size. Throws if it is not of this table or holds a value its column cannot take. */
+  /** Appends a batch of any size. Throws if it belongs to another table or contains an invalid value. */
   append(batch: ColumnBatch): void {
     this.#checkOpen();
     this.#orAbort(() => {
@@ -67,11 +71,14 @@ export class TableWriter {
     });
   }
 
-  /** Completes the file and returns the number of rows in it, which was compared with the rows appended. */
+  /**
+   * Completes the file and returns its row count. Throws if that differs from the number of rows appended.
+   */
   close(): { rows: number } {
     this.#checkOpen();
     this.#orAbort(() => {
-      // A file without rows still gets one, empty, record batch: the names are written with the first one.
+      // An empty table still gets one empty record batch, because the dictionaries are written with the first
+      // batch.
       if (this.#pending.length > 0 || this.#file.batches === 0) this.#writePending();
       if (this.#file.rows !== this.#rows) {
         throw new Error(`${this.#file.path}: ${this.#file.rows} rows were written of ${this.#rows}`);
@@ -81,7 +88,7 @@ export class TableWriter {
     return { rows: this.#rows };
   }
 
-  /** Gives up and leaves no file behind. A complete file of an earlier run stays. */
+  /** Discards the unfinished file. A complete file from an earlier run is left in place. */
   abort(): void {
     this.#file.abort();
   }

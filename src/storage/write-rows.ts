@@ -1,13 +1,16 @@
 import { ColumnLog } from "../tables/column-log.ts";
 import type { ColumnArray, Table } from "../tables/table.ts";
 
-/** A value in a row: text in `name` columns, true or false in `bool` columns; null, or no finite number, where the column allows it. */
+/**
+ * A value in a row: text in `name` columns, a boolean in `bool` columns, and otherwise a number. Nullable
+ * columns also accept null and non-finite numbers.
+ */
 export type CellValue = number | string | boolean | null;
 
 /**
- * Writes a small table (metrics, say) from rows of plain objects; names are collected from the rows in order of
- * appearance. For what worker threads produce by the million use ColumnLog and TableWriter. Throws if a row lacks
- * a column or holds a value of the wrong kind.
+ * Writes a small table, such as metrics, from row objects. Dictionaries are built from the names in order of
+ * appearance. For large tables, use `ColumnLog` and `TableWriter`. Throws if a row lacks a column or has a
+ * value of the wrong type.
  */
 export async function writeRows<T extends Table>(
   path: string,

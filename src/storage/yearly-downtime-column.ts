@@ -1,10 +1,16 @@
-/** The column `downtime_per_year_s` of outages.arrow, which can be computed only when the size of the run is known. */
+/**
+ * Adds the column `downtime_per_year_s` to outages.arrow. It can be computed only once the size of the run is
+ * known.
+ */
 
 import { DOWNTIME_PER_YEAR } from "../tables/schemas/outages.ts";
 import { YEAR } from "../text/units.ts";
 import { positionOf, type TableSource, withComputedColumn } from "./table-source.ts";
 
-/** Appends the column. `observed` is the observed time of all replications of the run together, in seconds. */
+/**
+ * Returns a view of `outages` with the column `downtime_per_year_s`. `observed` is the total observed time of
+ * all replications, in seconds.
+ */
 export function withDowntimePerYear(outages: TableSource, observed: number): TableSource {
   const weight = positionOf(outages, "weight", "float64");
   const duration = positionOf(outages, "duration_s", "float64");

@@ -8,18 +8,19 @@ import {
 } from "./table.ts";
 
 /**
- * Rows of a table, collected in typed arrays that double when full and are kept when the log is cleared, so a
- * simulation that has run for a while appends without allocating.
+ * Collects the rows of a table in typed arrays. The arrays double when full and are reused after the log is
+ * cleared, so a long simulation appends rows without allocating.
  *
  *     const row = log.add();
  *     log.columns.start_s[row] = now;
  *
- * A new row is blank: null in nullable columns, -1 in names, 0 elsewhere. Rows may be changed until they are
- * taken. Keep `log.columns` if you like, but not the arrays inside it: `add` replaces them when they are full.
+ * A new row is blank: null in nullable columns, -1 in name columns and 0 elsewhere. Rows may be changed until
+ * `take` is called. It is safe to keep `log.columns`, but not the arrays in it, which `add` replaces when
+ * they are full.
  */
 export class ColumnLog<T extends Table> {
   readonly table: T;
-  /** The arrays by column name, each at least `length` long. */
+  /** The column arrays by name, each with at least `length` elements. */
   readonly columns: ColumnsOf<T>;
   private inOrder: ColumnArray[];
   private readonly blanks: readonly number[];
@@ -42,18 +43,23 @@ export class ColumnLog<T extends Table> {
     ) as ColumnsOf<T>;
   }
 
-  /** Number of rows. */
+  /** The number of rows in the log. */
   get length(): number {
     return this.rows;
   }
 
-  /** Appends a blank row and returns its index. Amortised O(1); allocates only when the arrays double. */
+  /**
+   * Appends a blank row and returns its index. It takes amortized O(1) time and allocates only when the
+   * arrays double.
+   */
   add(): number {
     if (this.rows === this.capacity) this.grow(this.capacity * 2);
     return this.rows++;
   }
 
-  /** Copies rows `start` to `end` (exclusive) of the given columns, one array per column in the table's order. */
+  /**
+   * Appends rows `start` to `end` (exclusive) of `columns`, which has one array per column in table order.
+   */
   addRows(columns: readonly ColumnArray[], start: number, end: number): void {
     const needed = this.rows + end - start;
     if (needed > this.capacity) this.grow(Math.max(needed, this.capacity * 2));
@@ -63,12 +69,14 @@ export class ColumnLog<T extends Table> {
     this.rows = needed;
   }
 
-  /** The first `length` parts of a column by its position in the table: a view, valid until the next change. */
+  /**
+   * Returns a view of the filled rows of the column at position `index`. It is valid until the log changes.
+   */
   view(index: number): ColumnArray {
     return this.inOrder[index].subarray(0, this.rows);
   }
 
-  /** The arrays in the table's order, valid until the next row is added. */
+  /** The column arrays in table order. They are valid until the next row is added. */
   get arrays(): readonly ColumnArray[] {
     return this.inOrder;
   }
@@ -78,7 +86,7 @@ export class ColumnLog<T extends Table> {
     this.truncate(0);
   }
 
-  /** Removes the rows from `length` on. What they held is blanked, so that a new row never shows old values. */
+  /** Removes the rows from index `length` on and blanks them, so that a new row never shows old values. */
   truncate(length: number): void {
     if (length === this.rows) return;
     if (!(length >= 0 && length <= this.rows)) {
@@ -90,7 +98,7 @@ export class ColumnLog<T extends Table> {
     this.rows = length;
   }
 
-  /** Copies the rows into arrays of exactly their length, and clears the log. */
+  /** Returns a copy of the rows in arrays of exactly their length, and clears the log. */
   take(): ColumnBatch {
     const rows = this.rows;
     const columns = this.inOrder.map((array) => array.slice(0, rows));

@@ -1,10 +1,13 @@
 import type { RowOf, Table } from "./table.ts";
 
-/** A computed row as it is when it is read back: what is no finite number becomes what its column has for null. */
+/**
+ * Normalizes a computed row to the form that it has when read from a file: each non-finite number becomes its
+ * column's `missing` value.
+ */
 export function rowOf<T extends Table>(table: T, cells: RowOf<T>): RowOf<T> {
-  const given = cells as Readonly<Record<string, RowOf<Table>[string]>>;
+  const values = cells as Readonly<Record<string, RowOf<Table>[string]>>;
   const entries = table.columns.map(({ name, missing = Number.NaN }) => {
-    const value = given[name];
+    const value = values[name];
     return [name, typeof value === "number" && !Number.isFinite(value) ? missing : value];
   });
   return Object.fromEntries(entries) as RowOf<T>;

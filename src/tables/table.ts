@@ -1,44 +1,48 @@
 /**
- * What a table is: plain data, known to worker threads, writers, readers and the data dictionary alike.
- * The tables themselves are in tables/.
+ * Defines table schemas as plain data, shared by worker threads, writers, readers and the data dictionary.
+ * The individual tables are in schemas/.
  */
 
 /**
- * - `float64`: a number; nullable ones hold NaN for null.
- * - `int32`: a whole number; nullable ones hold -1 for null.
+ * The data type of a column.
+ * - `float64`: a number. Nullable columns use NaN for null.
+ * - `int32`: an integer. Nullable columns use -1 for null.
  * - `uint32`: a count from 0 to 2^32 - 1, never null.
  * - `bool`: 0 or 1, never null.
- * - `name`: a code into the list of names its `dictionary` key stands for; nullable ones hold -1 for null.
+ * - `name`: an index into the list of names that `dictionary` selects. Nullable columns use -1 for null.
  */
 export type ColumnType = "float64" | "int32" | "uint32" | "bool" | "name";
 
 export interface Column {
-  /** snake_case, ending in the unit where there is one. */
+  /** The column name in snake_case, with the unit as a suffix if there is one. */
   readonly name: string;
   readonly type: ColumnType;
   readonly unit?: string;
-  /** Which list of names the codes of a `name` column index; the lists come with each run. */
+  /** The key of the list of names that a `name` column indexes. Each run supplies the lists. */
   readonly dictionary?: string;
-  /** One sentence for the data dictionary. */
+  /** A one-sentence definition of the column for the data dictionary. */
   readonly description: string;
   readonly nullable?: boolean;
-  /** What a number that is null stands for; NaN unless told. A bound that does not exist is infinite. */
+  /**
+   * The number that represents null in row objects: NaN by default, and ±Infinity for the bound of an
+   * interval.
+   */
   readonly missing?: number;
-  /** All names that a `name` column can hold, where that is known. */
+  /** All values that a `name` column can hold, if they are known in advance. */
   readonly values?: readonly string[];
-  /** The type of a float64 column in the file, if all its values are whole numbers and are stored as such. */
+  /** The type with which a float64 column is stored in the file, if all its values are whole numbers. */
   readonly storedAs?: "uint32";
 }
 
 export interface Table {
   readonly name: string;
   readonly file: string;
-  /** What one row is. */
+  /** A description of what one row of the table represents. */
   readonly description: string;
   readonly columns: readonly Column[];
 }
 
-/** Keeps the literal types of a definition, so that each column is known by its name. */
+/** Returns `table` unchanged but with literal types, so that the compiler knows each column by name. */
 export function defineTable<const T extends Table>(table: T): T {
   return table;
 }
@@ -66,21 +70,24 @@ type CellOf<C extends Column> = C extends { readonly type: "name" }
     : number;
 
 /**
- * A row of a small table as an object, the same whether it was computed or read: what is written to the file, shown, and
- * printed as JSON. A number that does not exist is NaN or, if it is a bound, infinite; files and JSON have null for it.
+ * A row of a small table as an object, identical whether it was computed or read from a file. A missing
+ * number is NaN, or infinite if it is the bound of an interval. Files and JSON use null for both.
  */
 export type RowOf<T extends Table> = {
   readonly [C in T["columns"][number] as C["name"]]: CellOf<C>;
 };
 
-/** Rows on their way from a worker thread to a file: exactly `rows` elements per column, in the table's order. */
+/**
+ * A batch of rows as a worker thread sends it: one array of exactly `rows` elements per column, in table
+ * order.
+ */
 export interface ColumnBatch {
   readonly table: string;
   readonly rows: number;
   readonly columns: readonly ColumnArray[];
 }
 
-/** A new array for a column of the given type; all zero. */
+/** Returns a zero-filled array for a column of the given type. */
 export function createColumnArray(type: ColumnType, length: number): ColumnArray {
   switch (type) {
     case "float64":
@@ -95,34 +102,37 @@ export function createColumnArray(type: ColumnType, length: number): ColumnArray
   }
 }
 
-/** What a column holds before anyone wrote to it: null where null can be said, a name that is missing, else 0. */
+/**
+ * Returns the initial value of a cell: -1 in name columns, the null marker in other nullable columns, and
+ * otherwise 0.
+ */
 export function blankOf(column: Column): number {
   if (column.type === "name") return -1;
   if (!column.nullable) return 0;
   return column.type === "float64" ? Number.NaN : -1;
 }
 
-/** The rows of one batch or more of a table, one after the other. */
+/** Concatenates one or more batches of the same table. */
 export function joinedBatches(batches: readonly ColumnBatch[]): ColumnBatch {
   const rows = batches.reduce((sum, batch) => sum + batch.rows, 0);
   const columns = batches[0].columns.map((first, column) => {
-    const all = new (first.constructor as new (length: number) => ColumnArray)(rows);
+    const joined = new (first.constructor as new (length: number) => ColumnArray)(rows);
     let filled = 0;
     for (const batch of batches) {
-      all.set(batch.columns[column], filled);
+      joined.set(batch.columns[column], filled);
       filled += batch.rows;
     }
-    return all;
+    return joined;
   });
   return { ...batches[0], rows, columns };
 }
 
-/** Rows `start` to `end` (exclusive) of a batch: views of its columns. */
+/** Returns a view of rows `start` to `end` (exclusive) of `batch`, without copying. */
 export function slicedBatch(batch: ColumnBatch, start: number, end = batch.rows): ColumnBatch {
   return { ...batch, rows: end - start, columns: batch.columns.map((column) => column.subarray(start, end)) };
 }
 
-/** In bytes. */
+/** Returns the total size of the columns in `batches`, in bytes. */
 export function sizeOf(batches: readonly ColumnBatch[]): number {
   return batches.flatMap(({ columns }) => columns).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }

@@ -1,6 +1,7 @@
 /**
- * Every table that quorate writes, each in a file of its own. Worker threads import this one, so none may load the Arrow
- * library. Names are snake_case with the unit as suffix; a description is one sentence for the data dictionary.
+ * Exports the schema of every table that quorate writes. Worker threads import this module, so no schema may
+ * load the Arrow library. Column names are snake_case with the unit as a suffix, and descriptions appear in
+ * the data dictionary.
  */
 
 import { ACTIVITY } from "./schemas/activity.ts";
@@ -42,7 +43,10 @@ export {
   VIOLATIONS,
 };
 
-/** All tables but that of the points of a sweep, in the order in which documentation lists them. */
+/**
+ * The tables of a results folder, in documentation order. The list excludes sweep.arrow and the timeline of
+ * `quorate replay`.
+ */
 export const TABLES: readonly Table[] = [
   METRICS,
   RISKS,

@@ -1,8 +1,8 @@
 /**
- * Comma-separated values (RFC 4180): a header line, quoted cells, a byte order mark and any line ending allowed. Cells
- * may as well be separated by semicolons, tabs or bars: what separates the cells of the header separates all. White space
- * around a cell that is not quoted is dropped, and so are lines without any text. Columns may have the same name, as Jira's do.
- * Time is linear in the text, and no message quotes it.
+ * Parses comma-separated values (RFC 4180) with a header line. It accepts quoted cells, a byte order mark and
+ * any line ending. The separator can also be a semicolon, tab or vertical bar, and is detected from the
+ * header. White space around unquoted cells and lines without text are dropped. Column names may repeat, as
+ * in Jira exports. Parsing takes linear time, and error messages never quote the input.
  */
 
 export interface Csv {
@@ -13,13 +13,13 @@ export interface Csv {
 
 export interface CsvRow {
   readonly cells: readonly string[];
-  /** Where each cell begins in the text. */
+  /** The character offset in the CSV text at which each cell begins. */
   readonly offsets: readonly number[];
-  /** Of the text, from 1. */
+  /** The line on which the row begins, counted from 1. */
   readonly line: number;
 }
 
-/** What is wrong, and where in the text. */
+/** A CSV syntax error and its character offset in the text. */
 export interface CsvProblem {
   readonly offset: number;
   readonly message: string;
@@ -27,12 +27,12 @@ export interface CsvProblem {
 
 const LINE_END = /\r\n?|\n/g;
 
-/** Lines among which the header is looked for: reports have a title above it. */
+/** The number of leading lines that are searched for the header, because reports have a title above it. */
 const HEADER_WITHIN = 20;
 
 /**
- * The header is the first line of which `isHeader` holds. If there is none near the top, the file is not what was looked for: the
- * first line with any text is given as its header, and no rows.
+ * Parses CSV text whose header is the first line that `isHeader` accepts. If no line near the top qualifies,
+ * the result has the first non-empty line as its header, and no rows.
  */
 export function parseCsv(
   text: string,
@@ -62,7 +62,7 @@ export function parseCsv(
   return { text, header: rows[0], rows: rows.slice(1) };
 }
 
-/** Line and column of an offset, from 1. */
+/** Returns the line and column of a character offset in `text`, both counted from 1. */
 export function positionIn(text: string, offset: number): { line: number; column: number } {
   let line = 1;
   let start = text.startsWith("\uFEFF") ? 1 : 0;
@@ -73,7 +73,7 @@ export function positionIn(text: string, offset: number): { line: number; column
   return { line, column: Math.max(1, offset - start + 1) };
 }
 
-/** The first lines with any text, each read as if it were the header. Excel's `sep=;` is none. */
+/** Returns the first non-empty lines, each parsed as a possible header. Excel's `sep=;` line is skipped. */
 function linesAtTop(text: string): { offset: number; separator: string; cells: readonly string[] }[] {
   const lines = [];
   for (const { 0: line, index: offset } of text.matchAll(/[^\uFEFF\r\n][^\r\n]*/g)) {
@@ -85,14 +85,16 @@ function linesAtTop(text: string): { offset: number; separator: string; cells: r
   return lines;
 }
 
-/** The one that a line has most of, outside quotes. */
+/** Returns the separator that occurs most often in `line` outside quotes. */
 function separatorOf(line: string): string {
   const bare = line.replaceAll(/"[^"]*"/g, "");
   const count = (separator: string) => bare.split(separator).length;
   return [",", ";", "\t", "|"].reduce((best, next) => (count(next) > count(best) ? next : best));
 }
 
-/** The row that begins at an offset, and where the next one does. */
+/**
+ * Parses the row that begins at the offset `start`. `next` in the result is the offset of the following row.
+ */
 function readRow(
   text: string,
   start: number,
@@ -122,7 +124,10 @@ function readRow(
   }
 }
 
-/** Two quotes within stand for one; -1 if there is none. */
+/**
+ * Returns the offset of the quote that closes the one at `opening`, or -1. A doubled quote is an escaped
+ * quote.
+ */
 function closingQuote(text: string, opening: number): number {
   let at = text.indexOf('"', opening + 1);
   while (at >= 0 && text[at + 1] === '"') at = text.indexOf('"', at + 2);

@@ -1,74 +1,79 @@
 /**
- * The spellings of a host's name. Two are of one host if, whatever their case, one is the other with more of its domain:
- * esx07, ESX07, esx07.corp and esx07.corp.example.com. Time is linear in the length of all names.
+ * Matches the spellings of a host name. Two names denote the same host if, ignoring case, one is the other
+ * with more of its DNS domain: esx07, ESX07, esx07.corp and esx07.corp.example.com. The time taken is linear
+ * in the total length of the names.
  */
 
-/** The names that begin with the same labels. */
-interface Branch {
-  /** Those that end here, and those that go on. */
+/** A node in a trie of DNS labels, which holds the names that begin with the same labels. */
+interface LabelNode {
+  /** `here` lists the names that end at this node, and `below` lists those that have more labels. */
   readonly here: string[];
   readonly below: string[];
-  readonly next: Map<string, Branch>;
+  readonly next: Map<string, LabelNode>;
 }
 
 /**
- * What finds, for a name, those of `known` that it may mean: none, one, or several if it does not say which (esx07 of two
- * sites). The nearest spelling wins: the same letters, then another case, then more of the domain, then less.
+ * Returns a function that lists the names in `known` that a host name may denote. The list has several
+ * entries if the name is ambiguous, as with an esx07 at each of two sites. The closest spelling wins: an
+ * exact match, then a different case, then a name with more of the domain, then one with less.
  */
 export function hostFinder(known: Iterable<string>): (name: string) => readonly string[] {
   const names = new Set(known);
   const root = treeOf(names);
   return (name) => {
     if (names.has(name)) return [name];
-    let branch = root;
+    let node = root;
     let shorter: readonly string[] = [];
     for (const label of labelsOf(name)) {
-      const next = branch.next.get(label);
+      const next = node.next.get(label);
       if (next === undefined) return shorter;
-      branch = next;
-      if (branch.here.length > 0) shorter = branch.here;
+      node = next;
+      if (node.here.length > 0) shorter = node.here;
     }
-    return branch.here.length > 0 ? branch.here : branch.below;
+    return node.here.length > 0 ? node.here : node.below;
   };
 }
 
 /**
- * For each of `names` the one spelling that stands for its host: the first of those with most of the domain. A name that
- * may be either of two hosts (esx07 beside esx07.site-a and esx07.site-b) stays a host of its own.
+ * Maps each of `names` to the canonical spelling of its host, which is the first name with the longest
+ * domain. An ambiguous name (esx07 next to esx07.site-a and esx07.site-b) remains a separate host.
  */
 export function hostSpellings(names: Iterable<string>): Map<string, string> {
   const spellings = new Map<string, string>();
   const waiting = [treeOf(new Set(names))];
-  for (let branch = waiting.pop(); branch !== undefined; branch = waiting.pop()) {
-    const chain = [branch];
-    while (branch.next.size === 1) {
-      [branch] = branch.next.values();
-      chain.push(branch);
+  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+    const chain = [node];
+    while (node.next.size === 1) {
+      [node] = node.next.values();
+      chain.push(node);
     }
     const same = chain.map(({ here }) => here).filter((here) => here.length > 0);
     for (const name of same.flat()) spellings.set(name, same[same.length - 1][0]);
-    for (const next of branch.next.values()) waiting.push(next);
+    for (const next of node.next.values()) waiting.push(next);
   }
   return spellings;
 }
 
-function treeOf(names: ReadonlySet<string>): Branch {
-  const empty = (): Branch => ({ here: [], below: [], next: new Map() });
+function treeOf(names: ReadonlySet<string>): LabelNode {
+  const empty = (): LabelNode => ({ here: [], below: [], next: new Map() });
   const root = empty();
   for (const name of names) {
-    let branch = root;
+    let node = root;
     for (const label of labelsOf(name)) {
-      branch.below.push(name);
-      const next = branch.next.get(label) ?? empty();
-      branch.next.set(label, next);
-      branch = next;
+      node.below.push(name);
+      const next = node.next.get(label) ?? empty();
+      node.next.set(label, next);
+      node = next;
     }
-    branch.here.push(name);
+    node.here.push(name);
   }
   return root;
 }
 
-/** In lower case. No domain ends in a number (RFC 1123, 2.1): an IP address is one label, as is what is no name of DNS. */
+/**
+ * Splits a host name into lowercase DNS labels. An IP address or any other invalid DNS name counts as one
+ * label, because no domain ends in a number (RFC 1123, section 2.1).
+ */
 function labelsOf(name: string): string[] {
   const plain = name.trim().toLowerCase().replace(/\.$/, "");
   const labels = plain.split(".");

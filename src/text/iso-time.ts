@@ -1,22 +1,23 @@
 const ISO_TIME =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d(?:[.,]\d+)?))?\s*(Z|z|UTC|[+-]\d\d(?::?\d\d)?)?)?$/;
 
-/** Seconds since 1970, and whether the text said which zone its time is of. */
+/** A parsed time in seconds since the Unix epoch, and whether its text specified a time zone. */
 export interface IsoTime {
   readonly seconds: number;
   readonly hasZone: boolean;
 }
 
 /**
- * Reads a date, or a date and time, of ISO 8601 (`2026-03-01`, `2026-03-01T12:00:00+01:00`, a space instead of the T).
- * Without a zone it is UTC. Undefined for anything else, and for days and hours that do not exist.
+ * Parses an ISO 8601 date, or date and time, such as `2026-03-01` or `2026-03-01T12:00:00+01:00`. A space may
+ * replace the T, and the default zone is UTC. Returns undefined for any other text, and for days and hours
+ * that do not exist.
  */
 export function parseIsoTime(text: string): IsoTime | undefined {
   const match = ISO_TIME.exec(text);
   if (match === null) return undefined;
   const [year, month, day, hour, minute] = match.slice(1, 6).map((part) => Number(part ?? 0));
   const second = Number((match[6] ?? "0").replace(",", "."));
-  // What does not exist, 30 February, would be taken for another day.
+  // `Date` rolls a nonexistent day such as February 30 over into the next month, so check for that.
   const date = new Date(Date.UTC(year, month - 1, day));
   const isReal = date.getUTCMonth() === month - 1 && date.getUTCDate() === day;
   if (!isReal || hour > 23 || minute > 59 || second >= 61) return undefined;
@@ -25,7 +26,7 @@ export function parseIsoTime(text: string): IsoTime | undefined {
   return { seconds, hasZone: zone !== undefined };
 }
 
-/** Seconds that a zone is ahead of UTC. */
+/** Returns the offset of `zone` from UTC, in seconds. */
 function zoneOffset(zone: string | undefined): number {
   const match = /^([+-])(\d\d):?(\d\d)?$/.exec(zone ?? "");
   if (match === null) return 0;

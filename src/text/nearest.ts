@@ -1,12 +1,15 @@
-/** The name somebody probably meant: for unknown keys and unknown references. */
+/** Suggests corrections for misspelled keys and names, by edit distance (Damerau-Levenshtein). */
 
-/** The nearest of `names`, or undefined when none is near enough (more than a third of the letters differ). */
-export function nearest(wrong: string, names: Iterable<string>): string | undefined {
+/**
+ * Returns the name most similar to `misspelled`, or undefined if every name differs from it in more than a
+ * third of its letters. One edit is always allowed.
+ */
+export function nearest(misspelled: string, names: Iterable<string>): string | undefined {
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of names) {
-    const distance = editDistance(wrong.toLowerCase(), name.toLowerCase());
-    const allowed = Math.max(1, Math.floor(Math.max(wrong.length, name.length) / 3));
+    const distance = editDistance(misspelled.toLowerCase(), name.toLowerCase());
+    const allowed = Math.max(1, Math.floor(Math.max(misspelled.length, name.length) / 3));
     if (distance <= allowed && distance < bestDistance) {
       best = name;
       bestDistance = distance;
@@ -15,20 +18,26 @@ export function nearest(wrong: string, names: Iterable<string>): string | undefi
   return best;
 }
 
-/** "did you mean x?", or the names there are. */
-export function suggestion(wrong: string, names: readonly string[]): string {
-  const near = nearest(wrong, names);
+/**
+ * Returns `did you mean "x"?` if one of `names` is similar to `misspelled`, and otherwise a list of the
+ * names.
+ */
+export function suggestion(misspelled: string, names: readonly string[]): string {
+  const near = nearest(misspelled, names);
   return near === undefined ? listed(names) : `did you mean ${JSON.stringify(near)}?`;
 }
 
-/** The names there are, or the first of them. */
+/** Returns a phrase for an error message that lists the valid `names`, up to 25 of them. */
 export function listed(names: readonly string[]): string {
   if (names.length === 0) return "none is defined";
   const shown = names.slice(0, 25).join(", ");
   return `expected one of: ${shown}${names.length > 25 ? ", ..." : ""}`;
 }
 
-/** Insertions, deletions and substitutions (Levenshtein), a swap of neighbours counting as one; O(a b). */
+/**
+ * Returns the optimal string alignment distance: the number of insertions, deletions, substitutions and swaps
+ * of adjacent letters that turn `a` into `b`. It takes time proportional to the product of their lengths.
+ */
 function editDistance(a: string, b: string): number {
   if (a.length > 200 || b.length > 200) return a === b ? 0 : 200;
   let beforePrevious: number[] = [];

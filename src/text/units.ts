@@ -1,23 +1,23 @@
 /**
- * Numbers with units, as a scenario writes them: `30s`, `16GiB`, `10Gbps`, `99.95%`. One table says which
- * units there are and what each is in SI; everything else reads that table. A year is 8,760 h (the convention of
- * vendors' annualised failure rates).
+ * Parses numbers with units as scenarios write them: `30s`, `16GiB`, `10Gbps`, `99.95%`. One table,
+ * `DIMENSIONS`, defines every unit and its value in SI units. A year is 8,760 h, as in vendors' annualized
+ * failure rates.
  */
 
 export type Dimension = "duration" | "size" | "bandwidth" | "percentage" | "eventRate" | "timePerSize";
 
 interface DimensionInfo {
-  /** With its article, for messages. */
+  /** The name of the dimension in messages, with its article, such as "a duration". */
   readonly name: string;
   readonly example: string;
-  /** The unit a bare number was probably meant in. */
+  /** The unit to suggest for a number that was written without one. */
   readonly usualUnit: string;
   readonly units: ReadonlyMap<string, number>;
 }
 
 export const HOUR = 3600;
 export const DAY = 24 * HOUR;
-/** 8,760 h: a year everywhere. */
+/** The length of a year in seconds. A year is 8,760 h throughout the program. */
 export const YEAR = 365 * DAY;
 
 const DURATIONS: [string, number][] = [
@@ -33,7 +33,7 @@ const DURATIONS: [string, number][] = [
   ["y", YEAR],
 ];
 
-/** Understood, too. */
+/** The spelled-out units of time that are also accepted, each with its abbreviation. */
 const SPELLED_OUT: Readonly<Record<string, string>> = {
   second: "s",
   minute: "min",
@@ -92,7 +92,7 @@ const DIMENSIONS: Record<Dimension, DimensionInfo> = {
 
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)\s*(\S.*)?$/;
 
-/** The pattern of a dimension for the JSON Schema. */
+/** Returns the regular expression that matches values of `dimension` in the JSON Schema. */
 export function unitPattern(dimension: Dimension): string {
   const units = [...DIMENSIONS[dimension].units.keys()].map((unit) => unit.replaceAll("/", "\\/"));
   const number = "\\s*[0-9.]+([eE][+-]?[0-9]+)?\\s*";
@@ -105,7 +105,10 @@ export function unitPattern(dimension: Dimension): string {
 
 const WRITTEN_OUT = new RegExp(`(?<![a-z])(${WORDS})s?(?![a-z])`, "g");
 
-/** `4 per year` as `4/y`, `twice a year` as `2/y`, `6 months` as `6 month`, `month` as `1 month`. */
+/**
+ * Rewrites spelled-out units in short form: `4 per year` as `4/y`, `twice a year` as `2/y`, `6 months` as `6
+ * month`, and `month` as `1 month`.
+ */
 export function abbreviated(text: string): string {
   const written = Object.hasOwn(SPELLED_OUT, text.trim()) ? `1 ${text.trim()}` : text.trim();
   const counted = written.replace(/^once(?= an? )/, "1").replace(/^twice(?= an? )/, "2");
@@ -118,27 +121,33 @@ export function unitExamples(dimension: Dimension): string[] {
   return DIMENSIONS[dimension].example.split(", ");
 }
 
-/** With its article: "a duration". */
+/** Returns the name of `dimension` with its article, such as "a duration". */
 export function dimensionName(dimension: Dimension): string {
   return DIMENSIONS[dimension].name;
 }
 
-/** SI value of a text, or what is wrong with it. */
-export type Parsed = { readonly value: number } | Unreadable;
+/** The result of parsing a number with a unit: its value in SI units, or a problem. */
+export type ParsedUnitValue = { readonly value: number } | UnitProblem;
 
-export interface Unreadable {
+export interface UnitProblem {
   readonly problem: string;
-  /** The text that `problem` suggests. The caller knows whether it is within range. */
+  /** The corrected text that `problem` suggests. The caller must check that its value is within range. */
   readonly instead?: string;
 }
 
-/** Characters of an amount: the patterns below take more than proportional time. */
-const LONGEST = 100;
+/**
+ * The maximum length of a number with its unit, in characters. The patterns that parse it take superlinear
+ * time.
+ */
+const TEXT_LENGTH_MAX = 100;
 
-/** Reads `text` as a number with a unit of `dimension`; the value is in SI (s, bytes, bytes/s, fraction, 1/s). */
-export function parseUnit(text: string, dimension: Dimension, usualUnit?: string): Parsed {
+/**
+ * Parses `text` as a number with a unit of `dimension`. The value is in seconds, bytes, bytes per second, a
+ * fraction, events per second or seconds per byte. `usualUnit` is the unit to suggest if `text` has none.
+ */
+export function parseUnit(text: string, dimension: Dimension, usualUnit?: string): ParsedUnitValue {
   const { name, example, units } = DIMENSIONS[dimension];
-  if (text.length > LONGEST) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
+  if (text.length > TEXT_LENGTH_MAX) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
   if (dimension === "duration" && hours !== undefined) {
     const instead = `${Number(hours)}h${minutes === "00" ? "" : `${minutes}m`}`;
@@ -160,7 +169,7 @@ export function parseUnit(text: string, dimension: Dimension, usualUnit?: string
   const [, number, unit] = match;
   if (unit === undefined) return bareNumber(Number(number), dimension, usualUnit);
   const [, first, rest] = /^([a-z]+)\s*(\d.*)$/.exec(unit) ?? [];
-  if (dimension === "duration" && rest !== undefined) return sum(`${number}${first}`, rest);
+  if (dimension === "duration" && rest !== undefined) return parseCompoundDuration(`${number}${first}`, rest);
   const factor = units.get(unit);
   if (factor === undefined) return wrongUnit(text, number, unit, dimension);
   const value = Number(number) * factor;
@@ -168,20 +177,20 @@ export function parseUnit(text: string, dimension: Dimension, usualUnit?: string
   return { value: dimension === "percentage" ? Number(number) / 100 : value };
 }
 
-/** `1h30m` */
-function sum(first: string, rest: string): Parsed {
-  // In `1h30` the last number is in the next smaller unit.
+/** Parses a compound duration such as `1h30m`, given its `first` term and the `rest`. */
+function parseCompoundDuration(first: string, rest: string): ParsedUnitValue {
+  // For a typo such as `1h30`, suggest the next smaller unit for the last number.
   const smaller = { d: "h", h: "m" }[first.slice(-1)];
-  const [one, other] = [parseUnit(first, "duration"), parseUnit(rest, "duration", smaller)];
-  if ("problem" in one) return one;
-  if ("value" in other) return { value: one.value + other.value };
-  if (other.instead === undefined) return other;
-  const instead = `${first}${other.instead}`;
+  const [head, tail] = [parseUnit(first, "duration"), parseUnit(rest, "duration", smaller)];
+  if ("problem" in head) return head;
+  if ("value" in tail) return { value: head.value + tail.value };
+  if (tail.instead === undefined) return tail;
+  const instead = `${first}${tail.instead}`;
   return { problem: `${quote(rest)} has no valid unit; did you mean ${instead}?`, instead };
 }
 
-/** What to say about a number without a unit where one is needed. */
-export function bareNumber(value: number, dimension: Dimension, usualUnit?: string): Unreadable {
+/** Returns the problem with a number that lacks its required unit, including a suggested correction. */
+export function bareNumber(value: number, dimension: Dimension, usualUnit?: string): UnitProblem {
   const { name, usualUnit: usual, example } = DIMENSIONS[dimension];
   if (!Number.isFinite(value)) return { problem: `${value} is not ${name}: ${example}` };
   if (dimension === "percentage" && value > 0 && value < 1) {
@@ -192,12 +201,12 @@ export function bareNumber(value: number, dimension: Dimension, usualUnit?: stri
   return { problem: `${value} has no unit; did you mean ${instead}? (${name}: ${example})`, instead };
 }
 
-function wrongUnit(text: string, number: string, unit: string, dimension: Dimension): Unreadable {
+function wrongUnit(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
   const { name, example, units } = DIMENSIONS[dimension];
-  // 16Gi is how Kubernetes writes 16GiB. Gb/s are bits, although GB/s differs only in case.
+  // Kubernetes writes 16GiB as 16Gi. Gb/s means bits, so it must not be corrected to GB/s by ignoring case.
   const spelled = unit.replace(/(?<=^[kMGT])b\/s$/, "bit/s");
-  const alike = [spelled, `${unit}B`, `${unit}bps`].map((one) => one.toLowerCase());
-  const sameButForCase = [...units.keys()].find((known) => alike.includes(known.toLowerCase()));
+  const candidates = [spelled, `${unit}B`, `${unit}bps`].map((candidate) => candidate.toLowerCase());
+  const sameButForCase = [...units.keys()].find((known) => candidates.includes(known.toLowerCase()));
   if (sameButForCase !== undefined) {
     const instead = `${number}${sameButForCase}`;
     const meant = dimension === "duration" && unit === "M" ? `${number} months or ${number}min` : instead;

@@ -1,20 +1,26 @@
-/** Text from anywhere, made fit to be shown. */
+/** Escapes and shortens untrusted text so that it is safe to display. */
 
-/** What tells a terminal to do something, or turns the text around; not tabs and ends of lines. */
-const UNSEEN = /(?!\t|\r?\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+/** Matches control characters and bidirectional overrides, except for tabs and line endings. */
+const UNSAFE_CHARACTERS = /(?!\t|\r?\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
-/** Control characters and changes of direction as `\u001b`: within quotes of JSON and YAML that means the same. */
+/**
+ * Escapes control characters and bidirectional overrides in the form `\u001b`. Inside a quoted JSON or YAML
+ * string, the escape has the same meaning as the character.
+ */
 export function visible(text: string): string {
-  return text.replace(UNSEEN, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return text.replace(
+    UNSAFE_CHARACTERS,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }
 
-/** `visible`, on one line, and of at most so many characters. */
-export function shortened(text: string, most: number): string {
-  const line = visible(text.slice(0, most + 1).replaceAll("\n", "\\n"));
-  return line.length > most ? `${line.slice(0, most - 1).replace(/[\ud800-\udbff]$/, "")}…` : line;
+/** Escapes `text` as `visible` does, puts it on one line and truncates it to `maxLength` characters. */
+export function shortened(text: string, maxLength: number): string {
+  const line = visible(text.slice(0, maxLength + 1).replaceAll("\n", "\\n"));
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1).replace(/[\ud800-\udbff]$/, "")}…` : line;
 }
 
-/** Bytes of a text in UTF-8. */
+/** Returns the size of `text` in UTF-8, in bytes. */
 export function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;
 }

@@ -1,26 +1,32 @@
-/** How much the instances of a cluster can have, what they ask for, and who finds no room where the engine places them. */
+/**
+ * Computes the capacity of a cluster, the demand of its instances, and which instances the engine cannot
+ * place.
+ */
 import { Simulation } from "../engine/simulation.ts";
 import { LOST } from "../engine/state/state.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
 
-/** What the platform keeps for itself is taken off, and so are hosts that take no instances. */
+/**
+ * The capacity of a cluster and the demand on it. The capacity excludes what the platform reserves and hosts
+ * that cannot run instances.
+ */
 export interface Capacity {
   readonly name: string;
   readonly platform: string;
   readonly hosts: number;
   readonly cores: number;
   readonly memory_bytes: number;
-  /** What the instances have on paper, whether it is reserved or not. */
+  /** The total configured vCPUs and memory of the cluster's instances, whether reserved or not. */
   readonly asked_vcpus: number;
   readonly asked_memory_bytes: number;
 }
 
-/** What the loss of a host costs. */
-export interface Loss {
+/** The effect of losing one host of a cluster. */
+export interface HostLoss {
   readonly host: string;
   readonly memory_bytes: number;
-  /** So many instances find no room then. */
+  /** The number of instances that cannot be placed without this host. */
   readonly homeless: number;
 }
 
@@ -38,40 +44,52 @@ export function capacityOf(model: Model, cluster: Cluster): Capacity {
   };
 }
 
-/** Hosts on which a must rule lets any of the cluster's instances be; all if there are none. */
+/**
+ * Returns the hosts that the mandatory VM-host rules allow for at least one of the cluster's instances.
+ * Without such rules or instances, it returns all hosts.
+ */
 export function hostsForInstances({ rules }: Model, { hosts, instances }: Cluster): readonly number[] {
-  const own = new Set(instances);
-  const pins = rules.filter((rule) => rule.kind === "pin" && rule.must && own.has(rule.instances[0]));
+  const clusterInstances = new Set(instances);
+  const pins = rules.filter(
+    (rule) => rule.kind === "pin" && rule.must && clusterInstances.has(rule.instances[0]),
+  );
   const pinned = new Set(pins.flatMap((pin) => pin.instances));
-  if (pinned.size < own.size || own.size === 0) return hosts;
+  if (pinned.size < clusterInstances.size || clusterInstances.size === 0) return hosts;
   return hosts.filter((host) => pins.some(({ allowed }) => allowed[host] === 1));
 }
 
-/** Instances that are nowhere at the beginning: the engine found no host for them. */
-export function homelessIn(model: Model): number[] {
+/** Returns the instances for which the engine finds no host in the initial placement. */
+export function unplacedInstances(model: Model): number[] {
   const { phase } = new Simulation(model).context.state;
   return model.instances.flatMap((_, instance) => (phase[instance] === LOST ? [instance] : []));
 }
 
-/** By cluster, what the loss of its largest host costs; undefined where hosts are instances, or there is one only. */
-export function largestLosses(model: Model): (Loss | undefined)[] {
+/**
+ * Returns, for each cluster, the effect of losing its largest host. The entry is undefined if the cluster has
+ * no instances or fewer than two physical hosts.
+ */
+export function largestLosses(model: Model): (HostLoss | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
   if (largest.every((host) => host === undefined)) return largest;
-  // What is kept free for a lost host is there for what it ran.
-  const clusters = model.clusters.map((one) => ({
-    ...one,
-    admission: { ...one.admission, policy: "none" as const },
+  // Disable admission control, because the capacity that it reserves is meant for exactly this failover.
+  const clusters = model.clusters.map((cluster) => ({
+    ...cluster,
+    admission: { ...cluster.admission, policy: "none" as const },
   }));
-  // All at once: no cluster places instances on the hosts of another.
+  // Remove the largest host of every cluster at once. No cluster places instances on another cluster's hosts.
   const hosts = model.hosts.map((host, i) =>
     largest[host.cluster] === i ? { ...host, joins: model.horizon } : host,
   );
-  const homeless = new Set(homelessIn({ ...model, clusters, hosts }));
+  const unplaced = new Set(unplacedInstances({ ...model, clusters, hosts }));
   return largest.map((host, i) => {
     if (host === undefined) return undefined;
     const { name, memory } = model.hosts[host];
-    const own = clusters[i].instances.filter((instance) => homeless.has(instance));
-    return { host: name.slice(clusters[i].name.length + 1), memory_bytes: memory, homeless: own.length };
+    const clusterUnplaced = clusters[i].instances.filter((instance) => unplaced.has(instance));
+    return {
+      host: name.slice(clusters[i].name.length + 1),
+      memory_bytes: memory,
+      homeless: clusterUnplaced.length,
+    };
   });
 }
 
@@ -84,6 +102,6 @@ function largestOf(model: Model, cluster: Cluster): number | undefined {
   return others.reduce((most, host) => (size(host) > size(most) ? host : most), first);
 }
 
-function sum<T>(all: readonly T[], part: (one: T) => number): number {
-  return all.reduce((total, one) => total + part(one), 0);
+function sum<T>(items: readonly T[], amount: (item: T) => number): number {
+  return items.reduce((total, item) => total + amount(item), 0);
 }

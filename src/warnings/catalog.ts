@@ -1,21 +1,24 @@
 /**
- * The wording of every warning. A check returns a `Finding` (a code, parts and figures), and `toWarning` adds
- * the message. The table in docs/reference/warnings.md is generated from this file.
+ * Defines the wording of every warning. A check returns a `WarningFinding` (a code, the affected components
+ * and the values for the message), and `toWarning` adds the message. The table in docs/reference/warnings.md
+ * is generated from this file.
  */
 import { formatCount, formatDuration, formatWholePercent } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
 import type { Warning } from "./warning.ts";
 
-type Parts = readonly string[];
+type WarningParts = readonly string[];
 
-interface Entry {
-  /** The meaning of the code, for the manual. */
+interface WarningDefinition {
+  /** The meaning of the warning code, as the reference manual states it. */
   readonly description: string;
-  /** The type of `figures` defines what the check must supply. */
-  readonly message: (parts: Parts, figures: never) => string;
+  /**
+   * Formats the warning's message. The type of its `figures` parameter defines what the check must supply.
+   */
+  readonly message: (parts: WarningParts, figures: never) => string;
 }
 
-type Entries = Readonly<Record<string, Entry>>;
+type WarningDefinitions = Readonly<Record<string, WarningDefinition>>;
 
 const INTERRUPTION = {
   interrupted: {
@@ -25,7 +28,7 @@ const INTERRUPTION = {
         ? "The run was interrupted before any replication finished."
         : `The run was interrupted after ${formatCount(finished)} of ${replications(asked)}.`,
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
 const SCENARIO = {
   "control-plane-hosts": {
@@ -42,14 +45,17 @@ const SCENARIO = {
   },
   "memory-overcommitted": {
     description: "Instances request more memory than exists.",
-    message: ([cluster], { requested_bytes, capacity_bytes, overcommit }: Memory & { overcommit?: number }) =>
+    message: (
+      [cluster],
+      { requested_bytes, capacity_bytes, overcommit }: MemoryFigures & { overcommit?: number },
+    ) =>
       `The instances of ${cluster} request ${(requested_bytes / capacity_bytes).toPrecision(2)} times the ` +
       "memory of their hosts, and all are started." +
       (overcommit === undefined ? "" : ` If that is intended, write overcommit: {memory: ${overcommit}}.`),
   },
   "no-failover-memory": {
     description: "One failure leaves too little memory.",
-    message: ([cluster, lost], { requested_bytes, capacity_bytes }: Memory) =>
+    message: ([cluster, lost], { requested_bytes, capacity_bytes }: MemoryFigures) =>
       `The instances of ${cluster} request ${gigabytes(requested_bytes)} of memory, ` +
       `but only ${gigabytes(capacity_bytes)} remain without ${lost}.`,
   },
@@ -68,7 +74,7 @@ const SCENARIO = {
   },
   "spare-without-reservations": {
     description: "Admission control has no reservations to protect.",
-    message: ([cluster], { requested_bytes, capacity_bytes }: Memory) =>
+    message: ([cluster], { requested_bytes, capacity_bytes }: MemoryFigures) =>
       `Admission control protects only reserved resources, and no instance of ${cluster} reserves any.` +
       (requested_bytes > capacity_bytes
         ? ""
@@ -179,36 +185,39 @@ const SCENARIO = {
     description: "A log or 0.1.0 setting needs attention.",
     message: textAsGiven,
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
 const STATISTICS = {
   "precision-not-reached": {
     description: "`--precision` needs more replications than allowed.",
-    message: ([service], { precision, reached, maximum }: Precision) =>
+    message: ([service], { precision, reached, maximum }: PrecisionFigures) =>
       `${service}: The requested precision of ${plusMinus(precision)} needs more than the maximum of ` +
       `${replications(maximum)}.${reached === undefined ? "" : ` The run reached ${plusMinus(reached)}.`}`,
   },
   "no-outages": {
     description: "Only bounds can be estimated.",
-    message: (services, figures: Sample) =>
+    message: (services, figures: SampleFigures) =>
       `${subject(services, figures)}: No outage occurred in ${replications(figures.replications)}, ` +
       "so only bounds can be estimated.",
   },
   "few-outages": {
     description: "Fewer than ten replications had outages.",
-    message: (services, figures: Sample & { with_outages?: number }) =>
+    message: (services, figures: SampleFigures & { with_outages?: number }) =>
       `${subject(services, figures)}: Fewer than ten replications had an outage` +
       `${outOf(figures.with_outages, figures)}, so the estimates are unreliable. Run more replications.`,
   },
   "long-outages-dominate": {
     description: "A few replications hold half the downtime.",
-    message: (services, figures: Sample & { with_half_of_downtime?: number }) =>
+    message: (services, figures: SampleFigures & { with_half_of_downtime?: number }) =>
       `${subject(services, figures)}: A few long outages dominate the estimate. Half of the downtime comes ` +
       `from a few replications${outOf(figures.with_half_of_downtime, figures)}. Run more replications.`,
   },
   "forced-failures-dominate": {
     description: "A few forced failures dominate the estimate.",
-    message: (services, figures: Sample & { largest_share?: number; effective_sample_size?: number }) => {
+    message: (
+      services,
+      figures: SampleFigures & { largest_share?: number; effective_sample_size?: number },
+    ) => {
       const { largest_share: share, effective_sample_size: size } = figures;
       const evidence =
         share === undefined || size === undefined
@@ -217,19 +226,25 @@ const STATISTICS = {
       return `${subject(services, figures)}: A few forced failures dominate the estimate${evidence}. Run more replications.`;
     },
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
-/** The first `points` parts are the single points of failure, and the rest are quorums or services. */
+/**
+ * The warnings about single points of failure. In each, the first `points` entries of `parts` are the single
+ * points, and the rest are the affected quorums or services.
+ */
 const SINGLE_POINTS = {
   "single-point-of-failure": {
     description: "One host or domain takes down a redundant group.",
-    message: (parts, figures: Loss & { points: number; needed: number; relation: "holds" | "supports" }) => {
+    message: (
+      parts,
+      figures: RedundancyLoss & { points: number; needed: number; relation: "holds" | "supports" },
+    ) => {
       const { points, needed, relation, lost, members, member_kind } = figures;
       const affected = parts.slice(points);
       const loss = lossText(affected, figures);
       const [pronoun, object] = points === 1 ? ["it", "it"] : ["each", "each of them"];
       const reason = relation === "holds" ? `${pronoun} holds ${loss}` : `${loss} depend on ${object}`;
-      // The size of a majority is obvious, and so is the effect of losing every member.
+      // Omit the required count where it is obvious: for a majority quorum, and when every member is lost.
       const isObvious = member_kind === "quorum member" || lost === members;
       return `${singlePoints(parts.slice(0, points))}: ${reason}${isObvious ? "" : `, and ${needed} must be up`}.`;
     },
@@ -240,7 +255,7 @@ const SINGLE_POINTS = {
       `${singlePoints(parts.slice(0, points))} for the disks of ${names(parts.slice(points))}.` +
       (place === undefined ? "" : ` So is ${place}, which holds ${points === 1 ? "it" : "them"}.`),
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
 const DEFAULTS = {
   "depends-on-default": {
@@ -248,7 +263,7 @@ const DEFAULTS = {
     message: (_, { cause, rate }: { cause: string; rate: string }) =>
       `The result depends on a default: ${cause} ${rate}. See quorate explain.`,
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
 const SWEEP = {
   "sweep-interrupted": {
@@ -279,16 +294,16 @@ const SWEEP = {
     message: (_, { minimum }: { replications: number; minimum: number }) =>
       `Sensitivity analysis requires at least ${replications(minimum)} per design. Increase --replications.`,
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
 const STORED = {
   "stored-text": {
     description: "An earlier release stored this warning as text only.",
     message: textAsGiven,
   },
-} satisfies Entries;
+} satisfies WarningDefinitions;
 
-/** The entries by kind, in the order in which a run lists its warnings. */
+/** The warning definitions grouped by kind, in the order in which a run lists its warnings. */
 export const CATALOG = {
   interruption: INTERRUPTION,
   scenario: SCENARIO,
@@ -313,26 +328,26 @@ export type WarningCode = keyof typeof ENTRIES;
 export type WarningKind = keyof typeof CATALOG;
 
 type FiguresOf<Code extends WarningCode> =
-  Parameters<(typeof ENTRIES)[Code]["message"]> extends [Parts, infer Figures]
+  Parameters<(typeof ENTRIES)[Code]["message"]> extends [WarningParts, infer Figures]
     ? { readonly figures: Figures }
     : { readonly figures?: undefined };
 
-/** What a check found: a code, with the parts and figures that its message uses. */
-export type Finding<Code extends WarningCode = WarningCode> = {
-  [Each in Code]: { readonly code: Each; readonly parts: Parts } & FiguresOf<Each>;
+/** The result of a check: a warning code, with the component names and the values that its message uses. */
+export type WarningFinding<Code extends WarningCode = WarningCode> = {
+  [Each in Code]: { readonly code: Each; readonly parts: WarningParts } & FiguresOf<Each>;
 }[Code];
 
-/** Adds the message to a finding. */
-export function toWarning({ code, parts, figures }: Finding): Warning {
-  const { message }: Entry = ENTRIES[code];
-  // JSON has no infinite numbers, and run.json must read back as it was written.
+/** Converts a finding to a warning by formatting its message. */
+export function toWarning({ code, parts, figures }: WarningFinding): Warning {
+  const { message }: WarningDefinition = ENTRIES[code];
+  // Store non-finite numbers as strings: JSON cannot represent them, and run.json must read back unchanged.
   const stored = Object.entries(figures ?? {}).flatMap(([key, value]) =>
     value === undefined ? [] : [[key, Number.isFinite(value) ? value : String(value)]],
   );
   return { code, parts, figures: Object.fromEntries(stored), message: message(parts, figures as never) };
 }
 
-/** Returns undefined for a code that a later release stored. */
+/** Returns the kind of a warning, or undefined if its code was stored by a later release and is unknown. */
 export function kindOf({ code }: Warning): WarningKind | undefined {
   return (Object.keys(CATALOG) as WarningKind[]).find((kind) => Object.hasOwn(CATALOG[kind], code));
 }
@@ -343,33 +358,42 @@ export function inVariant(warning: Warning, variant: string): Warning {
   return { ...warning, figures, message: `In the variant ${variant}: ${warning.message}` };
 }
 
-/** How many members of a redundant group one failure takes down. */
-export interface Loss {
+/** The number of members of a redundant group that one failure takes down, and the size of that group. */
+export interface RedundancyLoss {
   readonly lost: number;
   readonly members: number;
-  /** `quorum member`, or the kind of part that a service needs, such as `instance`. */
+  /**
+   * The noun for a member: `quorum member`, or the kind of component that a service needs, such as
+   * `instance`.
+   */
   readonly member_kind: string;
 }
 
 /** Returns a phrase such as `2 of 3 quorum members of etcd`. */
-export function lossText(affected: Parts, { lost, members, member_kind }: Loss): string {
+export function lossText(affected: WarningParts, { lost, members, member_kind }: RedundancyLoss): string {
   return `${lost} of ${members} ${member_kind}s of ${names(affected)}`;
 }
 
-interface Memory {
+interface MemoryFigures {
   readonly requested_bytes: number;
   readonly capacity_bytes: number;
 }
 
-/** Precisions are relative half-widths of the confidence interval. `reached` is absent without downtime. */
-interface Precision {
+/**
+ * The requested and the achieved precision of a run, as relative half-widths of the confidence interval.
+ * `reached` is absent if there was no downtime.
+ */
+interface PrecisionFigures {
   readonly precision: number;
   readonly reached?: number;
   readonly maximum: number;
 }
 
-/** Identical services share one warning, which has the name and size of their set and no figures of each. */
-interface Sample {
+/**
+ * The sample size behind a statistical warning. Identical services share one warning, which gives the name
+ * and size of their set instead of values for each service.
+ */
+interface SampleFigures {
   readonly replications: number;
   readonly set?: string;
   readonly set_size?: number;
@@ -377,21 +401,24 @@ interface Sample {
 
 const NAMES_MAX = 3;
 
-function names(parts: Parts): string {
+function names(parts: WarningParts): string {
   const list = nameList(parts, NAMES_MAX);
   return list.includes(" and ") ? list : list.replace(/, (?=[^,]*$)/, " and ");
 }
 
-function singlePoints(points: Parts): string {
+function singlePoints(points: WarningParts): string {
   return `${names(points)} ${points.length === 1 ? "is a single point" : "are single points"} of failure`;
 }
 
-/** A statistical warning starts with its service, as in earlier releases, because scripts select by that. */
-function subject(services: Parts, { set, set_size }: Sample): string {
+/**
+ * Returns the service or set of services that a statistical warning starts with. Scripts select warnings by
+ * this prefix, so it must stay as in earlier releases.
+ */
+function subject(services: WarningParts, { set, set_size }: SampleFigures): string {
   return set === undefined ? services[0] : `${set} (${services.length} of ${set_size} services)`;
 }
 
-function outOf(count: number | undefined, sample: Sample): string {
+function outOf(count: number | undefined, sample: SampleFigures): string {
   return count === undefined ? "" : ` (${count} of ${formatCount(sample.replications)})`;
 }
 
@@ -407,6 +434,6 @@ function gigabytes(bytes: number): string {
   return `${Number((bytes / 1e9).toPrecision(4))} GB`;
 }
 
-function textAsGiven(_: Parts, { text }: { text: string }): string {
+function textAsGiven(_: WarningParts, { text }: { text: string }): string {
   return text;
 }

@@ -1,27 +1,30 @@
-/** What hardly any site is like. */
+/** Warns about scenarios that are unlikely to describe a real site. */
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import { hasRandomFaults } from "../model/without-random-faults.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
-import type { Path } from "../scenario/paths.ts";
-import type { Failure } from "../scenario/schema/failures.ts";
+import type { KeyPath } from "../scenario/paths.ts";
+import type { FailureSpec } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
 
-type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, Failure>> }>>;
+type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, FailureSpec>> }>>;
 
-/** Repairs that take longer than it lasts: as a rule a unit is wrong, `6m` for months, or the two are swapped. */
-export function mostlyBroken({ domains, clusters, services }: Scenario): ScenarioFinding[] {
-  const among = (things: Failing | undefined, ...path: Path) =>
-    Object.entries(things ?? {}).flatMap(([name, { failures = {} }]) =>
+/**
+ * Finds failure modes whose mean repair time exceeds their mean lifetime. Usually a unit is wrong, such as
+ * `6m` for six months, or the two values are swapped.
+ */
+export function repairExceedsLifetime({ domains, clusters, services }: Scenario): ScenarioFinding[] {
+  const among = (owners: Failing | undefined, ...path: KeyPath) =>
+    Object.entries(owners ?? {}).flatMap(([name, { failures = {} }]) =>
       Object.entries(failures).flatMap(([failure, { lifetime, aged, repair }]): ScenarioFinding[] => {
         if (lifetime === undefined || repair === undefined) return [];
-        const [lasts, takes] = [mean(lifetime) + (aged ? mean(aged) : 0), mean(repair)];
-        if (lasts >= takes || takes === Infinity) return [];
+        const [meanLifetime, meanRepair] = [mean(lifetime) + (aged ? mean(aged) : 0), mean(repair)];
+        if (meanLifetime >= meanRepair || meanRepair === Infinity) return [];
         return [
           {
             code: "repair-exceeds-lifetime",
             parts: [name],
-            figures: { failure, lifetime_s: lasts, repair_s: takes },
+            figures: { failure, lifetime_s: meanLifetime, repair_s: meanRepair },
             path: [...path, name, "failures", failure],
             atKey: true,
           },
@@ -38,14 +41,20 @@ export function mostlyBroken({ domains, clusters, services }: Scenario): Scenari
   ];
 }
 
-/** The management that a platform brings along is nobody's question. */
+/**
+ * Warns if the user defined no service. The management service that a platform adds by default does not
+ * count.
+ */
 export function noService({ written: { services } }: Resolved): ScenarioFinding[] {
   if (typeof services === "object" && Object.keys(services ?? {}).length > 0) return [];
   return [{ code: "no-services", parts: [], path: ["services"] }];
 }
 
-/** Plain machines are those of textbooks. */
-export function nothingShared(model: Model): ScenarioFinding[] {
+/**
+ * Warns if a scenario with several physical hosts has no failure domains or common causes. Hosts on the
+ * `plain` platform are exempt, because they model textbook systems.
+ */
+export function noFailureDomains(model: Model): ScenarioFinding[] {
   const { domains, commonCauses, clusters, hosts, traces } = model;
   const real = hosts.filter(
     ({ cluster, nestedIn }) => nestedIn === undefined && clusters[cluster].platform !== "plain",

@@ -1,4 +1,7 @@
-/** Of each part the hosts and domains whose loss alone takes it along, with instances where the engine places them at first. */
+/**
+ * Finds, for each component, the hosts and domains whose loss alone takes it down. Instances are assumed to
+ * be where the engine initially places them.
+ */
 import { Simulation } from "../engine/simulation.ts";
 import type { Requirement } from "../model/domains.ts";
 import type { Effect } from "../model/effects.ts";
@@ -6,34 +9,41 @@ import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
 
-/** What runs goes on running. */
+/** The failure effects under which running instances keep running. */
 const HARMLESS: readonly Effect[] = ["isolate", "slow", "unmanage"];
 
-/** A domain by its index; a host by its index and the number of domains. */
-export type Point = number;
+/**
+ * A host or domain as one number: the index of a domain, or the index of a host plus the number of domains.
+ */
+export type FailurePoint = number;
 
 export class SinglePoints {
   readonly #model: Model;
-  readonly #ofDomains: Point[][] = [];
+  readonly #ofDomains: FailurePoint[][] = [];
   #hostOf: Int32Array | undefined;
 
   constructor(model: Model) {
     this.#model = model;
   }
 
-  nameOf(point: Point): string {
+  nameOf(point: FailurePoint): string {
     const { domains, hosts } = this.#model;
     return (domains[point] ?? hosts[point - domains.length]).name;
   }
 
-  /** A host, rack, room and their like: things are in it. */
-  isPlace(point: Point): boolean {
+  /**
+   * Returns true if `point` is a host or a location, such as a rack or room, that contains other components.
+   */
+  isPlace(point: FailurePoint): boolean {
     const domain = this.#model.domains[point];
     return domain === undefined || KINDS[domain.level]?.isPlace === true;
   }
 
-  /** Each once, itself included; none of quorums and services. `disks`: what the disks of an instance hang on counts too. */
-  of({ kind, index }: Part, disks = true): Point[] {
+  /**
+   * Returns the distinct hosts and domains whose loss takes down a component, including the component itself.
+   * Quorums and services have none. If `disks` is true, the dependencies of an instance's disks count too.
+   */
+  of({ kind, index }: Part, disks = true): FailurePoint[] {
     const { domains, hosts, instances, groups, stores } = this.#model;
     switch (kind) {
       case "domain":
@@ -48,26 +58,26 @@ export class SinglePoints {
         this.#hostOf ??= new Simulation(this.#model).context.state.hostOf;
         const host = this.#hostOf[index];
         const { store, hangsWithHost } = groups[instances[index].group];
-        const own = stores[store];
-        const ofHost = host < 0 ? [] : this.of({ kind: "host", index: host }, disks && hangsWithHost);
-        const ofStore =
-          disks && own?.kind === "external" ? this.of({ kind: "domain", index: own.domain }) : [];
-        return [...new Set([...ofHost, ...ofStore])];
+        const datastore = stores[store];
+        const hostPoints = host < 0 ? [] : this.of({ kind: "host", index: host }, disks && hangsWithHost);
+        const datastorePoints =
+          disks && datastore?.kind === "external" ? this.of({ kind: "domain", index: datastore.domain }) : [];
+        return [...new Set([...hostPoints, ...datastorePoints])];
       }
       default:
         return [];
     }
   }
 
-  /** By point, how many of these parts it takes along. */
-  lossesOf(parts: readonly Part[], disks = true): Map<Point, number> {
-    const losses = new Map<Point, number>();
+  /** Maps each host or domain to the number of `parts` that its loss takes down. */
+  lossesOf(parts: readonly Part[], disks = true): Map<FailurePoint, number> {
+    const losses = new Map<FailurePoint, number>();
     for (const part of parts)
       for (const point of this.of(part, disks)) losses.set(point, (losses.get(point) ?? 0) + 1);
     return losses;
   }
 
-  #unmetBy(requirements: readonly Requirement[], disks: boolean): Set<Point> {
+  #unmetBy(requirements: readonly Requirement[], disks: boolean): Set<FailurePoint> {
     const points = requirements
       .filter(({ effect }) => !HARMLESS.includes(effect) && (disks || effect !== "stall"))
       .flatMap(({ need, domains }) => {

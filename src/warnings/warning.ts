@@ -1,14 +1,16 @@
-/** A warning as every output gets it, and the one line of text that they all print for it. */
+/**
+ * Defines the warning that all outputs receive, and formats it as the one line of text that they all print.
+ */
 import type { WarningCode } from "./catalog.ts";
 
 export interface Warning {
-  /** Identifies what was found. Codes are stable, whereas messages may be reworded. */
+  /** The identifier of the kind of warning. Codes are stable, whereas messages may be reworded. */
   readonly code: WarningCode;
   /** The names of the components, groups and services concerned. */
   readonly parts: readonly string[];
   /** The values behind the message. Quantities are in SI units, and their keys end in the unit. */
   readonly figures: Readonly<Record<string, number | string>>;
-  /** Present if the warning is about a setting of the scenario. */
+  /** The position of the setting in the scenario file, if the warning is about a setting. */
   readonly location?: WarningLocation;
   readonly message: string;
 }

@@ -2,33 +2,43 @@
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
-import { type Problem, placed } from "../scenario/load/problems.ts";
-import { managementOnItself, memoryAfterALoss, rulesAfterALoss } from "./after-a-loss.ts";
+import { locate, type Problem } from "../scenario/load/problems.ts";
+import { ambiguousNeeds } from "./ambiguous-needs.ts";
 import { toWarning } from "./catalog.ts";
-import { copiesTogether } from "./copies-together.ts";
-import { idleDomains } from "./idle.ts";
-import { mostlyBroken, noService, nothingShared } from "./implausible.ts";
-import { notReached } from "./not-reached.ts";
-import { pairsOfVoters } from "./pairs-of-voters.ts";
-import { missingMemory, missingRoom, takenHosts, uselessSpare } from "./room.ts";
+import { noFailoverDomain, noFailoverMemory, selfHostedManagement } from "./failover.ts";
+import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
+import { indirectReferences } from "./indirect-references.ts";
+import { lateFailures } from "./late-failures.ts";
+import {
+  controlPlaneHosts,
+  overcommittedMemory,
+  spareWithoutReservations,
+  unplacedGroups,
+} from "./placement.ts";
 import type { ScenarioFinding } from "./scenario-finding.ts";
-import { lateFailures } from "./too-late.ts";
-import { twoReadings } from "./two-readings.ts";
-import { unpaired } from "./unpaired.ts";
+import { replicasNotStretched } from "./stretched-storage.ts";
+import { twoMemberQuorums } from "./two-member-quorums.ts";
+import { unpairedDependencies } from "./unpaired.ts";
+import { unusedDomains } from "./unused-domains.ts";
 import { type Warning, type WarningLocation, warningLine } from "./warning.ts";
 
-/** A warning about a setting. The fields of `Problem` are for `warnings` in `validate --json`. */
+/**
+ * A warning about a scenario setting. It also has the fields of `Problem`, which `validate --json` prints.
+ */
 export interface ScenarioWarning extends Warning, Problem {
   readonly location: WarningLocation;
 }
 
-/** Returns the warnings in file order, those of an included file last. `model` is the compiled scenario. */
+/**
+ * Returns the warnings about a scenario in file order, with those from an included file last. `model` is the
+ * compiled scenario.
+ */
 export function warningsOn(resolved: Resolved, model: Model): readonly ScenarioWarning[] {
   const warnings = findingsIn(resolved, model)
     .map((finding): ScenarioWarning => {
       const warning = toWarning(finding);
       const { path, atKey } = finding;
-      const problem = placed(resolved.source, { path, atKey, message: warning.message });
+      const problem = locate(resolved.source, { path, atKey, message: warning.message });
       const { file, line, column } = problem;
       return { ...warning, ...problem, location: { file, line, column, path: problem.path } };
     })
@@ -39,7 +49,7 @@ export function warningsOn(resolved: Resolved, model: Model): readonly ScenarioW
   return [...new Map(warnings.map((warning) => [warningLine(warning), warning])).values()];
 }
 
-/** Drops the fields of `Problem`. `file` replaces the name of the file in the location. */
+/** Returns `warning` without the fields of `Problem`. `file` replaces the file name in its location. */
 export function plainWarning(warning: ScenarioWarning, file = warning.file): Warning {
   const { code, parts, figures, location, message } = warning;
   return { code, parts, figures, location: { ...location, file }, message };
@@ -47,24 +57,24 @@ export function plainWarning(warning: ScenarioWarning, file = warning.file): War
 
 function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
   return [
-    ...takenHosts(resolved.scenario, model),
-    ...missingRoom(resolved.scenario, model),
-    ...missingMemory(resolved.scenario, model),
-    ...memoryAfterALoss(resolved.scenario, model),
-    ...rulesAfterALoss(resolved.scenario, model),
-    ...managementOnItself(model),
-    ...mostlyBroken(resolved.scenario),
+    ...controlPlaneHosts(resolved.scenario, model),
+    ...unplacedGroups(resolved.scenario, model),
+    ...overcommittedMemory(resolved.scenario, model),
+    ...noFailoverMemory(resolved.scenario, model),
+    ...noFailoverDomain(resolved.scenario, model),
+    ...selfHostedManagement(model),
+    ...repairExceedsLifetime(resolved.scenario),
     ...noService(resolved),
-    ...nothingShared(model),
-    ...uselessSpare(resolved, model),
-    ...pairsOfVoters(resolved.scenario, model),
-    ...idleDomains(resolved, model),
+    ...noFailureDomains(model),
+    ...spareWithoutReservations(resolved, model),
+    ...twoMemberQuorums(resolved.scenario, model),
+    ...unusedDomains(resolved, model),
     ...lateFailures(resolved.scenario, model),
-    ...notReached(resolved.scenario, model),
-    ...unpaired(resolved.scenario),
-    ...twoReadings(resolved),
-    ...copiesTogether(resolved, model),
-    ...recordOnTop(resolved, model),
+    ...indirectReferences(resolved.scenario, model),
+    ...unpairedDependencies(resolved.scenario),
+    ...ambiguousNeeds(resolved),
+    ...replicasNotStretched(resolved, model),
+    ...logWithRandomFailures(resolved, model),
     ...(resolved.legacy?.warnings ?? []).map(({ message, path, atKey }) => note(message, path, atKey)),
     ...(resolved.record?.log.notes ?? []).map((text) => note(text, ["script"])),
   ];
@@ -74,8 +84,8 @@ function note(text: string, path: ScenarioFinding["path"], atKey?: boolean): Sce
   return { code: "note", parts: [], figures: { text }, path, atKey };
 }
 
-/** Recorded outages that are played among others, which happen at random. */
-function recordOnTop({ record }: Resolved, { processes }: Model): ScenarioFinding[] {
+/** Warns if a scenario replays logged outages in addition to random failures. */
+function logWithRandomFailures({ record }: Resolved, { processes }: Model): ScenarioFinding[] {
   if (record === undefined || processes.every(({ lifetime }) => mean(lifetime) === Infinity)) return [];
   return [{ code: "log-with-random-failures", parts: [], path: ["script"] }];
 }

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { runExperiment } from "../../src/runner/run.ts";
+import { executeRun } from "../../src/runner/run.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { readTable } from "../../src/storage/read-table.ts";
 import { REPLICATIONS } from "../../src/tables/tables.ts";
@@ -64,7 +64,7 @@ describe("same input, same bytes", () => {
     for (const batchSize of [1, 7]) {
       const folder = inFolder(`batch-${batchSize}`);
       folders.push(folder);
-      await runExperiment(scenario, model, {
+      await executeRun(scenario, model, {
         seed: "1",
         replications: 20,
         confidence: 0.95,

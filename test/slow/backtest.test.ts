@@ -1,7 +1,7 @@
 /** How often backtests raise an alarm: on years of the model itself, and on years of doubled rates. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { FALSE_ALARMS } from "../../src/analysis/backtest/backtest.ts";
+import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { found } from "../support/found.ts";
 import { A_YEAR, alarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
@@ -48,8 +48,8 @@ test.each([
 ])("alarms on the model's own years are as rare as promised: %s", (_, count) => {
   const share = count() / YEARS;
   found(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
-  expect(share).toBeLessThan(FALSE_ALARMS + 3 * Math.sqrt((FALSE_ALARMS * (1 - FALSE_ALARMS)) / YEARS));
-  expect(share).toBeGreaterThan(FALSE_ALARMS / 2);
+  expect(share).toBeLessThan(FALSE_ALARM_RATE + 3 * Math.sqrt((FALSE_ALARM_RATE * (1 - FALSE_ALARM_RATE)) / YEARS));
+  expect(share).toBeGreaterThan(FALSE_ALARM_RATE / 2);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** What is estimated from histories with branches, against plain histories and exact values. */
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
@@ -25,7 +25,7 @@ services: {line: {needs: 2 of host, objective: 99.9%}}
 type Simulator = Pick<Simulation, "take"> & { run(seed: string, replication: number): unknown };
 
 function resultOf(simulation: Simulator, first: number, count: number): ServiceResult {
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   for (let replication = first; replication < first + count; replication++) {
     simulation.run("branches", replication);
     record.add(simulation.take());

@@ -3,8 +3,8 @@
  * replications of a platform scenario, whose mean is the truth of such runs. They begin with the fewest that any does.
  */
 import { expect, test } from "vitest";
-import { REPLICATIONS_MIN, replanned } from "../../src/runner/pilot.ts";
-import { KNOWN_WELL, type Plan } from "../../src/runner/precision.ts";
+import { REPLICATIONS_MIN, replan } from "../../src/runner/pilot.ts";
+import { DEFAULT_PRECISION_GOAL, type Plan } from "../../src/runner/precision.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
 import { found } from "../support/found.ts";
@@ -24,18 +24,18 @@ function sharesOf(variant: string): number[][] {
   const all: Float64Array[] = [];
   for (let events = 0; events < EVENTS; simulation.take()) {
     events += simulation.run("going on", all.length, plan);
-    all.push(simulation.takeFindings().figures);
+    all.push(simulation.takePilotStatistics().figures);
   }
   return model.services.map((_, service) => all.map((figures) => figures[service] / model.horizon));
 }
 
 function runOf(all: readonly number[][], uniform: () => number): Float64Array[] {
-  let plan: Plan = { goal: KNOWN_WELL, replications: REPLICATIONS_MIN, pilotReplications: 0, services: [] };
+  let plan: Plan = { goal: DEFAULT_PRECISION_GOAL, replications: REPLICATIONS_MIN, pilotReplications: 0, services: [] };
   const drawn: number[] = [];
   for (;;) {
     while (drawn.length < plan.replications) drawn.push(Math.floor(uniform() * all[0].length));
     const shares = all.map((own) => new Float64Array(drawn.map((replication) => own[replication])));
-    plan = replanned(
+    plan = replan(
       plan,
       shares.map((own) => availabilityInterval(own, 0.95)),
     );

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
 import { importanceFor } from "../../src/metrics/estimates/importance.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 
@@ -11,11 +11,11 @@ const REPLICATIONS = 60;
 const YEAR = 8760 * 3600;
 
 /** People draw their times call by call, so with one call less they would be sooner or later for each fault of software after it. */
-function simulated(overrides: Record<string, unknown> = {}): ExperimentRecord {
+function simulated(overrides: Record<string, unknown> = {}): RunAccumulator {
   const model = compile(
     parseScenario(readFileSync(FILE, "utf8"), FILE, { only: "infrastructure", ...overrides }),
   );
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   const simulation = new Simulation(model);
   for (let replication = 0; replication < REPLICATIONS; replication++) {
     simulation.run("importance", replication);
@@ -24,7 +24,7 @@ function simulated(overrides: Record<string, unknown> = {}): ExperimentRecord {
   return record;
 }
 
-function downtimePerYear(record: ExperimentRecord, service: number): number {
+function downtimePerYear(record: RunAccumulator, service: number): number {
   const shares = record.services[service].downtimeShares.values();
   return (shares.reduce((sum, share) => sum + share, 0) / shares.length) * YEAR;
 }

@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { compareVariants } from "../../src/analysis/compare/comparison.ts";
-import { scaled } from "../../src/engine/rare-events/plan.ts";
-import { ExperimentRecord, recordedModel } from "../../src/metrics/accumulators/record.ts";
+import { scalePlan } from "../../src/engine/rare-events/branch-plan.ts";
+import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../src/metrics/estimates/estimate.ts";
 import { savedBy } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
@@ -26,7 +26,7 @@ function modelOf(name: string, overrides: Record<string, unknown> = {}, variant?
 }
 
 /** What a comparison of two variants says, of each and of the difference. */
-function intervalsOf(records: readonly ExperimentRecord[]): Named[] {
+function intervalsOf(records: readonly RunAccumulator[]): Named[] {
   const own = records.flatMap((record, i) =>
     estimate(record, 0.95).services.flatMap(({ name, metrics, importance }): Named[] => [
       [`${i} ${name} availability`, metrics.availability],
@@ -44,13 +44,13 @@ function intervalsOf(records: readonly ExperimentRecord[]): Named[] {
 function coverage(models: readonly Model[], runs: number, part: number): Map<string, number> {
   const variants = models.map((model) => {
     const { simulation, plan } = learned(model, "intervals");
-    return { model, simulation, plan: scaled(plan, part) };
+    return { model, simulation, plan: scalePlan(plan, part) };
   });
   const all = new Map<string, Estimate[]>();
   for (let run = 0; run < runs; run++) {
     const records = variants.map(({ model, simulation, plan }) => {
       for (let i = 0; i < REPLICATIONS; i++) simulation.run("intervals", run * REPLICATIONS + i, plan);
-      const record = new ExperimentRecord(recordedModel(model));
+      const record = new RunAccumulator(summarizeModel(model));
       record.add(simulation.take());
       return record;
     });

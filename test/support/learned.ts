@@ -1,7 +1,7 @@
 /** Learns in this process by which plan branches leave the histories of a model. */
 import { BranchingSimulation } from "../../src/engine/rare-events/branching-simulation.ts";
-import { Learning } from "../../src/engine/rare-events/learning.ts";
-import type { BranchPlan } from "../../src/engine/rare-events/plan.ts";
+import { PilotPlanner } from "../../src/engine/rare-events/pilot-planner.ts";
+import type { BranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
 import type { SimulationOptions } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
 
@@ -17,13 +17,13 @@ export interface Learned {
 
 export function learned(model: Model, seed: string, options: SimulationOptions = {}): Learned {
   const simulation = new BranchingSimulation(model, options);
-  const learning = new Learning(model);
+  const learning = new PilotPlanner(model);
   let next = FIRST_LEARNING;
   let mostEvents = 0;
-  while (learning.left.length > 0) {
-    const round = Array.from({ length: learning.left[0] }, () => {
+  while (learning.roundsLeft.length > 0) {
+    const round = Array.from({ length: learning.roundsLeft[0] }, () => {
       simulation.run(seed, next++, learning.plan);
-      const found = simulation.takeFindings();
+      const found = simulation.takePilotStatistics();
       mostEvents = Math.max(mostEvents, found.events);
       return found;
     });

@@ -2,12 +2,12 @@
  * Exact clocks for tests: the engine's policies, in the words of src/scenario/schema/policies.ts, laid over a compiled model.
  * No scenario can say them; `platform: plain` beneath does nothing by itself.
  */
-import { type FactValue, fact } from "../../src/catalog/fact.ts";
+import { type DefaultValue, sourced } from "../../src/catalog/sourced-default.ts";
 import type { EnginePolicies } from "../../src/catalog/platforms/platform.ts";
 import type { Cluster } from "../../src/model/clusters.ts";
 import type { Model } from "../../src/model/model.ts";
 import type { Quorum } from "../../src/model/quorums.ts";
-import { Given, Reading } from "../../src/scenario/schema/given.ts";
+import { ConfigNode, ReadContext } from "../../src/scenario/schema/config-node.ts";
 import { POLICY_SETTINGS } from "../../src/scenario/schema/policies.ts";
 import { QUORUM_SETTINGS } from "../../src/scenario/schema/services.ts";
 import type { Settings } from "../../src/scenario/schema/type.ts";
@@ -50,14 +50,14 @@ export function withPolicies(model: Model, policies: Policies): Model {
 
 /** SI values of what is said in words. */
 function valuesOf(settings: Settings, words: Words<unknown> = {}): object {
-  const reading = new Reading();
+  const reading = new ReadContext();
   const values = Object.entries(words).map(([key, written]) => {
     if (settings[key] === undefined)
       throw new Error(`there is no policy ${key}; there are ${Object.keys(settings).join(", ")}`);
-    const stated = fact(written as FactValue, "the test");
-    return [key, new Given(reading, [key], undefined, stated).read(settings[key].type)];
+    const stated = sourced(written as DefaultValue, "the test");
+    return [key, new ConfigNode(reading, [key], undefined, stated).read(settings[key].type)];
   });
-  if (reading.findings.length > 0)
-    throw new Error(reading.findings.map(({ path, message }) => `${path}: ${message}`).join("; "));
+  if (reading.diagnostics.length > 0)
+    throw new Error(reading.diagnostics.map(({ path, message }) => `${path}: ${message}`).join("; "));
   return Object.fromEntries(values);
 }

@@ -1,95 +1,109 @@
-/** A log in the terms of a model: which of its parts were looked at, when, and what was seen. */
+/**
+ * Maps an outage log onto a model: which components were observed, for what period, and with which outages.
+ */
 
 import type { Model } from "../../model/model.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { hostSpellings } from "../../text/host-names.ts";
-import { type Span, seen, TOGETHER, type View } from "../../text/logs/figures.ts";
 import type { Log, Period } from "../../text/logs/log.ts";
 import { namesIn, type Outages, outagesByPart } from "../../text/logs/outages.ts";
 import { partFinder, renaming } from "../../text/logs/part-names.ts";
 import { someQuoted } from "../../text/logs/problems.ts";
+import {
+  type LogCoverage,
+  type OutageSpan,
+  recordedOutages,
+  SAME_FAILURE_WINDOW,
+} from "../../text/logs/statistics.ts";
 import { DAY, YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { partsByName, type Subject, subjectsCalled, subjectsOf } from "./subjects.ts";
+import { partsByName, type Subject, subjectsNamed, subjectsOf } from "./subjects.ts";
 
-/** What a person can say of what a log holds. */
+/** The user's description of what an outage log covers. */
 export interface Coverage extends Partial<Period> {
-  /** What it is a log of; unless given, of what it names. */
+  /** The names of the subjects that the log covers. By default, it covers those that it mentions. */
   readonly of?: readonly string[];
-  /** What the scenario calls otherwise. */
+  /** A map from names in the log to the names that the scenario uses. */
   readonly names: Readonly<Record<string, string>>;
-  /** Shorter outages are not in it for sure, s. */
+  /** The duration in seconds below which outages may be missing from the log. */
   readonly shortest: number;
-  /** Whether it has what was out for planned work; a monitor's has unless given. */
+  /** Whether the log includes planned outages. By default, only logs sampled by a monitoring system do. */
   readonly planned?: boolean;
 }
 
 export interface Observation {
-  /** s since 1970; all other times are from its beginning. */
+  /** The observation period, in seconds since the Unix epoch. All other times are relative to its start. */
   readonly period: Period;
   readonly subjects: readonly Subject[];
-  /** The log is known to be of all `subjects`, so that it says something of one by not naming it. */
-  readonly isOfAll: boolean;
-  readonly view: View;
+  /** Whether the log is known to cover all `subjects`, so that a subject without entries had no outages. */
+  readonly coversAll: boolean;
+  readonly view: LogCoverage;
   readonly withPlanned: boolean;
-  /** What is shorter left no entry, s, where the clock of the log is too coarse to tell. */
+  /**
+   * The duration in seconds below which a simulated outage is dropped, when the log's timestamps are too
+   * coarse to filter by duration. It is 0 otherwise.
+   */
   readonly unnoticed: number;
-  /** By subject: its outages, and those of them by which the period is known. */
-  readonly outages: readonly (readonly Span<string>[])[];
-  readonly given: readonly (readonly Span<string>[])[];
-  /** Rows that name a change of the scenario, such as its deployments. */
+  /** The observed outages of each subject. */
+  readonly outages: readonly (readonly OutageSpan<string>[])[];
+  /** The outages of each subject from which the period was inferred. The test is conditioned on them. */
+  readonly given: readonly (readonly OutageSpan<string>[])[];
+  /** The log entries that name a change in the scenario, such as a deployment. */
   readonly changes: readonly (Period & { readonly name: string })[];
   readonly notes: readonly string[];
 }
 
-/** s */
+/** The longest observation period that is accepted, in seconds. */
 const PERIOD_MAX = 100 * YEAR;
 
-/** UsageError when the log says nothing of the model. */
+/** Maps `log` onto the components of `model`. Throws a UsageError if the log has no data about them. */
 export function observe(model: Model, log: Log, coverage: Coverage): Observation {
-  const all = subjectsOf(model);
-  const told = coverage.of && subjectsCalled(all, coverage.of);
+  const allSubjects = subjectsOf(model);
+  const specified = coverage.of && subjectsNamed(allSubjects, coverage.of);
   const renamed = renaming(coverage.names);
-  const outages = outagesByPart(log, partOf(model, log, told, renamed));
+  const outages = outagesByPart(log, partOf(model, log, specified, renamed));
   const findChange = partFinder(model.changes.map(({ name }) => name));
   const changeOf = new Map(
     outages.unknown.map((name) => [name, model.changes[findChange(renamed(name)) ?? -1]]),
   );
   const unknown = outages.unknown.filter((name) => changeOf.get(name) === undefined);
   if (outages.byPart.size === 0) {
-    const remedy =
+    const advice =
       "specify --of hosts if they are all hosts, or map each name, as in --name esx07=prod/esx-07";
     throw new UsageError(
-      `none of the names in the log matches the scenario: ${someQuoted(outages.unknown)}; ${remedy}`,
+      `none of the names in the log matches the scenario: ${someQuoted(outages.unknown)}; ${advice}`,
     );
   }
-  const subjects = subjectsIn(told ?? all, outages, told !== undefined);
+  const subjects = subjectsIn(specified ?? allSubjects, outages, specified !== undefined);
   const { period, counted } = periodOf(log, coverage, outages, subjects);
   const view = viewOf(log, coverage, subjects, outages.watched, period, counted);
-  // Days are not all as long where clocks are put forward.
+  // Round to the log's resolution, because daylight saving time makes some days longer or shorter.
   const onClock = (time: number) =>
     view.origin + view.resolution * Math.round((time - period.from - view.origin) / view.resolution);
-  const spans = [...outages.byPart].flatMap(([part, own]) =>
-    own.map(({ start, end, cause }) => ({ part, start: onClock(start), end: onClock(end), cause })),
+  const spans = [...outages.byPart].flatMap(([part, partOutages]) =>
+    partOutages.map(({ start, end, cause }) => ({ part, start: onClock(start), end: onClock(end), cause })),
   );
   const everything = { from: period.from, until: period.until + (coverage.until === undefined ? 1 : 0) };
-  const observed = seen(spans, viewOf(log, coverage, subjects, outages.watched, period, everything));
-  const isOfAll = told !== undefined || outages.watched !== undefined;
-  if (!isOfAll && observed.every(({ length }) => length === 0))
+  const observed = recordedOutages(
+    spans,
+    viewOf(log, coverage, subjects, outages.watched, period, everything),
+  );
+  const coversAll = specified !== undefined || outages.watched !== undefined;
+  if (!coversAll && observed.every(({ length }) => length === 0))
     throw new UsageError(
       "--from, --until and --shortest exclude every outage in the log; to test a period without outages, use --of to specify what the log covers",
     );
-  const isGiven = ({ start }: Span<string>) =>
+  const isGiven = ({ start }: OutageSpan<string>) =>
     start + period.from < counted.from || start + period.from >= counted.until;
   return {
     period,
     subjects,
-    isOfAll,
+    coversAll,
     view,
     withPlanned: coverage.planned ?? log.isSampled,
     unnoticed: coverage.shortest - view.shortest,
     outages: observed,
-    given: observed.map((own) => own.filter(isGiven)),
+    given: observed.map((subjectOutages) => subjectOutages.filter(isGiven)),
     changes: log.entries.flatMap(({ part, start, end }) => {
       const [name, from] = [changeOf.get(part)?.name, start - period.from];
       return name === undefined ? [] : [{ name, from, until: end === Infinity ? from : end - period.from }];
@@ -100,53 +114,57 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
       ...(unknown.length > 0
         ? [`Ignored names that are not in the scenario (map them with --name): ${someQuoted(unknown)}.`]
         : []),
-      ...(counted.from > period.from || counted.until < period.until ? [BY_OUTAGES] : []),
+      ...(counted.from > period.from || counted.until < period.until ? [INFERRED_PERIOD_NOTE] : []),
     ],
   };
 }
 
-const BY_OUTAGES =
+const INFERRED_PERIOD_NOTE =
   "The observation period was inferred from the outages in the log. Specify --from and --until to include the time before the first outage and after the last.";
 
 /**
- * What finds the parts of a log. If the scenario knows none of its names, and it is said to be of one subject, they are dealt out to
- * the parts of that: these are counted together, so it does not matter which is which.
+ * Returns a function that maps a name in the log to a component number. If the scenario knows none of the
+ * names and exactly one subject is `specified`, the names are assigned to its components in order. These
+ * components are counted together, so the assignment does not matter.
  */
 function partOf(
   model: Model,
   log: Log,
-  told: readonly Subject[] | undefined,
+  specified: readonly Subject[] | undefined,
   renamed: (name: string) => string,
 ) {
   const byName = partsByName(model);
   const find = (name: string) => byName(renamed(name));
   const names = namesIn(log);
-  const { name: subject = "", parts = [] } = told?.length === 1 ? told[0] : {};
+  const { name: subject = "", parts = [] } = specified?.length === 1 ? specified[0] : {};
   if (!log.columns.some(({ role }) => role === "part") && parts.length !== 1)
     throw new UsageError(
       "the log has no component column; specify the column with --part, or a single service with --of",
     );
   if (parts.length === 0 || names.some((name) => find(name) !== undefined)) return find;
   const spellings = hostSpellings(names);
-  const dealt = new Map([...new Set(spellings.values())].map((name, i) => [name, parts[i]]));
-  if (dealt.size > parts.length)
+  const assigned = new Map([...new Set(spellings.values())].map((name, i) => [name, parts[i]]));
+  if (assigned.size > parts.length)
     throw new UsageError(
-      `--of ${subject}: the log names ${dealt.size} components, but the scenario has only ${parts.length}`,
+      `--of ${subject}: the log names ${assigned.size} components, but the scenario has only ${parts.length}`,
     );
-  return (name: string) => dealt.get(spellings.get(name) ?? name);
+  return (name: string) => assigned.get(spellings.get(name) ?? name);
 }
 
-/** Each with the parts that were watched, if that is known. Instances only of a log that has any: they are lost with every host. */
+/**
+ * Restricts each subject to its monitored components, if those are known. Instance groups are kept only if
+ * they were specified or the log mentions an instance, because every host failure also takes instances down.
+ */
 function subjectsIn(
   subjects: readonly Subject[],
   { byPart, watched }: Outages<number>,
-  areTold: boolean,
+  areSpecified: boolean,
 ): Subject[] {
   const hasInstances = subjects.some(
-    ({ kind, parts }) => kind === "instance" && parts.some((one) => byPart.has(one)),
+    ({ kind, parts }) => kind === "instance" && parts.some((part) => byPart.has(part)),
   );
   const left = subjects
-    .filter(({ kind }) => areTold || hasInstances || kind !== "instance")
+    .filter(({ kind }) => areSpecified || hasInstances || kind !== "instance")
     .map((subject) => ({ ...subject, parts: subject.parts.filter((part) => watched?.has(part) ?? true) }))
     .filter(({ parts }) => parts.length > 0);
   if (left.length === 0) throw new UsageError("--of: the log has no samples for the specified components");
@@ -154,27 +172,30 @@ function subjectsIn(
 }
 
 /**
- * The period, and the part of it in which outages may or may not have begun. Where only its first and last outages tell the period,
- * these were bound to be in it: what is tested is what lies between them.
+ * Returns the observation `period` and the `counted` part of it in which outages are tested. If the period is
+ * inferred from the first and last outages, these are in it by construction, so only the time between them is
+ * counted.
  */
 function periodOf(
   log: Log,
-  told: Partial<Period>,
+  specified: Partial<Period>,
   { byPart, watched }: Outages<number>,
   subjects: readonly Subject[],
 ) {
   const starts = subjects
     .flatMap(({ parts }) => parts.flatMap((part) => byPart.get(part) ?? []))
     .map(({ start }) => start)
-    .filter((start) => start >= (told.from ?? start) && start <= (told.until ?? start))
+    .filter((start) => start >= (specified.from ?? start) && start <= (specified.until ?? start))
     .sort((a, b) => a - b);
   const known =
-    watched === undefined ? told : { from: told.from ?? log.first, until: told.until ?? log.last };
+    watched === undefined
+      ? specified
+      : { from: specified.from ?? log.first, until: specified.until ?? log.last };
   const period = { from: known.from ?? starts[0], until: known.until ?? log.last };
-  const margin = Math.max(TOGETHER, log.resolution);
+  const margin = Math.max(SAME_FAILURE_WINDOW, log.resolution);
   const counted = {
     from: known.from ?? starts[0] + margin,
-    until: known.until ?? starts[starts.length - 1] - TOGETHER + 1,
+    until: known.until ?? starts[starts.length - 1] - SAME_FAILURE_WINDOW + 1,
   };
   if (!(counted.from < counted.until)) {
     const has = `the log runs from ${formatMoment(log.first)} to ${formatMoment(log.last)}`;
@@ -194,9 +215,9 @@ function viewOf(
   watched: Outages<number>["watched"],
   { from, until }: Period,
   counted: Period,
-): View {
-  const parts = subjects.flatMap((own, subject) =>
-    own.parts.map((part) => {
+): LogCoverage {
+  const parts = subjects.flatMap((group, subject) =>
+    group.parts.map((part) => {
       const times = watched?.get(part) ?? counted;
       const [begin, end] = [Math.max(times.from, counted.from), Math.min(times.until, counted.until)];
       return [part, { subject, from: begin - from, until: end - from }] as const;
@@ -206,7 +227,7 @@ function viewOf(
     subjects: subjects.length,
     parts: new Map(parts),
     until: until - from,
-    // Dates alone do not tell what was short.
+    // A log that has only dates cannot show which outages were short.
     shortest: resolution === DAY && !isSampled ? 0 : shortest,
     origin: first - from,
     resolution,

@@ -1,4 +1,7 @@
-/** What a backtest counts together: the hosts of a cluster, the domains of a kind, a service, a group of instances. */
+/**
+ * Defines the subjects of a backtest, which are groups of components whose outages are counted together: the
+ * hosts of a cluster, the domains of one kind, a service, or an instance group.
+ */
 
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
@@ -11,7 +14,7 @@ import { UsageError } from "../../usage-error.ts";
 export interface Subject {
   readonly name: string;
   readonly kind: "host" | "domain" | "service" | "instance";
-  /** Numbered by `Parts`. */
+  /** The subject's components, by their model-wide component numbers. */
   readonly parts: readonly number[];
 }
 
@@ -24,11 +27,11 @@ export function subjectsOf(model: Model): Subject[] {
       kind,
       parts: indices.map((index) => parts.of({ kind, index })),
     }));
-  const isOne = clusters.length === 1;
+  const isSingleCluster = clusters.length === 1;
   return [
     ...of(
       "host",
-      hosts.map(({ cluster }) => (isOne ? "hosts" : `${clusters[cluster].name} hosts`)),
+      hosts.map(({ cluster }) => (isSingleCluster ? "hosts" : `${clusters[cluster].name} hosts`)),
     ),
     ...of(
       "service",
@@ -45,7 +48,10 @@ export function subjectsOf(model: Model): Subject[] {
   ];
 }
 
-/** What finds the part that a name in a log means: a host before a domain, a service, an instance. */
+/**
+ * Returns a function that resolves a name in a log to a component number. Hosts take precedence, followed by
+ * domains, services and instances.
+ */
 export function partsByName(model: Model): (name: string) => number | undefined {
   const parts = new Parts(model);
   const finders = (["host", "domain", "service", "instance"] as const).map((kind) => {
@@ -58,15 +64,19 @@ export function partsByName(model: Model): (name: string) => number | undefined 
   return (name) => finders.map((find) => find(name)).find((part) => part !== undefined);
 }
 
-/** Those that a person names; `hosts` are all hosts, and a cluster is its own. UsageError for a name that is none. */
-export function subjectsCalled(subjects: readonly Subject[], names: readonly string[]): Subject[] {
-  const isCalled = ({ name: own, kind }: Subject, name: string) =>
-    [own, own.slice(own.indexOf("/") + 1), `${kind}s`].includes(name) || own === `${name} hosts`;
-  const wrong = names.find((name) => !subjects.some((subject) => isCalled(subject, name)));
-  if (wrong !== undefined) {
+/**
+ * Returns the subjects that match `names`. The name `hosts` matches all hosts, and a cluster's name matches
+ * its hosts. Throws a UsageError for a name that matches nothing.
+ */
+export function subjectsNamed(subjects: readonly Subject[], names: readonly string[]): Subject[] {
+  const isCalled = ({ name: fullName, kind }: Subject, name: string) =>
+    [fullName, fullName.slice(fullName.indexOf("/") + 1), `${kind}s`].includes(name) ||
+    fullName === `${name} hosts`;
+  const unmatched = names.find((name) => !subjects.some((subject) => isCalled(subject, name)));
+  if (unmatched !== undefined) {
     const known = subjects.map(({ name }) => name);
     throw new UsageError(
-      `--of: the scenario has nothing named ${quoted(wrong)}; ${suggestion(wrong, known)}`,
+      `--of: the scenario has nothing named ${quoted(unmatched)}; ${suggestion(unmatched, known)}`,
     );
   }
   return subjects.filter((subject) => names.some((name) => isCalled(subject, name)));

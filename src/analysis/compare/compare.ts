@@ -1,16 +1,19 @@
-/** `quorate compare`: variants run on the same histories, each into a folder of its own, and their differences. */
+/**
+ * Implements `quorate compare`: runs each variant with common random numbers, stores it in a separate folder,
+ * and computes the paired differences.
+ */
 import { join } from "node:path";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
-import { doubtOf } from "../../model/unknowns.ts";
-import type { Simulated } from "../../runner/method.ts";
-import type { RunOptions, RunsOptions } from "../../runner/options.ts";
-import { planOf } from "../../runner/plan.ts";
-import { KNOWN_WELL, type Plan } from "../../runner/precision.ts";
+import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
+import type { CompiledScenario, FinishedRun, PlannedRun } from "../../runner/active-run.ts";
+import type { SamplingSetup } from "../../runner/method.ts";
+import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
+import { initialPlan } from "../../runner/plan.ts";
+import { DEFAULT_PRECISION_GOAL, type Plan } from "../../runner/precision.ts";
 import { runPlanned } from "../../runner/run.ts";
 import { withRuns } from "../../runner/run-job.ts";
-import type { Compiled, FinishedExperiment, PlannedRun } from "../../runner/under-way.ts";
-import type { Doubt } from "../../statistics/uncertainty/doubt.ts";
+import type { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { removeIfEmpty } from "../../storage/folder/entries.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
@@ -19,37 +22,37 @@ import { DIFFERENCES } from "../../tables/tables.ts";
 import { compareVariants, type Difference } from "./comparison.ts";
 
 export interface CompareOutcome {
-  /** In the order given; fewer when it was interrupted. */
+  /** The result of each variant, in input order. Some are missing if the comparison was interrupted. */
   readonly runs: readonly Result[];
-  /** Names of the variants that an interruption left undone. */
+  /** The names of the variants that were not run because of an interruption. */
   readonly notRun: readonly string[];
   readonly differences: readonly Difference[];
   readonly interrupted: boolean;
-  /** The folder held an earlier comparison, which this one takes the place of. */
+  /** Whether this comparison replaced an earlier one in the results folder. */
   readonly replaced: boolean;
 }
 
 /**
- * Runs the variants on the same seed and the same replications, so that they share their randomness, and compares every
- * two of them; the first is what the others are measured by. All run as many replications as the one that needs most for
- * the precision asked for. Rejects as `runExperiment` does.
+ * Runs the variants with the same seed and replications (common random numbers) and compares every pair. The
+ * first variant is the baseline. All variants run as many replications as the most demanding one needs for
+ * the requested precision. Rejects with the same errors as a single run.
  */
 export async function compareExperiment(
-  variants: readonly Compiled[],
-  options: RunsOptions,
+  variants: readonly CompiledScenario[],
+  options: MultiRunOptions,
 ): Promise<CompareOutcome> {
   const start = performance.now();
-  return withRuns("compare", variants, options, async ({ job, ways }) => {
+  return withRuns("compare", variants, options, async ({ job, samplings }) => {
     const folder = job?.stage();
     const finished = await runPlanned(
-      await planForAll(ways, variants, start, { ...options, folder }),
-      job?.had,
+      await planForAll(samplings, variants, start, { ...options, folder }),
+      job?.earlierReplications,
     );
-    const doubt = doubtOf(options.seed, ...variants.map(({ model }) => model));
+    const uncertainty = uncertaintyOf(options.seed, ...variants.map(({ model }) => model));
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
-      differences: differencesOf(finished, options.confidence, doubt),
+      differences: differencesOf(finished, options.confidence, uncertainty),
       interrupted: options.signal?.aborted ?? false,
       replaced: job?.replaces ?? false,
     };
@@ -62,39 +65,45 @@ export async function compareExperiment(
   });
 }
 
-/** Whether anything was finished: without that nothing is written. */
+/** Returns whether any variant finished a replication. If none did, nothing is written. */
 export function hasResults({ runs }: Pick<CompareOutcome, "runs">): boolean {
   return runs.some(({ run }) => run.replications.finished > 0);
 }
 
-/** All variants run with the same failures, and share the events of a run. None if it was stopped before all were planned; planning began at `start`, ms. */
+/**
+ * Plans a run for each variant. The variants simulate the same failures and share the event budget of a
+ * single run. Returns an empty list if planning is interrupted. `start` is the time at which planning began,
+ * in milliseconds.
+ */
 async function planForAll(
-  ways: readonly Simulated[],
-  variants: readonly Compiled[],
+  simulations: readonly SamplingSetup[],
+  variants: readonly CompiledScenario[],
   start: number,
-  options: RunsOptions,
+  options: MultiRunOptions,
 ): Promise<PlannedRun[]> {
   const plans: Plan[] = [];
-  const { replications = { ...KNOWN_WELL, events: KNOWN_WELL.events / variants.length } } = options;
-  for (const [i, way] of ways.entries()) {
-    const plan = await planOf(way, variants[i].model, {
-      ...ofVariant(variants[i], i, options),
+  const {
+    replications = { ...DEFAULT_PRECISION_GOAL, events: DEFAULT_PRECISION_GOAL.events / variants.length },
+  } = options;
+  for (const [i, sampling] of simulations.entries()) {
+    const plan = await initialPlan(sampling, variants[i].model, {
+      ...variantOptions(variants[i], i, options),
       replications,
     });
     if (plan === undefined) return [];
     plans.push(plan);
   }
   const seconds = (performance.now() - start) / 1000;
-  return ways.map((simulated, i) => ({
+  return simulations.map((sampling, i) => ({
     ...variants[i],
-    simulated,
+    sampling,
     plan: plans[i],
     pilot: i === 0 ? seconds : 0,
-    options: ofVariant(variants[i], i, options),
+    options: variantOptions(variants[i], i, options),
   }));
 }
 
-function ofVariant({ model }: Compiled, index: number, options: RunsOptions): RunOptions {
+function variantOptions({ model }: CompiledScenario, index: number, options: MultiRunOptions): RunnerOptions {
   const { folder, onProgress } = options;
   return {
     ...options,
@@ -104,20 +113,26 @@ function ofVariant({ model }: Compiled, index: number, options: RunsOptions): Ru
 }
 
 function differencesOf(
-  finished: readonly FinishedExperiment[],
+  finished: readonly FinishedRun[],
   confidence: number,
-  doubt: Doubt,
+  uncertainty: ParameterUncertainty,
 ): Difference[] {
-  const records = finished.map(({ record }) => record).filter(({ replications }) => replications > 0);
-  return compareVariants(records, confidence, doubt);
+  const records = finished
+    .map(({ accumulator }) => accumulator)
+    .filter(({ replications }) => replications > 0);
+  return compareVariants(records, confidence, uncertainty);
 }
 
-/** Replications that all variants have. */
+/** Returns the number of replications that every variant finished. */
 function leastFinished(runs: readonly Result[]): number {
   return runs.length === 0 ? 0 : Math.min(...runs.map(({ run }) => run.replications.finished));
 }
 
-async function writeComparison(outcome: CompareOutcome, folder: string, options: RunsOptions): Promise<void> {
+async function writeComparison(
+  outcome: CompareOutcome,
+  folder: string,
+  options: MultiRunOptions,
+): Promise<void> {
   const { seed, version } = options;
   const { runs, differences } = outcome;
   const [first] = runs;

@@ -1,67 +1,81 @@
-/** Differences between variants that ran on the same histories, service by service: rows of differences.arrow. */
+/**
+ * Computes paired differences between variants that ran with common random numbers. The results are the rows
+ * of differences.arrow.
+ */
 
-import type { ExperimentRecord } from "../../metrics/accumulators/record.ts";
-import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
+import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { costsPerSecond, costTotals } from "../../metrics/definitions/cost.ts";
-import type { Sureness } from "../../metrics/definitions/estimators.ts";
+import type { IntervalOptions } from "../../metrics/definitions/estimators.ts";
 import { AVAILABILITY } from "../../metrics/definitions/service/availability.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
-import { NO_DOUBT } from "../../statistics/uncertainty/doubt.ts";
-import { byHalf } from "../../statistics/uncertainty/worlds.ts";
+import { byHalf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { rowOf } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 
-/** A service's metric in `variant` minus the same metric in `than`. */
+/** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
 export type Difference = RowOf<typeof DIFFERENCES>;
 
-/** What is compared: one value per replication, per second of observed time. */
+/** The compared metrics. Each function returns one value per replication, per second of observed time. */
 const COMPARED = {
-  downtime_per_year: ({ downtimeShares }: ServiceRecord) => downtimeShares.values(),
-  outages_per_year: ({ outageCounts, observed }: ServiceRecord) =>
+  downtime_per_year: ({ downtimeShares }: ServiceAccumulator) => downtimeShares.values(),
+  outages_per_year: ({ outageCounts, observed }: ServiceAccumulator) =>
     outageCounts.values().map((count) => count / observed),
 };
 
 export type ComparedMetric = keyof typeof COMPARED;
 
-/** What one variant has of what is compared: by replication and second of observed time, and besides for sure. */
-interface Having {
+/**
+ * The data of one variant for a compared metric. `values` has one entry per replication, per second of
+ * observed time. `fixed` is a deterministic amount to add, such as the cost of hardware.
+ */
+interface VariantSample {
   readonly variant: string;
   readonly values: Float64Array;
   readonly fixed?: number;
 }
 
-/** What is compared, and over how many seconds. */
-interface Compared extends Pick<Difference, "service" | "metric" | "unit"> {
+/** A compared metric. `over` is the period in seconds to which its per-second values are scaled. */
+interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit"> {
   readonly over: number;
 }
 
 /**
- * All pairs of variants for every service that two of them have, the later variant against the earlier one; of services
- * alike those that stand for all of them. Intervals of one service and metric hold together with `confidence`.
+ * Compares every pair of variants, the later against the earlier, for each service that both have. A set of
+ * identical services is represented by its aggregate only. The intervals for one service and metric hold
+ * simultaneously at the level `confidence`.
  */
 export function compareVariants(
-  variants: readonly ExperimentRecord[],
+  variants: readonly RunAccumulator[],
   confidence: number,
-  doubt = NO_DOUBT,
+  uncertainty = NO_UNCERTAINTY,
 ): Difference[] {
-  const sure = { confidence, doubt };
-  const own = comparedServices(variants).flatMap((service) =>
+  const intervalOptions = { confidence, uncertainty };
+  const serviceDifferences = comparedServices(variants).flatMap((service) =>
     (Object.keys(COMPARED) as ComparedMetric[]).flatMap((metric) => {
-      const having = variants.flatMap(({ model, services }): Having[] => {
+      const samples = variants.flatMap(({ model, services }): VariantSample[] => {
         const index = model.services.findIndex(({ name }) => name === service);
         return index < 0 ? [] : [{ variant: model.name, values: COMPARED[metric](services[index]) }];
       });
-      return pairsOf({ service, metric, unit: AVAILABILITY[metric].unit, over: YEAR }, having, sure);
+      return pairsOf(
+        { service, metric, unit: AVAILABILITY[metric].unit, over: YEAR },
+        samples,
+        intervalOptions,
+      );
     }),
   );
-  return [...own, ...costsInAll(variants, sure)];
+  return [...serviceDifferences, ...totalCostDifferences(variants, intervalOptions)];
 }
 
-/** Of the variants whose downtime has a price. */
-function costsInAll(variants: readonly ExperimentRecord[], sure: Sureness): Difference[] {
+/** Compares the total cost, including downtime, of the variants that put a price on downtime. */
+function totalCostDifferences(
+  variants: readonly RunAccumulator[],
+  intervalOptions: IntervalOptions,
+): Difference[] {
   const priced = variants.flatMap(({ model: { name: variant, cost }, services }) =>
     cost === undefined || cost.downtime.length === 0
       ? []
@@ -69,52 +83,57 @@ function costsInAll(variants: readonly ExperimentRecord[], sure: Sureness): Diff
   );
   if (priced.length === 0) return [];
   const { currency: unit, period: over } = priced[0].cost;
-  return pairsOf({ service: "all services", metric: "cost_in_all", unit, over }, priced, sure);
+  return pairsOf({ service: "all services", metric: "cost_in_all", unit, over }, priced, intervalOptions);
 }
 
-/** Services by name, in the order in which they first come. */
-function comparedServices(variants: readonly ExperimentRecord[]): string[] {
+/**
+ * Returns the names of the services to compare in order of first appearance, omitting the members of sets of
+ * identical services.
+ */
+function comparedServices(variants: readonly RunAccumulator[]): string[] {
   const names = variants.flatMap(({ model: { services } }) => {
-    const alike = new Set(setsOf(services).flatMap(({ members }) => members));
-    return services.filter((_, service) => !alike.has(service)).map(({ name }) => name);
+    const setMembers = new Set(setsOf(services).flatMap(({ members }) => members));
+    return services.filter((_, service) => !setMembers.has(service)).map(({ name }) => name);
   });
   return [...new Set(names)];
 }
 
 function pairsOf(
-  { over, ...compared }: Compared,
-  having: readonly Having[],
-  { confidence, doubt }: Sureness,
+  { over, ...compared }: ComparedQuantity,
+  samples: readonly VariantSample[],
+  { confidence, uncertainty }: IntervalOptions,
 ): Difference[] {
-  const comparisons = (having.length * (having.length - 1)) / 2;
-  return having.flatMap((one, i) =>
-    having.slice(0, i).map((other) => {
-      const replications = Math.min(one.values.length, other.values.length);
-      const [first, second] = [other, one].map(({ values }) => values.subarray(0, replications));
+  const comparisons = (samples.length * (samples.length - 1)) / 2;
+  return samples.flatMap((later, i) =>
+    samples.slice(0, i).map((earlier) => {
+      const replications = Math.min(later.values.length, earlier.values.length);
+      const [first, second] = [earlier, later].map(({ values }) => values.subarray(0, replications));
       const paired = pairedDifference(first, second, confidence, comparisons);
       const differences = second.map((value, replication) => value - first[replication]);
-      const difference = doubt.among(paired.difference, byHalf(differences));
-      const more = (one.fixed ?? 0) - (other.fixed ?? 0);
+      const difference = uncertainty.fromHalves(paired.difference, byHalf(differences));
+      const fixedDifference = (later.fixed ?? 0) - (earlier.fixed ?? 0);
       const [estimate, lower, upper] = [difference.estimate, difference.lower, difference.upper].map(
-        (value) => value * over + more,
+        (value) => value * over + fixedDifference,
       );
-      const isByLuck = doubt.isNone && more === 0;
+      const hasOnlySamplingError = uncertainty.isNone && fixedDifference === 0;
       return rowOf(DIFFERENCES, {
         ...compared,
-        variant: one.variant,
-        than: other.variant,
+        variant: later.variant,
+        than: earlier.variant,
         estimate,
         lower,
         upper,
         confidence,
         comparisons,
         verdict:
-          paired.verdict === "alike" ? verdictOf(more, more, "alike") : verdictOf(lower, upper, "undecided"),
-        chance_better: doubt.chanceBelow(-more / over, differences),
+          paired.verdict === "alike"
+            ? verdictOf(fixedDifference, fixedDifference, "alike")
+            : verdictOf(lower, upper, "undecided"),
+        chance_better: uncertainty.chanceBelow(-fixedDifference / over, differences),
         correlation: paired.correlation,
         variance_saved: paired.varianceSaved,
         replications,
-        replications_needed: (isByLuck ? paired.replicationsNeeded : undefined) ?? Number.NaN,
+        replications_needed: (hasOnlySamplingError ? paired.replicationsNeeded : undefined) ?? Number.NaN,
         method: difference.method,
       });
     }),
@@ -126,7 +145,9 @@ function verdictOf(lower: number, upper: number, otherwise: Difference["verdict"
   return lower > 0 ? "worse" : otherwise;
 }
 
-/** Those of services, without that of what all costs. */
-export function ofServices(differences: readonly Difference[]): (Difference & { metric: ComparedMetric })[] {
-  return differences.filter((one): one is Difference & { metric: ComparedMetric } => one.metric in COMPARED);
+/** Returns the differences in service metrics, omitting those in total cost. */
+export function serviceDifferencesOf(
+  differences: readonly Difference[],
+): (Difference & { metric: ComparedMetric })[] {
+  return differences.filter((row): row is Difference & { metric: ComparedMetric } => row.metric in COMPARED);
 }

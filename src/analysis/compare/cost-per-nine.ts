@@ -1,19 +1,22 @@
-/** What a nine more of a service costs, against the cheapest of several scenarios. */
+/**
+ * Computes the cost of each additional nine of a service's availability, relative to the cheapest scenario.
+ */
 
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 
-/** A scenario as far as this comparison goes: its cost without optional items, and the nines of one service. */
+/** The cost of a scenario, excluding optional items, and the availability of one of its services in nines. */
 export interface Priced {
   readonly cost: number;
   readonly nines: Interval;
 }
 
 /**
- * - `cheapest`: the one the others are compared with.
- * - `no difference`: the intervals of the nines overlap.
- * - `fewer`: it costs at least as much, for fewer nines.
- * - `more`: it costs so much more for each nine more.
+ * The result of comparing a scenario with the cheapest one:
+ * - `cheapest`: this scenario is the cheapest.
+ * - `no difference`: the confidence intervals of the nines overlap.
+ * - `fewer`: it costs at least as much and has fewer nines.
+ * - `more`: it has more nines, and `value` is the extra cost per additional nine.
  */
 export type CostPerNine =
   | { readonly kind: "cheapest" | "no difference" | "fewer" }
@@ -21,11 +24,14 @@ export type CostPerNine =
 
 export interface ServiceCosts {
   readonly service: string;
-  /** By scenario; undefined for one without the service or without anything to be paid. */
+  /** The result for each scenario. It is undefined for a scenario that lacks the service or has no costs. */
   readonly results: readonly (CostPerNine | undefined)[];
 }
 
-/** Of every service that at least two scenarios with costs have. The costs must be in one currency and over one period. */
+/**
+ * Returns the cost per nine of every service that occurs in at least two scenarios with costs. All costs must
+ * use the same currency and period.
+ */
 export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services">[]): ServiceCosts[] {
   const names = new Set(scenarios.flatMap(({ services }) => services.map(({ name }) => name)));
   return [...names].flatMap((service) => {
@@ -38,26 +44,27 @@ export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services"
 }
 
 function pricedService({ run: { cost }, services }: Pick<Result, "run" | "services">, name: string) {
-  const service = services.find((one) => one.name === name);
+  const service = services.find((candidate) => candidate.name === name);
   if (service === undefined || cost === undefined || cost.items.length === 0) return undefined;
   return { cost: cost.total, nines: service.metrics.nines };
 }
 
 /**
- * The bounds are what the ends of both intervals allow. That holds at least as often as both intervals hold, so it is
- * wide rather than narrow. Without an outage nobody knows how many nines there are: there is no estimate, only a bound.
+ * Returns the extra cost per nine gained over `base`. The bounds combine the endpoints of both intervals, so
+ * they hold whenever both intervals do and are conservative. If no outage was observed, the number of nines
+ * is unknown, and there is only a bound and no estimate.
  */
 export function costPerNine(scenario: Priced, base: Priced): CostPerNine {
   if (scenario === base) return { kind: "cheapest" };
   if (scenario.nines.upper < base.nines.lower) return { kind: "fewer" };
   if (!(scenario.nines.lower > base.nines.upper)) return { kind: "no difference" };
-  const more = scenario.cost - base.cost;
+  const extraCost = scenario.cost - base.cost;
   const gained = scenario.nines.estimate - base.nines.estimate;
   const { confidence, observations } = scenario.nines;
   const value = {
-    estimate: Number.isFinite(gained) ? more / gained : Number.NaN,
-    lower: more / (scenario.nines.upper - base.nines.lower),
-    upper: more / (scenario.nines.lower - base.nines.upper),
+    estimate: Number.isFinite(gained) ? extraCost / gained : Number.NaN,
+    lower: extraCost / (scenario.nines.upper - base.nines.lower),
+    upper: extraCost / (scenario.nines.lower - base.nines.upper),
     confidence,
     observations,
     method: "difference of cost over difference of nines, bounds from the ends of both intervals",

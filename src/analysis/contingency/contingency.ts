@@ -1,4 +1,7 @@
-/** `quorate contingency`: every set of a few parts fails in an otherwise healthy site; what becomes of the services. */
+/**
+ * Implements `quorate contingency` (N-k analysis): fails every small set of components in an otherwise
+ * healthy site and records the effect on each service.
+ */
 import { join } from "node:path";
 import type { ContingencyBatch, ContingencyTask } from "../../../workers/contingency-task.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
@@ -18,13 +21,15 @@ import { type Candidate, type CandidateKind, type ContingencyTimes, contingencyM
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
 import { countSets, setsOf } from "./sets.ts";
 
-/** Most sets that are tried: what they do is kept in memory. */
+/**
+ * The maximum number of failure sets to simulate. The limit exists because their results are kept in memory.
+ */
 export const SETS_MAX = 2_000_000;
-/** Tasks started and not yet handed on, for each worker. */
+/** The maximum number of tasks per worker that have been started but whose results are not yet consumed. */
 const TASKS_PER_WORKER = 4;
 
 export interface ContingencyOptions extends ContingencyTimes {
-  /** Most parts that fail together. */
+  /** The maximum number of components in a failure set. */
   readonly size: number;
   readonly kinds: readonly CandidateKind[];
   readonly seed: string;
@@ -42,24 +47,31 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly size: number;
   readonly kinds: readonly CandidateKind[];
   readonly candidates: readonly Candidate[];
-  /** Sets, each in all its orders if they fail one after the other, asked for and tried. */
+  /** The number of failure sets requested. With sequential failures, each ordering counts as a set. */
   readonly asked: number;
+  /** The number of failure sets simulated, counted in the same way as `asked`. */
   readonly finished: number;
   readonly interrupted: boolean;
   readonly services: readonly ServiceContingencies[];
-  /** Rows of the table. */
+  /** The number of rows written to the contingency table. */
   readonly rows: number;
   readonly timing: { readonly workers: number; readonly wall: number; readonly events: number };
 }
 
-/** How many sets there are to try. */
+/**
+ * Returns the number of failure sets with 1 to `size` components. If `apart` is positive, the failures are
+ * sequential and each ordering counts.
+ */
 export function setsToTry(candidates: number, size: number, apart: number): number {
   let sets = 0;
   for (let of = 1; of <= size; of++) sets += countSets(candidates, of, apart > 0);
   return sets;
 }
 
-/** Tries all sets and writes the run folder; the table is the same for any number of workers. */
+/**
+ * Simulates all failure sets and writes the results folder. The table does not depend on the number of
+ * workers.
+ */
 export async function runContingency(
   scenario: RunScenario,
   model: Model,
@@ -111,7 +123,7 @@ async function tryWith(
     try {
       return await pool.run(task);
     } catch (error) {
-      // Closing the pool rejects the tasks under way; that is how a stop looks from here.
+      // An abort closes the pool, which rejects the running tasks. Those rejections are not errors.
       if (signal?.aborted && !(error instanceof ContingencyError)) return undefined;
       throw error;
     }
@@ -126,7 +138,9 @@ async function tryWith(
     events += batch.events;
     options.onProgress?.({ phase: "sets", done: finished, of: asked, elapsed: secondsSince(start) });
   }
-  const rows = record.affected.map((one) => tableRow(one, model.name, services, candidates, apart > 0));
+  const rows = record.affected.map((contingency) =>
+    tableRow(contingency, model.name, services, candidates, apart > 0),
+  );
   const metadata = {
     scenario: scenario.name,
     scenario_hash: scenario.sha256,
@@ -159,10 +173,13 @@ async function tryWith(
   return outcome;
 }
 
-/** Gives the next task: the site with nothing failed, then all sets, the small ones first. */
+/**
+ * Returns a function that produces the next task. The first task has no failures, and the rest cover all
+ * failure sets in order of increasing size.
+ */
 function tasks(
   candidates: number,
-  most: number,
+  maxSize: number,
   inSequence: boolean,
   batchSize: BatchSize,
   asked: number,
@@ -172,7 +189,7 @@ function tasks(
   let left = asked;
   let sets = setsOf(candidates, 0, inSequence);
   return () => {
-    while (size <= most) {
+    while (size <= maxSize) {
       const chunk: number[] = [];
       let count = 0;
       const wanted = batchSize.next(Math.max(1, left), workers);
@@ -207,7 +224,7 @@ function tableRow(
   };
 }
 
-/** run.json: nothing but `timing` differs between two runs of the same. */
+/** Returns the contents of run.json. Only `timing` differs between two identical runs. */
 function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
   const { scenario, timing } = outcome;
   return {

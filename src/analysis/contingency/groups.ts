@@ -1,31 +1,32 @@
 /**
- * Few words for many sets: parts that can stand in for each other in a list of sets are put together, so that all pairs of
+ * Summarizes a list of failure sets by grouping interchangeable components. For example, all pairs among
  * three hosts become "any 2 of these 3".
  */
 import { keyOf } from "./sets.ts";
 
-/** Any so many of some parts. */
-export interface Pick {
+/** A choice of any `need` components from the list `of`. */
+export interface KOutOfN {
   readonly need: number;
   readonly of: readonly number[];
 }
 
-/** All sets that take from each of `picks` what it says. */
+/** A group that consists of every set formed by making each of the k-out-of-n choices in `picks`. */
 export interface SetGroup<Set> {
-  readonly picks: readonly Pick[];
+  readonly picks: readonly KOutOfN[];
   readonly sets: readonly Set[];
 }
 
-/** A set of parts, ascending. */
-interface Parts {
+/** A set of component numbers in ascending order. */
+interface PartSet {
   readonly parts: readonly number[];
 }
 
 /**
- * Groups that together are exactly `sets`, which must differ. Parts are put together only if they are of one family and
- * exchanging them leaves the list as it is. `count`: parts are numbered below it.
+ * Partitions `sets`, which must be distinct, into groups. Two components are interchangeable only if they
+ * belong to the same family and swapping them leaves the list of sets unchanged. All component numbers must
+ * be less than `count`.
  */
-export function groupSets<Set extends Parts>(
+export function groupSets<Set extends PartSet>(
   sets: readonly Set[],
   familyOf: (part: number) => string,
   count: number,
@@ -35,7 +36,7 @@ export function groupSets<Set extends Parts>(
   for (const [part, representative] of classOf) {
     members.set(representative, [...(members.get(representative) ?? []), part]);
   }
-  const groups = new Map<string, { picks: Pick[]; sets: Set[] }>();
+  const groups = new Map<string, { picks: KOutOfN[]; sets: Set[] }>();
   for (const set of sets) {
     const needs = new Map<number, number>();
     for (const part of set.parts) {
@@ -54,9 +55,12 @@ export function groupSets<Set extends Parts>(
   return [...groups.values()];
 }
 
-/** For each part in the sets, ascending, the first part that it can be exchanged with. */
+/**
+ * Maps each component in `sets`, in ascending order, to the lowest-numbered component with which it is
+ * interchangeable.
+ */
 function interchangeable(
-  sets: readonly Parts[],
+  sets: readonly PartSet[],
   familyOf: (part: number) => string,
   count: number,
 ): Map<number, number> {
@@ -70,11 +74,11 @@ function interchangeable(
       else known.push(parts);
     }
   }
-  /** Whether every set with `one` and without `other` is there with `other` in its place too. */
-  const canBe = (one: number, other: number) =>
-    (setsWith.get(one) ?? []).every((parts) => {
+  /** Returns whether every set that has `original` but not `other` also occurs with `other` in its place. */
+  const canSubstitute = (original: number, other: number) =>
+    (setsWith.get(original) ?? []).every((parts) => {
       if (parts.includes(other)) return true;
-      const exchanged = parts.map((part) => (part === one ? other : part)).sort((a, b) => a - b);
+      const exchanged = parts.map((part) => (part === original ? other : part)).sort((a, b) => a - b);
       return keys.has(keyOf(exchanged, count));
     });
   const representatives = new Map<string, number[]>();
@@ -82,9 +86,11 @@ function interchangeable(
   for (const part of [...setsWith.keys()].sort((a, b) => a - b)) {
     const kind = `${setsWith.get(part)?.length} ${familyOf(part)}`;
     const known = representatives.get(kind) ?? [];
-    const alike = known.find((representative) => canBe(part, representative) && canBe(representative, part));
-    classOf.set(part, alike ?? part);
-    if (alike === undefined) representatives.set(kind, [...known, part]);
+    const equivalent = known.find(
+      (representative) => canSubstitute(part, representative) && canSubstitute(representative, part),
+    );
+    classOf.set(part, equivalent ?? part);
+    if (equivalent === undefined) representatives.set(kind, [...known, part]);
   }
   return classOf;
 }

@@ -1,4 +1,7 @@
-/** What a contingency analysis lets fail, and the model in which it does: nothing else fails there. */
+/**
+ * Selects the components that a contingency analysis may fail, and builds a model in which nothing else
+ * fails.
+ */
 
 import { fixed } from "../../kernel/distributions.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
@@ -9,29 +12,35 @@ import { withoutRandomFaults } from "../../model/without-random-faults.ts";
 export const CANDIDATE_KINDS = ["hosts", "domains", "instances"] as const;
 export type CandidateKind = (typeof CANDIDATE_KINDS)[number];
 
-/** A part that may fail; candidates are numbered as in the list of them. */
+/** A component that the analysis may fail. A candidate's number is its index in the list of candidates. */
 export interface Candidate {
   readonly kind: CandidateKind;
   readonly name: string;
-  /** Alike by their description: hosts of one cluster, instances of one group, domains of one level. */
+  /**
+   * A label shared by components of the same type: the hosts of a cluster, the instances of a group, or the
+   * domains of a level.
+   */
   readonly family: string;
 }
 
-/** When what fails, s. */
+/** The timing of the failures in a contingency analysis. */
 export interface ContingencyTimes {
-  /** When the first part fails. */
+  /** The time at which the first component fails, in seconds. */
   readonly at: number;
-  /** From one failure to the next; 0: all at once. */
+  /** The time between successive failures, in seconds. With 0, all components fail at once. */
   readonly apart: number;
-  /** How long all of them stay failed; instances are only killed. */
+  /**
+   * The time in seconds for which all components stay failed. Instances only crash and may restart sooner.
+   */
   readonly duration: number;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * A model whose script has one event for each candidate, in their order, that never happens of itself. Services are
- * observed from the first failure until what failed last has been so for its time, with sets of up to `size` parts.
+ * Returns the candidates and a model whose script has one event per candidate, in the same order. These
+ * events never fire unless triggered. Services are observed from the first failure until `duration` after the
+ * last failure of a set of `size` components.
  */
 export function contingencyModel(
   model: Model,
@@ -40,7 +49,7 @@ export function contingencyModel(
   size: number,
 ): { model: Model; candidates: readonly Candidate[] } {
   const quiet = withoutRandomFaults(model);
-  // What is asked is what a loss costs, not how people make up for it.
+  // Disable manual quorum rebuilds, because the analysis measures the impact of a loss without human help.
   const quorums = model.quorums.map((quorum) => ({ ...quorum, patience: fixed(NEVER) }));
   const cause = model.causes.length;
   const processes = [...quiet.processes];
@@ -52,7 +61,7 @@ export function contingencyModel(
   };
   const process = (owner: "host" | "domain", subject: number, name: string) =>
     processes.push({
-      // No other process has such a name.
+      // The prefix keeps the name distinct from those of all other failure processes.
       name: `contingency|${name}`,
       owner,
       subject,
@@ -99,7 +108,7 @@ export function contingencyModel(
       causes: [...model.causes, "contingency"],
       processes,
       changes: model.changes.map((change) => ({ ...change, every: NEVER })),
-      commonCauses: quiet.commonCauses.filter((one) => !isChanceOfStandby(model, one)),
+      commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
       script,
       traces: [],
     },
@@ -107,8 +116,11 @@ export function contingencyModel(
   };
 }
 
-/** That a generator or battery fails as well is a pair of its own. */
-function isChanceOfStandby(
+/**
+ * Returns whether a common cause makes a generator or battery fail at random. Such causes are removed,
+ * because the analysis tests the additional failure of standby power as a separate pair.
+ */
+function isRandomStandbyFailure(
   { processes, domains }: Model,
   { processes: [first], probability, spread }: CommonCause,
 ): boolean {
@@ -117,7 +129,9 @@ function isChanceOfStandby(
   return isStandby && (probability < 1 || spread !== undefined);
 }
 
-/** Domains that hosts, stores, services or voters need, or that such a domain is in. */
+/**
+ * Returns the domains on which hosts, datastores, services or quorum members depend, directly or indirectly.
+ */
 function domainsInUse(model: Model): ReadonlySet<number> {
   const inUse = new Set<number>();
   const open: number[] = [

@@ -1,22 +1,24 @@
-/** What became of the services in each set of failures, kept for sets that did something to one. */
+/** Accumulates the results of a contingency analysis, keeping only the failure sets that affect a service. */
 import { type ContingencyBatch, countOf, LOST, UNAFFECTED } from "../../../workers/contingency-task.ts";
 import { groupSets, type SetGroup } from "./groups.ts";
 import type { Candidate } from "./model.ts";
 import { keyOf, properSubsets } from "./sets.ts";
 
-/** A set of failures that interrupts or loses a service. */
+/** A set of failures that causes a temporary or sustained outage of a service. */
 export interface Contingency {
-  /** Numbers of the parts, in the order in which they fail. */
+  /** The candidate numbers of the components, in the order in which they fail. */
   readonly parts: readonly number[];
-  /** Index of the service. */
+  /** The index of the service in the model. */
   readonly service: number;
-  /** Down at the end of the time looked at; otherwise it came back by itself. */
+  /** Whether the service is still down at the end of the observed period, rather than having recovered. */
   readonly isLost: boolean;
-  /** Time it was down within the time looked at, s. */
+  /** The downtime of the service within the observed period, in seconds. */
   readonly seconds: number;
 }
 
-/** Sets of one size; of several orders of the same parts the worst counts. */
+/**
+ * The numbers of failure sets of one size, by outcome. For sequential failures, the worst ordering counts.
+ */
 export interface SizeCounts {
   readonly size: number;
   readonly sets: number;
@@ -26,30 +28,33 @@ export interface SizeCounts {
 
 export interface ServiceContingencies {
   readonly service: string;
-  /** It is down or interrupted though nothing failed: then nothing else can be said of it. */
+  /** Whether the service has downtime even when nothing fails, which makes its other results meaningless. */
   readonly needsNoFailure: boolean;
   readonly counts: readonly SizeCounts[];
-  /** The smallest sets that lose it, and that interrupt it, none of which contains another one; by size. */
+  /** The minimal failure sets that cause a sustained outage, ordered by size. */
   readonly losing: readonly SetGroup<WorstCase>[];
+  /** The minimal failure sets that cause only a temporary outage, ordered by size. */
   readonly interrupting: readonly SetGroup<WorstCase>[];
 }
 
-/** What a set does to a service in the worst order. */
+/** The effect of a failure set on a service when its components fail in the worst order. */
 export interface WorstCase {
-  /** Ascending. */
+  /** The candidate numbers of the components, in ascending order. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
   readonly seconds: number;
 }
 
 export class ContingencyRecord {
-  /** In the order of the sets. */
+  /**
+   * Every pair of a failure set and a service that it affects, in the order in which the sets were simulated.
+   */
   readonly affected: Contingency[] = [];
   readonly #candidates: readonly Candidate[];
   readonly #services: readonly string[];
-  /** By service, the worst case of each set of parts by its key. */
+  /** For each service, a map from the key of a failure set to its worst case. */
   readonly #worst: readonly Map<number, WorstCase>[];
-  /** Sets of each size that are in, whatever their order. */
+  /** The number of failure sets recorded so far for each size, counting all orderings of a set once. */
   readonly #sets: number[] = [];
 
   constructor(candidates: readonly Candidate[], services: readonly string[]) {
@@ -93,9 +98,9 @@ export class ContingencyRecord {
 
   byService(): ServiceContingencies[] {
     return this.#services.map((service, index) => {
-      const all = [...this.#worst[index].values()];
+      const cases = [...this.#worst[index].values()];
       const count = (size: number, isLost: boolean) =>
-        all.filter((worst) => worst.parts.length === size && worst.isLost === isLost).length;
+        cases.filter((worst) => worst.parts.length === size && worst.isLost === isLost).length;
       return {
         service,
         needsNoFailure: this.#worst[index].has(keyOf([], this.#candidates.length)),
@@ -108,7 +113,10 @@ export class ContingencyRecord {
     });
   }
 
-  /** Sets that lose, or interrupt, a service while no part of them does that, or does worse. */
+  /**
+   * Returns the failure sets that cause a sustained outage (`isLost`) or a temporary one, and that have no
+   * proper subset with the same or a worse outcome.
+   */
   #minimal(service: number, isLost: boolean): WorstCase[] {
     const worst = this.#worst[service];
     return [...worst.values()].filter((set) => {
@@ -120,7 +128,10 @@ export class ContingencyRecord {
     });
   }
 
-  /** Sets of one size are put together; single parts only with their like, as any can be exchanged for any other. */
+  /**
+   * Groups failure sets of equal size. Single components are grouped only within their family, because all of
+   * them would otherwise be interchangeable.
+   */
   #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);
     return sizes.flatMap((size) =>

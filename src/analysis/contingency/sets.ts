@@ -1,6 +1,9 @@
-/** Sets of a few of many parts, by their numbers from 0. */
+/** Enumerates, counts and indexes small subsets of components, which are numbered from 0. */
 
-/** All sets of `size` of `count` parts, each ascending; `inSequence`: each in all orders. In lexicographic order. */
+/**
+ * Yields all combinations of `size` out of `count` components in lexicographic order. With `inSequence`, it
+ * yields every permutation of each combination.
+ */
 export function* setsOf(count: number, size: number, inSequence: boolean): Generator<readonly number[]> {
   const chosen: number[] = [];
   function* extend(): Generator<readonly number[]> {
@@ -19,21 +22,27 @@ export function* setsOf(count: number, size: number, inSequence: boolean): Gener
   yield* extend();
 }
 
-/** How many there are. */
+/**
+ * Returns the number of combinations of `size` out of `count` components, or of permutations with
+ * `inSequence`.
+ */
 export function countSets(count: number, size: number, inSequence: boolean): number {
   let sets = 1;
   for (let i = 0; i < size; i++) sets *= inSequence ? count - i : (count - i) / (i + 1);
   return Math.max(0, Math.round(sets));
 }
 
-/** A number for an ascending set of `count` parts that no other set of them has; of small sets of few thousand parts. */
+/**
+ * Returns a unique numeric key for an ascending `set` of component numbers below `count`. The key is exact
+ * only for small sets drawn from a few thousand components.
+ */
 export function keyOf(set: readonly number[], count: number): number {
   let key = 0;
   for (const part of set) key = key * (count + 1) + part + 1;
   return key;
 }
 
-/** All sets that leave at least one part of a set out, the empty one included. */
+/** Returns all proper subsets of `set`, including the empty set. */
 export function properSubsets(set: readonly number[]): number[][] {
   return Array.from({ length: (1 << set.length) - 1 }, (_, bits) =>
     set.filter((_part, i) => (bits >> i) & 1),

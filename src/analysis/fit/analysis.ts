@@ -1,4 +1,7 @@
-/** From observed times to fitted families, how well each fits, and which to take. */
+/**
+ * Fits distribution families to observed durations by maximum likelihood, tests their goodness of fit, and
+ * recommends one by AIC.
+ */
 
 import { StateArrays } from "../../kernel/arrays.ts";
 import * as kernel from "../../kernel/distributions.ts";
@@ -15,13 +18,13 @@ import { type Lifetimes, lifetimes, longestOf, totalTime } from "../../statistic
 import type { Interval } from "../../statistics/interval.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { formatCount } from "../../text/format/format.ts";
-import type { Observed } from "./observed.ts";
+import type { ObservedTimes } from "./observed.ts";
 
 export interface AnalysisOptions {
-  /** in (0, 1) */
+  /** The confidence level of the intervals, strictly between 0 and 1. */
   readonly confidence: number;
   readonly seed: string;
-  /** simulated samples per family; undefined: as many as the size of the data allows */
+  /** The number of bootstrap samples per family. If undefined, it is chosen from the size of the data. */
   readonly simulations: number | undefined;
 }
 
@@ -29,73 +32,93 @@ export interface TestedFit extends Fit {
   readonly goodness: GoodnessOfFit;
 }
 
-/** What the data support saying. */
-export type Verdict =
-  /** nothing was seen to its end */
+/** The conclusion that the data support. Where present, `take` is the recommended fit. */
+export type FitVerdict =
+  /** Every observation is censored. */
   | { readonly kind: "nothing-ended" }
-  /** several ended, all after the same time, in s, and nothing longer was seen */
+  /** All complete observations have the same `value`, in seconds, and no censored one is longer. */
   | { readonly kind: "all-equal"; readonly value: number }
-  /** fewer than FAILURES_TO_TELL: the exponential, for want of anything better */
+  /**
+   * There are fewer than `FAILURES_TO_COMPARE` complete observations, so the exponential is used by default.
+   */
   | { readonly kind: "too-few"; readonly take: TestedFit }
-  /** `take` fits, and so do those of `others` that the data hardly tell from it */
+  /** The family `take` fits the data, and the families in `others` fit almost equally well. */
   | { readonly kind: "fits"; readonly take: TestedFit; readonly others: readonly TestedFit[] }
-  /** the mean of `best` lies in a tail that nobody saw: the exponential is taken, whose mean the data do tell */
+  /**
+   * The mean of `best` depends on an unobserved tail, so the exponential is used, whose mean the data
+   * determine.
+   */
   | { readonly kind: "beyond"; readonly take: TestedFit; readonly best: TestedFit }
-  /** no family is compatible with the data; `take` is the nearest */
+  /** Every family is rejected. `take` is the one with the lowest AIC. */
   | { readonly kind: "none-fits"; readonly take: TestedFit };
 
 export interface Analysis {
-  readonly observed: Observed;
-  /** in s, without zeros; undefined when all times are 0 */
+  readonly observed: ObservedTimes;
+  /** The durations used for fitting, in seconds and all positive. It is undefined if all durations are 0. */
   readonly data: Lifetimes | undefined;
-  /** the least AIC first */
+  /** The fitted families in order of increasing AIC. */
   readonly fits: readonly TestedFit[];
+  /** The families whose parameters could not be estimated. */
   readonly failed: readonly FamilyName[];
-  readonly verdict: Verdict;
-  /** the mean of an exponential when nothing ended: only its lower limit is known; in s */
+  readonly verdict: FitVerdict;
+  /**
+   * A lower confidence bound on the exponential mean, in seconds. It is set only if all observations are
+   * censored.
+   */
   readonly meanBound: Interval | undefined;
   readonly notes: readonly string[];
 }
 
 /**
- * Failures from which families are compared. With 10 the test finds the exponential wrong for Weibull lifetimes of shape 0.7
- * in a third of all samples, and a Weibull for lognormal repairs in a tenth (docs/methods/statistics.md); with fewer it is mostly chance.
+ * The minimum number of failures for comparing families. With 10, the test rejects the exponential for
+ * Weibull lifetimes of shape 0.7 in a third of all samples, and the Weibull for lognormal repairs in a tenth
+ * (see docs/methods/statistics.md). With fewer, the outcome is mostly chance.
  */
-export const FAILURES_TO_TELL = 10;
+export const FAILURES_TO_COMPARE = 10;
 
-/** A family fits unless samples of it are as far off with at most this chance. */
-export const FITS_ABOVE = 0.05;
+/**
+ * The significance level of the goodness-of-fit test. A family is rejected if its p-value is at most this.
+ */
+export const FIT_SIGNIFICANCE = 0.05;
 
-/** Differences of AIC: up to the first a family is about as good, beyond the second there is nothing for it. */
+/** A family whose AIC is at most this much higher than another's fits about equally well. */
 const AIC_CLOSE = 2;
-const AIC_HOPELESS = 10;
+/** A family whose AIC exceeds the lowest by more than this has essentially no support. */
+const AIC_UNSUPPORTED = 10;
 
-/** A mean is believed up to so many times the longest time seen, or the time under observation for each failure. */
+/**
+ * A fitted mean is trusted if its upper bound is at most `BEYOND_LONGEST` times the longest observation, or
+ * at most `BEYOND_EXPONENTIAL` times the exponential mean (the observed time per failure).
+ */
 const BEYOND_LONGEST = 10;
 const BEYOND_EXPONENTIAL = 3;
 
-/** With fewer different durations than this share of all, they have been rounded so much that the test notices. */
+/** If less than this fraction of the durations are distinct, rounding distorts the goodness-of-fit test. */
 const FEW_DISTINCT = 0.5;
 
-/** Simulated samples: together they have about this many durations, within these limits. */
+/**
+ * The approximate total number of durations in all bootstrap samples of a family. The number of samples is
+ * clamped between `SIMULATIONS_MIN` and `SIMULATIONS_MAX`.
+ */
 const SIMULATED_DURATIONS = 2e6;
 const SIMULATIONS_MIN = 39;
 const SIMULATIONS_MAX = 999;
 
-export function analyse(observed: Observed, options: AnalysisOptions): Analysis {
-  const { data, notes } = prepared(observed);
+/** Fits and tests every distribution family on the `observed` durations, and recommends one. */
+export function analyze(observed: ObservedTimes, options: AnalysisOptions): Analysis {
+  const { data, notes } = prepareData(observed);
   if (data === undefined) {
-    const verdict: Verdict =
+    const verdict: FitVerdict =
       observed.ended.length === 0 ? { kind: "nothing-ended" } : { kind: "all-equal", value: 0 };
     return { observed, data, fits: [], failed: [], verdict, meanBound: undefined, notes };
   }
   if (data.ended.length === 0) {
-    const verdict: Verdict = { kind: "nothing-ended" };
+    const verdict: FitVerdict = { kind: "nothing-ended" };
     const bound = meanBound(data, options.confidence);
     return { observed, data, fits: [], failed: [], verdict, meanBound: bound, notes };
   }
   const { fits, failed } = fitFamilies(data, options.confidence);
-  const simulations = options.simulations ?? usualSimulations(data);
+  const simulations = options.simulations ?? defaultSimulations(data);
   const tested = fits.map((fit): TestedFit => {
     const draws = drawsOf(observed.key, fit, options.seed);
     return { ...fit, goodness: goodnessOfFit(data, fit.family, fit.point, simulations, draws) };
@@ -112,10 +135,14 @@ export function analyse(observed: Observed, options: AnalysisOptions): Analysis 
 }
 
 /**
- * The observed times as the fit takes them. A duration of 0 has no density: it stands for one too short for the clock, and
- * is taken as half the shortest one seen. What was cut off at 0 tells nothing.
+ * Prepares the observed durations for fitting. A duration of 0 has no density and stands for one below the
+ * clock's resolution, so it is replaced by half the shortest positive duration. Observations censored at 0
+ * carry no information and are dropped.
  */
-function prepared({ ended, censored, words }: Observed): { data: Lifetimes | undefined; notes: string[] } {
+function prepareData({ ended, censored, words }: ObservedTimes): {
+  data: Lifetimes | undefined;
+  notes: string[];
+} {
   const cut = Float64Array.from(censored.filter((time) => time > 0));
   const shortest = shortestPositive(ended) ?? shortestPositive(censored);
   if (shortest === undefined) return { data: undefined, notes: [] };
@@ -133,7 +160,7 @@ function prepared({ ended, censored, words }: Observed): { data: Lifetimes | und
     );
   }
   const distinct = new Set(ended).size;
-  if (ended.length >= FAILURES_TO_TELL && distinct > 1 && distinct < ended.length * FEW_DISTINCT) {
+  if (ended.length >= FAILURES_TO_COMPARE && distinct > 1 && distinct < ended.length * FEW_DISTINCT) {
     notes.push(
       `${formatCount(ended.length)} ${several} have only ${formatCount(distinct)} distinct durations. The goodness-of-fit test treats rounded times as exact, so its p-values are too small.`,
     );
@@ -146,42 +173,47 @@ function shortestPositive(times: readonly number[]): number | undefined {
   return shortest === Infinity ? undefined : shortest;
 }
 
-/** So many that a log of any size is done within half a minute. */
-function usualSimulations({ ended, censored }: Lifetimes): number {
+/** Returns a number of bootstrap samples with which a log of any size is analyzed within half a minute. */
+function defaultSimulations({ ended, censored }: Lifetimes): number {
   const affordable = Math.floor(SIMULATED_DURATIONS / (ended.length + censored.length));
   return Math.min(Math.max(affordable, SIMULATIONS_MIN), SIMULATIONS_MAX);
 }
 
-/** One-sided: with no failure in the time under observation the mean is above this. */
+/** Returns the one-sided confidence interval of the exponential mean when no failure was observed. */
 function meanBound(data: Lifetimes, confidence: number): Interval {
   const rate = poissonRateInterval(0, totalTime(data), confidence);
   return { ...rate, estimate: Infinity, lower: 1 / rate.upper, upper: Infinity };
 }
 
-/** `fits` with the least AIC first, of data with at least one failure. */
-export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): Verdict {
+/**
+ * Chooses the fit to recommend. `fits` must be sorted by increasing AIC, and `data` must contain a failure.
+ */
+export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): FitVerdict {
   if (!isBounded(data) && data.ended.length > 1) return { kind: "all-equal", value: data.ended[0] };
   const exponential = fits.find(({ family }) => family.parameters === 1) as TestedFit;
-  if (data.ended.length < FAILURES_TO_TELL) return { kind: "too-few", take: exponential };
-  const isFitting = (fit: TestedFit) => !(fit.goodness.p <= FITS_ABOVE);
+  if (data.ended.length < FAILURES_TO_COMPARE) return { kind: "too-few", take: exponential };
+  const isFitting = (fit: TestedFit) => !(fit.goodness.p <= FIT_SIGNIFICANCE);
   const [best] = fits;
-  const take = fits.find((fit) => isFitting(fit) && fit.aic - best.aic <= AIC_HOPELESS);
-  if (isBeyond(take ?? best, exponential, data))
+  const take = fits.find((fit) => isFitting(fit) && fit.aic - best.aic <= AIC_UNSUPPORTED);
+  if (dependsOnUnobservedTail(take ?? best, exponential, data))
     return { kind: "beyond", take: exponential, best: take ?? best };
   if (take === undefined) return { kind: "none-fits", take: best };
   const others = fits.filter((fit) => fit !== take && isFitting(fit) && fit.aic - take.aic <= AIC_CLOSE);
   return { kind: "fits", take, others };
 }
 
-/** Whether a family's mean may be far above all times seen, and far above what a constant hazard gives. */
-function isBeyond({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
-  const most = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
+/**
+ * Returns whether a family's mean could be far above both the longest observation and the exponential mean,
+ * which shows that it depends on an unobserved tail.
+ */
+function dependsOnUnobservedTail({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
+  const limit = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
   if (family.parameters === 1) return false;
-  // At a confidence of its own, so that what is proposed does not hang on how intervals are shown.
-  return !((fitFamily(family, data, WITHIN_RANGE)?.mean ?? mean).upper <= most);
+  // Refit at a fixed confidence level, so that the recommendation does not depend on the level displayed.
+  return !((fitFamily(family, data, WITHIN_RANGE)?.mean ?? mean).upper <= limit);
 }
 
-/** The distribution as the simulator draws from it. */
+/** Converts fitted parameters to a distribution that the simulator can sample. */
 export function distributionOf(family: FamilyName, { spread, location }: Point): kernel.Distribution {
   switch (family) {
     case "exponential":
@@ -195,7 +227,10 @@ export function distributionOf(family: FamilyName, { spread, location }: Point):
   }
 }
 
-/** Streams of their own for each quantity and family, begun anew with each simulation. */
+/**
+ * Returns a function that provides the random draws for one bootstrap sample. Each quantity and family has
+ * separate streams, which are reseeded for every sample.
+ */
 function drawsOf(key: string, { family, point }: Fit, seed: string): (simulation: number) => SimulationDraws {
   const distribution = distributionOf(family.name, point);
   const streams = new Streams(new StateArrays(), [

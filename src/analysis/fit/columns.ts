@@ -1,18 +1,23 @@
-/** Which column of a table of durations holds what: as told, else by the names that such columns usually have. */
+/**
+ * Identifies the columns of a table of durations, from command-line options or else from common column names.
+ */
 
-import type { Column as Named } from "../../text/logs/log.ts";
+import type { LogColumn as Named } from "../../text/logs/log.ts";
 
-export type Role = "column" | "censored" | "count";
+export type DurationColumnRole = "column" | "censored" | "count";
 
-/** What the person said on the command line: `--column` and so on. */
-export type GivenColumns = Partial<Record<Role, string>>;
+/** The column names specified on the command line with `--column`, `--censored` and `--count`. */
+export type SpecifiedColumns = Partial<Record<DurationColumnRole, string>>;
 
-export interface Column extends Named {
+export interface DurationColumn extends Named {
   readonly index: number;
 }
 
-/** Usual names, likely ones first; compared in lower case with anything but letters and digits as `_`. */
-const USUAL_NAMES: Readonly<Record<Role, readonly string[]>> = {
+/**
+ * Common column names for each role, the most likely first. Headers are compared in lowercase, with
+ * everything but letters and digits replaced by `_`.
+ */
+const USUAL_NAMES: Readonly<Record<DurationColumnRole, readonly string[]>> = {
   column:
     words(`ttf tbf time_to_failure time_between_failures lifetime life time_to_event survival uptime operating_time
     ttr time_to_repair time_to_restore time_to_recover time_to_recovery repair_time repair restore_time recovery_time
@@ -23,7 +28,7 @@ const USUAL_NAMES: Readonly<Record<Role, readonly string[]>> = {
   count: words("count quantity qty weight frequency freq number_of"),
 };
 
-/** Names of durations that are repairs rather than lifetimes. */
+/** Matches the names of columns that hold repair times rather than lifetimes. */
 const REPAIRS =
   /^(ttr|time_to_(repair|restore|recover|recovery)|repair(_time)?|restore_time|recovery_time|downtime|outage_duration)$/;
 
@@ -53,47 +58,59 @@ const UNIT_NAMES: Readonly<Record<string, string>> = {
   years: "y",
 };
 
-/** The column of a role, or undefined when none has the name that was told, or a usual one. */
-export function columnOf(names: readonly string[], role: Role, given: GivenColumns): Column | undefined {
-  const told = given[role];
-  if (told !== undefined) {
-    const index = names.indexOf(told);
-    return index < 0 ? undefined : { role, name: told, index, isGuessed: false };
+/**
+ * Returns the column for `role`: the one with the specified name or, if none was specified, one with a common
+ * name. Returns undefined if there is no such column.
+ */
+export function columnOf(
+  names: readonly string[],
+  role: DurationColumnRole,
+  specified: SpecifiedColumns,
+): DurationColumn | undefined {
+  const specifiedName = specified[role];
+  if (specifiedName !== undefined) {
+    const index = names.indexOf(specifiedName);
+    return index < 0 ? undefined : { role, name: specifiedName, index, isGuessed: false };
   }
-  const taken = new Set(Object.values(given));
-  const plain = names.map((name) => (role === "column" ? withoutUnit(name).name : normal(name)));
+  const taken = new Set(Object.values(specified));
+  const normalized = names.map((name) => (role === "column" ? withoutUnit(name).name : normalize(name)));
   for (const usual of USUAL_NAMES[role]) {
-    const index = plain.findIndex((name, i) => name === usual && !taken.has(names[i]));
+    const index = normalized.findIndex((name, i) => name === usual && !taken.has(names[i]));
     if (index >= 0) return { role, name: names[index], index, isGuessed: true };
   }
   return undefined;
 }
 
-/** The unit that a column's name says: `s` of `downtime_s`, `h` of `hours` and `TTF (h)`. */
+/**
+ * Returns the unit that a column name implies, such as `s` for `downtime_s`, or `h` for `hours` and `TTF
+ * (h)`.
+ */
 export function unitOfName(name: string): string | undefined {
-  const plain = normal(name);
-  return withoutUnit(name).unit ?? (Object.hasOwn(UNIT_NAMES, plain) ? UNIT_NAMES[plain] : undefined);
+  const normalized = normalize(name);
+  return (
+    withoutUnit(name).unit ?? (Object.hasOwn(UNIT_NAMES, normalized) ? UNIT_NAMES[normalized] : undefined)
+  );
 }
 
 export function isRepairColumn(name: string): boolean {
   return REPAIRS.test(withoutUnit(name).name);
 }
 
-/** Names of columns that may tell what is censored, but the other way round. */
+/** Returns whether `name` suggests an event indicator, which is the inverse of a censoring flag. */
 export function isEventColumn(name: string): boolean {
-  return /^(event|observed|status|failed|failure|dead|is_failure|uncensored)$/.test(normal(name));
+  return /^(event|observed|status|failed|failure|dead|is_failure|uncensored)$/.test(normalize(name));
 }
 
 function withoutUnit(name: string): { name: string; unit: string | undefined } {
-  const plain = normal(name);
-  const at = plain.lastIndexOf("_");
-  const last = plain.slice(at + 1);
+  const normalized = normalize(name);
+  const at = normalized.lastIndexOf("_");
+  const last = normalized.slice(at + 1);
   return at > 0 && Object.hasOwn(UNIT_NAMES, last)
-    ? { name: plain.slice(0, at), unit: UNIT_NAMES[last] }
-    : { name: plain, unit: undefined };
+    ? { name: normalized.slice(0, at), unit: UNIT_NAMES[last] }
+    : { name: normalized, unit: undefined };
 }
 
-function normal(name: string): string {
+function normalize(name: string): string {
   return name
     .toLowerCase()
     .replaceAll(/[^a-z0-9]+/g, "_")

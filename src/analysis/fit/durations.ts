@@ -1,48 +1,55 @@
-/** A column of durations, with what was cut off and how often each was seen. */
+/** Reads a CSV file with a column of durations and optional columns of censoring flags and counts. */
 
 import { type CsvRow, parseCsv } from "../../text/csv.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { BEGINNING, type Cell, Problems, quoted } from "../../text/logs/problems.ts";
+import { FILE_START, type LogCell, LogProblems, quoted } from "../../text/logs/problems.ts";
 import { parseUnit, YEAR } from "../../text/units.ts";
 import { shortened } from "../../text/visible.ts";
 import {
-  type Column,
   columnOf,
-  type GivenColumns,
+  type DurationColumn,
   isEventColumn,
   isRepairColumn,
+  type SpecifiedColumns,
   unitOfName,
 } from "./columns.ts";
-import type { Reading } from "./observed.ts";
+import type { FitInput } from "./observed.ts";
 
-/** Most durations, as many as an `empirical` distribution may have. */
+/** The maximum number of durations in a file, which equals the limit for an `empirical` distribution. */
 export const OBSERVATIONS_MAX = 1_000_000;
 
-/** s; longer ones are mistakes in the unit. */
+/** The longest duration that is accepted, in seconds. A longer one indicates a wrong unit. */
 const DURATION_MAX = 30_000 * YEAR;
 
 const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 
-/** No duration has more characters. */
+/** The maximum number of characters in a duration. */
 const LENGTH_MAX = 40;
 
-/** Throws LogError, which is of no log if there is no column of durations. */
-export function readDurations(text: string, given: GivenColumns, givenUnit: string | undefined): Reading {
-  const problems = new Problems(text, "command");
-  const csv = parseCsv(text, (names) => columnOf(names, "column", given) !== undefined);
+/**
+ * Parses a CSV `text` of durations. Throws a LogError for invalid input, with `isNoLog` set if no duration
+ * column is recognized.
+ */
+export function readDurations(
+  text: string,
+  specified: SpecifiedColumns,
+  specifiedUnit: string | undefined,
+): FitInput {
+  const problems = new LogProblems(text, "command");
+  const csv = parseCsv(text, (names) => columnOf(names, "column", specified) !== undefined);
   if ("message" in csv) throw problems.fatal({ text: "", offset: csv.offset }, csv.message);
   const names = csv.header.cells;
   const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
-    const [found, told] = [columnOf(names, role, given), given[role]];
-    if (found === undefined && told !== undefined) throw problems.noColumn(told, names);
+    const [found, specifiedName] = [columnOf(names, role, specified), specified[role]];
+    if (found === undefined && specifiedName !== undefined) throw problems.noColumn(specifiedName, names);
     return found;
   });
   if (column === undefined) {
-    const remedy = "specify --start and --end for an outage log, or --column for durations";
-    throw problems.fatal(BEGINNING, `no column name was recognized; ${remedy}`, true);
+    const advice = "specify --start and --end for an outage log, or --column for durations";
+    throw problems.fatal(FILE_START, `no column name was recognized; ${advice}`, true);
   }
-  if (csv.rows.length === 0) throw problems.fatal(BEGINNING, "the file has no rows below the header");
-  const unit = givenUnit ?? unitOfName(column.name);
+  if (csv.rows.length === 0) throw problems.fatal(FILE_START, "the file has no rows below the header");
+  const unit = specifiedUnit ?? unitOfName(column.name);
   const ended: number[] = [];
   const censored: number[] = [];
   for (const row of csv.rows) {
@@ -58,13 +65,13 @@ export function readDurations(text: string, given: GivenColumns, givenUnit: stri
     for (let i = 0; i < count; i++) target.push(duration);
   }
   problems.check();
-  if (ended.length + censored.length === 0) throw problems.fatal(BEGINNING, "all counts are 0");
+  if (ended.length + censored.length === 0) throw problems.fatal(FILE_START, "all counts are 0");
   const isRepair = isRepairColumn(column.name);
   const total = ended.length + censored.length;
   return {
     summary: `${formatCount(total)} duration${total === 1 ? "" : "s"}`,
-    columns: [column, censoring, counting].flatMap((one) => one ?? []),
-    notes: notesOn(names, column, censoring, givenUnit, unit),
+    columns: [column, censoring, counting].flatMap((found) => found ?? []),
+    notes: notesOn(names, column, censoring, specifiedUnit, unit),
     observed: [
       {
         key: isRepair ? "repair" : "lifetime",
@@ -82,13 +89,13 @@ export function readDurations(text: string, given: GivenColumns, givenUnit: stri
 
 function notesOn(
   names: readonly string[],
-  column: Column,
-  censoring: Column | undefined,
-  givenUnit: string | undefined,
+  column: DurationColumn,
+  censoring: DurationColumn | undefined,
+  specifiedUnit: string | undefined,
   unit: string | undefined,
 ): string[] {
   const notes: string[] = [];
-  if (givenUnit === undefined && unit !== undefined) {
+  if (specifiedUnit === undefined && unit !== undefined) {
     notes.push(`The unit (${unit}) was inferred from the column name. Use --unit to override it.`);
   }
   const event = names.find((name) => name !== column.name && isEventColumn(name));
@@ -100,12 +107,12 @@ function notesOn(
   return notes;
 }
 
-function cellOf({ cells, offsets }: CsvRow, { index }: Column): Cell {
+function cellOf({ cells, offsets }: CsvRow, { index }: DurationColumn): LogCell {
   return { text: cells[index] ?? "", offset: offsets[index] ?? offsets[0] };
 }
 
-/** In s; NaN after a problem. */
-function durationIn(cell: Cell, unit: string | undefined, problems: Problems): number {
+/** Returns the duration in `cell` in seconds. If it is invalid, adds to `problems` and returns NaN. */
+function durationIn(cell: LogCell, unit: string | undefined, problems: LogProblems): number {
   const { text } = cell;
   const fail = (message: string) => {
     problems.add(cell, message);
@@ -130,16 +137,16 @@ function durationIn(cell: Cell, unit: string | undefined, problems: Problems): n
 const YES = ["true", "t", "yes", "y", "1", "censored", "running", "suspended", "s", "c"];
 const NO = ["false", "f", "no", "n", "0", ""];
 
-function censoredIn(cell: Cell, problems: Problems): boolean {
+function censoredIn(cell: LogCell, problems: LogProblems): boolean {
   const word = cell.text.toLowerCase();
   if (!YES.includes(word) && !NO.includes(word)) {
-    const remedy = "use true, yes or 1 for censored rows, and false, no or 0 for the others";
-    problems.add(cell, `${quoted(cell.text)} is not a valid censoring flag; ${remedy}`);
+    const advice = "use true, yes or 1 for censored rows, and false, no or 0 for the others";
+    problems.add(cell, `${quoted(cell.text)} is not a valid censoring flag; ${advice}`);
   }
   return YES.includes(word);
 }
 
-function countIn(cell: Cell, problems: Problems): number {
+function countIn(cell: LogCell, problems: LogProblems): number {
   const count = Number(cell.text);
   if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
   problems.add(cell, `${quoted(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`);

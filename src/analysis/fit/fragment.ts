@@ -1,4 +1,4 @@
-/** Fitted distributions in the words of a scenario. */
+/** Formats fitted distributions as YAML fragments for a scenario. */
 
 import { RATIO_MAX, WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
@@ -8,13 +8,16 @@ import { poissonRateInterval } from "../../statistics/rate.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Analysis } from "./analysis.ts";
 
-/** Digits of a parameter: enough that rounding is nothing beside the interval of any log of failures. */
+/**
+ * The significant digits of a parameter, enough to make rounding negligible next to any confidence interval.
+ */
 const DIGITS = 4;
-/** Two quantiles of a narrow lognormal differ in later digits only. */
+/** The significant digits for a narrow lognormal, whose median and p95 differ only in later digits. */
 const DIGITS_NARROW = 8;
+/** The sigma below which a lognormal distribution counts as narrow. */
 const NARROW = 0.2;
 
-/** Units in which a duration is written, from so many seconds on. */
+/** The units for formatting durations. Each is used for durations of at least `from` seconds. */
 const UNITS: readonly (readonly [from: number, unit: string, seconds: number])[] = [
   [1096 * 86_400, "y", 365 * 86_400],
   [2 * 86_400, "d", 86_400],
@@ -25,18 +28,23 @@ const UNITS: readonly (readonly [from: number, unit: string, seconds: number])[]
   [0, "us", 1e-6],
 ];
 
-/** `{weibull: {shape: 0.7412, mean: 213.4d}}`, `{median: 2h, p95: 9h}` */
+/**
+ * A distribution in scenario syntax, such as `{weibull: {shape: 0.7412, mean: 213.4d}}` or `{median: 2h, p95:
+ * 9h}`.
+ */
 export type ScenarioDistribution = {
   readonly [key: string]: string | { readonly [parameter: string]: number | string };
 };
 
-/** Shapes that a scenario accepts. */
+/** The smallest shape parameter that a scenario accepts. */
 const SHAPE_MIN = 0.05;
 const SHAPE_MAX = 1000;
-/** Longer durations than the universe has lasted mean that the data say nothing about the mean. */
+/**
+ * About the age of the universe, in seconds. A larger fitted mean shows that the data do not determine it.
+ */
 const DURATION_MAX = 5e17;
 
-/** A family with its parameters as a scenario takes them; undefined when they are beyond what it accepts. */
+/** Converts a fit to scenario syntax. Returns undefined if its parameters are outside the accepted range. */
 export function scenarioDistribution(
   { family, point, mean: { estimate } }: Fit,
   text = durationText,
@@ -61,22 +69,26 @@ export function scenarioDistribution(
   }
 }
 
-/** The distribution to take, as one value of YAML; undefined when there is none that a scenario accepts. */
+/**
+ * Returns the recommended distribution as a YAML value, or undefined if there is none that a scenario
+ * accepts.
+ */
 export function fragmentValue({ verdict, observed }: Analysis): string | undefined {
   if (verdict.kind === "nothing-ended") return undefined;
   if (verdict.kind === "all-equal") {
-    // A scenario in which something fails without end at one instant makes no sense.
+    // A lifetime of 0 would make the component fail endlessly at a single instant.
     return verdict.value === 0 && observed.key === "lifetime"
       ? undefined
       : durationText(verdict.value, DIGITS);
   }
   const distribution = scenarioDistribution(verdict.take);
-  return distribution && flow(distribution);
+  return distribution && flowYaml(distribution);
 }
 
 /**
- * The same with what the log leaves open of its mean, as a range that holds nine times in ten; its shape is taken as known. Undefined
- * where the log leaves more open than a range can say.
+ * Returns the recommended distribution as a YAML value, with the 90 % confidence interval of its mean as an
+ * `unknown` range. The shape is treated as known. Returns undefined if the interval is wider than a range may
+ * be.
  */
 export function fragmentRange({ verdict, data }: Analysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
@@ -90,10 +102,10 @@ export function fragmentRange({ verdict, data }: Analysis): string | undefined {
     const [from, to] = [lower, upper].map((end) => durationText((seconds * end) / estimate, digits));
     return from === to ? from : `{unknown: ${from}..${to}}`;
   });
-  return distribution && flow(distribution);
+  return distribution && flowYaml(distribution);
 }
 
-/** Lines of YAML to paste into a failure process: `lifetime: {...}` and `repair: {...}`. */
+/** Returns lines of YAML to paste into a failure mode, such as `lifetime: {...}` and `repair: {...}`. */
 export function fragmentLines(analyses: readonly Analysis[]): string[] {
   return analyses.flatMap((analysis) => {
     const { key } = analysis.observed;
@@ -102,10 +114,11 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
       return [`# ${key}: no complete observations, so no distribution was fitted`];
     if (value === undefined)
       return [`# ${key}: the fitted parameters are outside the range that scenarios accept`];
-    const share = key === "lifetime" ? yearlyShare(analysis) : undefined;
-    // A log has the times from repair to failure, whatever was restarted between them.
+    const afr = key === "lifetime" ? annualizedFailureRate(analysis) : undefined;
+    // A log measures lifetimes from repair to failure regardless of restarts, so only a repair resets the
+    // age.
     const renewed = key === "lifetime" ? ["renewed: repair"] : [];
-    const lines = share === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${share}`];
+    const lines = afr === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${afr}`];
     if (analysis.verdict.kind === "none-fits")
       return ["# Poor fit: this is only the distribution with the lowest AIC.", ...lines];
     if (analysis.verdict.kind === "too-few")
@@ -116,11 +129,18 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
   });
 }
 
-/** Nobody has seen anything last so long, s. */
+/**
+ * The longest plausible mean lifetime, in seconds. Above it, an annualized failure rate is recommended
+ * instead.
+ */
 export const LIFETIME_MAX = 200 * YEAR;
 
-/** Of many parts of which few failed the data tell what share fails in a year, not how long one lasts; undefined of others. */
-function yearlyShare({ verdict, data }: Analysis): string | undefined {
+/**
+ * Returns the annualized failure rate as an `unknown` range if the mean lifetime may exceed `LIFETIME_MAX`,
+ * and undefined otherwise. When few of many components fail, the data determine the failure rate but not the
+ * lifetime.
+ */
+function annualizedFailureRate({ verdict, data }: Analysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
   if (!((fitFamily(verdict.take.family, data, WITHIN_RANGE)?.mean.upper ?? 0) > LIFETIME_MAX))
     return undefined;
@@ -129,14 +149,14 @@ function yearlyShare({ verdict, data }: Analysis): string | undefined {
   return `{unknown: ${least}%..${most}%}`;
 }
 
-/** `213.4d`: a number and a unit that a scenario reads, to so many digits. */
+/** Formats a duration in scenario syntax, such as `213.4d`, with `digits` significant digits. */
 export function durationText(seconds: number, digits: number): string {
   if (seconds === 0) return "0s";
   const [, unit, size] = UNITS.find(([from]) => seconds >= from) as (typeof UNITS)[number];
   return `${Number((seconds / size).toPrecision(digits))}${unit}`;
 }
 
-function flow(distribution: ScenarioDistribution): string {
+function flowYaml(distribution: ScenarioDistribution): string {
   const parts = Object.entries(distribution).map(([key, value]) => {
     if (typeof value === "string") return `${key}: ${value}`;
     const inner = Object.entries(value).map(([name, parameter]) => `${name}: ${parameter}`);

@@ -1,24 +1,29 @@
-import type { Column } from "../../text/logs/log.ts";
+import type { LogColumn } from "../../text/logs/log.ts";
 
-/** What a file tells of one kind of time, before anything is fitted. Times in s, 0 allowed. */
-export interface Observed {
-  /** the key of a scenario that takes its distribution */
+/**
+ * The observed lifetimes or repair times from a file, before fitting. All times are in seconds and may be 0.
+ */
+export interface ObservedTimes {
+  /** The scenario key that takes the fitted distribution. */
   readonly key: "lifetime" | "repair";
-  /** heading of its section */
+  /** The heading of this quantity's section in the report. */
   readonly title: string;
+  /** The complete (uncensored) durations. */
   readonly ended: number[];
   readonly censored: number[];
-  /** what is said of those that ended and those cut off: "failures", "still running" */
-  /** unit of log-likelihoods, which depend on it: the file's own, or hours */
+  /**
+   * The time unit in which log-likelihoods are reported, since they depend on it: the file's unit, or hours.
+   */
   readonly unit: string;
+  /** The labels for complete and censored observations, such as "failures" and "still running". */
   readonly words: { readonly ended: readonly [one: string, several: string]; readonly censored: string };
 }
 
-/** What was read, and what the person should know about it. */
-export interface Reading {
-  /** `84 outages of 12 parts`, one line */
+/** The data read from a file for fitting, with notes for the user on how it was interpreted. */
+export interface FitInput {
+  /** A one-line description of the data, such as `84 outages on 12 components`. */
   readonly summary: string;
-  readonly columns: readonly Column[];
+  readonly columns: readonly LogColumn[];
   readonly notes: readonly string[];
-  readonly observed: readonly Observed[];
+  readonly observed: readonly ObservedTimes[];
 }

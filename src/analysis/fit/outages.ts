@@ -1,4 +1,4 @@
-/** A log of outages as operating times between failures, and repair times. */
+/** Converts an outage log to operating times between failures and repair times. */
 
 import type { Host } from "../../model/hosts.ts";
 import { formatCount } from "../../text/format/format.ts";
@@ -9,26 +9,32 @@ import { namesIn, type Outage, outagesByPart } from "../../text/logs/outages.ts"
 import { partFinder } from "../../text/logs/part-names.ts";
 import { someQuoted } from "../../text/logs/problems.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { Reading } from "./observed.ts";
+import type { FitInput } from "./observed.ts";
 
-/** What was observed, as far as a person says it; times in s since 1970. */
+/**
+ * The user's description of the observed components and period. Times are in seconds since the Unix epoch.
+ */
 export interface Fleet {
-  /** When all parts were put into operation, and the end of observation. */
+  /** The time at which all components entered service. */
   readonly from?: number;
+  /** The end of the observation period. */
   readonly until?: number;
-  /** How many parts there were, those included that never failed. */
+  /** The number of components, including those that never failed. */
   readonly population?: number;
-  /** Those of a scenario: nothing else counts. */
+  /** The hosts of a scenario. If specified, log entries for anything else are ignored. */
   readonly hosts?: readonly Pick<Host, "name" | "cluster">[];
 }
 
-interface Times {
+interface DurationSample {
   readonly ended: number[];
   readonly censored: number[];
 }
 
-/** UsageError for what does not fit together. */
-export function readOutages(log: Log, fleet: Fleet): Reading {
+/**
+ * Extracts lifetimes and repair times from `log`. Throws a UsageError if `fleet` is inconsistent with the
+ * log.
+ */
+export function readOutages(log: Log, fleet: Fleet): FitInput {
   if (fleet.population !== undefined && fleet.from === undefined && log.watched === undefined)
     throw new UsageError("--population requires --from, the time at which the components entered service");
   const { byPart, watched, unknown, notes } = outagesByPart(log, partOf(log, fleet));
@@ -38,17 +44,17 @@ export function readOutages(log: Log, fleet: Fleet): Reading {
     );
   const from = fleet.from ?? (watched === undefined ? -Infinity : log.first);
   const until = fleet.until ?? log.last;
-  const uptimes: Times = { ended: [], censored: [] };
-  const repairs: Times = { ended: [], censored: [] };
+  const uptimes: DurationSample = { ended: [], censored: [] };
+  const repairs: DurationSample = { ended: [], censored: [] };
   let [count, outside, failed] = [0, 0, 0];
   for (const [part, outages] of byPart) {
-    const own = watched?.get(part) ?? { from, until };
-    const period = { from: Math.max(from, own.from), until: Math.min(until, own.until) };
-    const history = outages.filter(({ start }) => start >= period.from && start <= period.until);
-    addHistory(history, period, uptimes, repairs);
-    count += history.length;
-    outside += outages.length - history.length;
-    failed += Math.min(1, history.length);
+    const monitored = watched?.get(part) ?? { from, until };
+    const period = { from: Math.max(from, monitored.from), until: Math.min(until, monitored.until) };
+    const inPeriod = outages.filter(({ start }) => start >= period.from && start <= period.until);
+    addComponentTimes(inPeriod, period, uptimes, repairs);
+    count += inPeriod.length;
+    outside += outages.length - inPeriod.length;
+    failed += Math.min(1, inPeriod.length);
   }
   const population = fleet.population ?? populationOf(byPart, fleet, log);
   if (population < byPart.size)
@@ -87,14 +93,20 @@ export function readOutages(log: Log, fleet: Fleet): Reading {
 const UNKNOWN_AGE =
   "The time to each component's first failure is excluded because its start is unknown. Use --from to specify when the components entered service. To count components that never failed, also add --population or --scenario.";
 
-/** A host of the scenario by its number; without one, the spelling that stands for all of a host. */
+/**
+ * Returns a function that identifies the component behind a name in the log: by host index if there is a
+ * scenario, and otherwise by the canonical spelling of the name.
+ */
 function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
   if (hosts !== undefined) return partFinder(hosts.map(({ name }) => name));
   const spellings = hostSpellings(namesIn(log));
   return (name) => spellings.get(name);
 }
 
-/** A log of tickets is taken to be of all hosts of the clusters that it names. */
+/**
+ * Returns the default number of components. Given a scenario and a start time, a ticket log is assumed to
+ * cover all hosts of the clusters that it mentions.
+ */
 function populationOf(
   byPart: ReadonlyMap<string | number, unknown>,
   { hosts, from }: Fleet,
@@ -106,17 +118,18 @@ function populationOf(
 }
 
 /**
- * The times of one part. Its first operating time counts when it is known to have begun with the period; else nobody knows
- * how old the part was, and its times count from its first repair. What is not over at the period's end is censored there.
+ * Adds the operating and repair times of one component. The time to its first failure counts only if the
+ * start of the period is known; otherwise its age is unknown, and counting begins at its first repair.
+ * Anything still in progress at the end of the period is censored.
  */
-function addHistory(
-  history: readonly Outage[],
+function addComponentTimes(
+  outages: readonly Outage[],
   { from, until }: Period,
-  uptimes: Times,
-  repairs: Times,
+  uptimes: DurationSample,
+  repairs: DurationSample,
 ): void {
   let upSince = from;
-  for (const { start, end, isEndGuessed } of history) {
+  for (const { start, end, isEndGuessed } of outages) {
     if (upSince > -Infinity) uptimes.ended.push(start - upSince);
     upSince = end;
     if (isEndGuessed) continue;

@@ -1,19 +1,23 @@
-/** The same site on another platform. */
+/** Moves a scenario to a different virtualization platform. */
 
-import type { Written } from "../../model/unknowns.ts";
+import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { parsePath, pathText } from "../../scenario/paths.ts";
 
-/** Keys of clusters and instances whose choices belong to a platform. */
+/** The keys of clusters and instance groups whose allowed values depend on the platform. */
 const CHOICES = ["recovery", "rebalancing", "storage", "eviction", "proactive"];
 
 /**
- * All clusters with instances on physical hosts get the platform. What was chosen that it does not have gives way to its defaults, and
- * is named by path in `leftOut`. ScenarioError if that is not enough.
+ * Sets `platform` on every cluster that runs instances on physical hosts. Settings that the platform does not
+ * support revert to its defaults, and their paths are listed in `leftOut`. Throws a ScenarioError if the
+ * scenario is still invalid.
  */
-export function onPlatform(written: Written, platform: string): { written: Written; leftOut: string[] } {
+export function onPlatform(
+  written: WrittenScenario,
+  platform: string,
+): { written: WrittenScenario; leftOut: string[] } {
   const model = compile(readScenario(written));
   const overrides = { ...written.overrides };
   for (const { name, hosts, instances } of model.clusters) {
@@ -26,9 +30,9 @@ export function onPlatform(written: Written, platform: string): { written: Writt
       compile(readScenario({ ...written, overrides }));
       return { written: { ...written, overrides }, leftOut };
     } catch (error) {
-      const wrong =
+      const unsupported =
         error instanceof ScenarioError ? error.problems.flatMap(({ path }) => choiceAt(path)) : [];
-      const next = wrong.find((path) => !leftOut.includes(path));
+      const next = unsupported.find((path) => !leftOut.includes(path));
       if (next === undefined) throw error;
       leftOut.push(next);
       overrides[next] = null;
@@ -36,7 +40,9 @@ export function onPlatform(written: Written, platform: string): { written: Writt
   }
 }
 
-/** The path of the choice that a path leads into, if any. */
+/**
+ * Returns the path of the platform-specific setting that contains `path`, as a list of at most one element.
+ */
 function choiceAt(path: string): string[] {
   if (!path.startsWith("clusters.")) return [];
   const keys = parsePath(path);

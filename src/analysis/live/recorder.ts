@@ -1,59 +1,72 @@
 /**
- * One history for whoever watches it and meddles with it: recorded stretch by stretch, and looked ahead from at any of its moments.
- * One simulation does both, going back and forth between snapshots.
+ * Records one replication chunk by chunk for interactive playback and fault injection, and forecasts the
+ * effect of an action at any time. A single simulation does both by switching between snapshots.
  */
-import { Hand, type Interruption } from "../../engine/hand.ts";
+import { FaultInjector, type Interruption } from "../../engine/fault-injector.ts";
 import { timelineDictionaries } from "../../engine/observers/timeline.ts";
 import type { Simulation, SimulationSnapshot } from "../../engine/simulation.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
-import { withLevers } from "../../model/levers.ts";
+import { withInjectionPoints } from "../../model/injection-points.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
-import { modelIn } from "../../scenario/uncertainty/worlds.ts";
+import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import { TIMELINE } from "../../tables/tables.ts";
-import { begin, type History } from "../replay/history.ts";
 import { eventOf, type ReplayedEvent } from "../replay/replay.ts";
-import { type Act, type Deed, type Step, sameUntil, secondsOf, stepsOf } from "./acts.ts";
+import { begin, type SamplePath } from "../replay/sample-path.ts";
+import {
+  type InjectedFault,
+  type Intervention,
+  interventionsOf,
+  sameUntil,
+  secondsOf,
+  type UserAction,
+} from "./injected-faults.ts";
 
-/** What happened after the stretch before, up to and including `until`, s. */
-export interface Stretch {
+/**
+ * The state changes and events after the previous chunk, up to and including the time `until`, in seconds.
+ */
+export interface RecordedChunk {
   readonly until: number;
   readonly changes: MomentChanges;
-  /** Of routine only what it does to services. */
+  /** The events of the chunk. For routine incidents such as maintenance, only service events are included. */
   readonly events: readonly ReplayedEvent[];
 }
 
-interface Stop {
+interface TimedSnapshot {
   readonly time: number;
   readonly snapshot: SimulationSnapshot;
 }
 
-/** Snapshots spread over the history, and of the places that were left last: at thousands of hosts each has tens of MB. */
+/**
+ * The number of snapshots spread evenly over the timeline. It is small because a snapshot of thousands of
+ * hosts takes tens of megabytes.
+ */
 const MILESTONES = 12;
+/** The number of additional snapshots kept for the most recently visited times. */
 const RECENT = 3;
 
-/** Incidents of these causes come by the thousand. */
+/** The causes of routine incidents, which occur by the thousand and are not reported in detail. */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
 export class Recorder {
-  /** The state at time 0, and what happened then. */
+  /** The initial state and the events at time 0. */
   readonly opening: { readonly moment: Moment; readonly events: readonly ReplayedEvent[] };
   readonly #model: Model;
   readonly #simulation: Simulation;
-  readonly #hand: Hand;
+  readonly #injector: FaultInjector;
   readonly #names: Readonly<Record<string, readonly string[]>>;
   readonly #numbers: ReadonlyMap<string, number>;
-  /** By incident: whether all of it is told. */
-  readonly #isTold: boolean[] = [];
-  #acts: readonly Act[] = [];
-  #steps: readonly Step[] = [];
-  #milestones: Stop[] = [];
-  #recent: Stop[] = [];
+  /** For each incident, whether all of its events are reported, rather than only its service events. */
+  readonly #isReported: boolean[] = [];
+  #faults: readonly InjectedFault[] = [];
+  #steps: readonly Intervention[] = [];
+  #milestones: TimedSnapshot[] = [];
+  #recent: TimedSnapshot[] = [];
 
-  constructor(model: Model, history: History) {
-    this.#model = withLevers(modelIn(model, history.seed, history.replication));
-    this.#simulation = begin(this.#model, history, { timeline: true, conditions: true });
-    this.#hand = new Hand(this.#simulation);
+  constructor(model: Model, samplePath: SamplePath) {
+    this.#model = withInjectionPoints(sampledModel(model, samplePath.seed, samplePath.replication));
+    this.#simulation = begin(this.#model, samplePath, { timeline: true, conditions: true });
+    this.#injector = new FaultInjector(this.#simulation);
     this.#names = timelineDictionaries(this.#model);
     const breakable = this.#names.parts.slice(0, this.#simulation.context.parts.firstQuorum);
     this.#numbers = new Map(breakable.map((name, part) => [name, part]));
@@ -61,42 +74,50 @@ export class Recorder {
     this.opening = { moment: this.#simulation.moment(), events: this.#takeEvents() };
   }
 
-  /** The history has these acts from now on, instead of those before; those on parts that it lacks do nothing. */
-  setActs(acts: readonly Act[]): void {
-    const same = sameUntil(this.#acts, acts);
+  /** Replaces the injected faults with `faults`. Faults on components that the model lacks have no effect. */
+  setFaults(faults: readonly InjectedFault[]): void {
+    const same = sameUntil(this.#faults, faults);
     if (this.#now > same) this.#goTo(same);
     this.#milestones = this.#milestones.filter(({ time }) => time <= same);
     this.#recent = this.#recent.filter(({ time }) => time <= same);
-    this.#acts = acts;
-    this.#steps = stepsOf(acts);
+    this.#faults = faults;
+    this.#steps = interventionsOf(faults);
   }
 
-  /** Records on from a time up to which all has been recorded, s, until the horizon or for about so long, s of the clock on the wall. */
-  record(from: number, patience: number): Stretch {
+  /**
+   * Continues recording at the simulated time `from`, up to which everything must have been recorded. Stops
+   * at the horizon or after about `budget` of wall-clock time. Both arguments are in seconds.
+   */
+  record(from: number, budget: number): RecordedChunk {
     const { horizon } = this.#model;
     this.#goTo(from);
-    const deadline = performance.now() + 1000 * patience;
+    const deadline = performance.now() + 1000 * budget;
     do this.#advance(Math.min(horizon, this.#now + horizon / 2000));
     while (this.#now < horizon && performance.now() < deadline);
     return { until: this.#now, changes: this.#simulation.takeChanges(), events: this.#takeEvents() };
   }
 
-  /** `time` in s. */
+  /** Returns the state of all components at `time`, in seconds. */
   momentAt(time: number): Moment {
     this.#goTo(time);
     return this.#simulation.moment();
   }
 
-  /** What each of the deeds would interrupt `within` so long if it were done at a time, both in s: see `Hand.lookAhead`. */
-  lookAhead(time: number, deeds: readonly Deed[], within: number): Interruption[][] {
+  /**
+   * Returns, for each of the `actions`, the service interruptions that it would cause in the next `within`
+   * seconds if it were applied at `time`, in seconds. It assumes that no other new failure occurs.
+   */
+  lookAhead(time: number, actions: readonly UserAction[], within: number): Interruption[][] {
     this.#goTo(time);
-    const steps = deeds.map((deed) => () => this.#do({ ...deed, time, duration: secondsOf(deed.lasts) }));
-    const begun = this.#acts.filter(({ at }) => secondsOf(at) <= time);
-    const mendings = stepsOf(begun).flatMap((step) => {
+    const steps = actions.map(
+      (action) => () => this.#apply({ ...action, time, duration: secondsOf(action.lasts) }),
+    );
+    const begun = this.#faults.filter(({ at }) => secondsOf(at) <= time);
+    const repairs = interventionsOf(begun).flatMap((step) => {
       const part = this.#numbers.get(step.part);
       return step.time > time && part !== undefined ? { part, time: step.time } : [];
     });
-    return this.#hand.lookAhead(steps, within, mendings);
+    return this.#injector.lookAhead(steps, within, repairs);
   }
 
   get #now(): number {
@@ -104,15 +125,15 @@ export class Recorder {
   }
 
   #goTo(time: number): void {
-    const nearest = [...this.#milestones, ...this.#recent].reduce((best, stop) =>
-      stop.time <= time && stop.time > best.time ? stop : best,
+    const nearest = [...this.#milestones, ...this.#recent].reduce((best, saved) =>
+      saved.time <= time && saved.time > best.time ? saved : best,
     );
     if (time < this.#now || nearest.time > this.#now) {
-      const others = this.#recent.filter((stop) => stop.time !== this.#now);
-      this.#recent = [this.#stop(), ...others].slice(0, RECENT);
+      const others = this.#recent.filter((saved) => saved.time !== this.#now);
+      this.#recent = [this.#takeSnapshot(), ...others].slice(0, RECENT);
       this.#simulation.restore(nearest.snapshot);
     }
-    // In parts, so that what nobody wants to hear never piles up.
+    // Advance in slices and discard the output, so that unwanted changes and events do not accumulate.
     do {
       this.#advance(Math.min(time, this.#now + this.#model.horizon / 100));
       this.#simulation.takeChanges();
@@ -121,29 +142,31 @@ export class Recorder {
   }
 
   #advance(time: number): void {
-    for (const step of this.#steps.filter((one) => one.time > this.#now && one.time <= time)) {
+    for (const step of this.#steps.filter(
+      (candidate) => candidate.time > this.#now && candidate.time <= time,
+    )) {
       this.#simulation.advance(step.time);
-      this.#do(step);
+      this.#apply(step);
     }
     this.#simulation.advance(time);
     const last = this.#milestones.at(-1)?.time ?? -Infinity;
-    if (time >= last + this.#model.horizon / MILESTONES) this.#milestones.push(this.#stop());
+    if (time >= last + this.#model.horizon / MILESTONES) this.#milestones.push(this.#takeSnapshot());
   }
 
-  #stop(): Stop {
+  #takeSnapshot(): TimedSnapshot {
     return { time: this.#now, snapshot: this.#simulation.snapshot() };
   }
 
-  #do({ verb, part: name, duration }: Step): void {
+  #apply({ verb, part: name, duration }: Intervention): void {
     const part = this.#numbers.get(name);
     if (part === undefined) return;
-    if (verb === "fail") this.#hand.fail(part, duration);
-    else this.#hand[verb](part);
+    if (verb === "fail") this.#injector.fail(part, duration);
+    else this.#injector[verb](part);
   }
 
   #takeEvents(): ReplayedEvent[] {
     const { rows, columns } = rowsOf([this.#simulation.takeTimeline()], TIMELINE);
-    const askedFor = new Set([
+    const scriptedTimes = new Set([
       ...this.#steps.map(({ time }) => time),
       ...this.#model.script.map(({ at }) => at),
     ]);
@@ -153,10 +176,10 @@ export class Recorder {
       const event = this.#names.events[columns.event[row]];
       if (event === "incident opened") {
         const cause = this.#names.causes[columns.cause[row]];
-        this.#isTold[incident] =
-          !ROUTINE.includes(cause) || (cause === "maintenance" && askedFor.has(columns.time_s[row]));
+        this.#isReported[incident] =
+          !ROUTINE.includes(cause) || (cause === "maintenance" && scriptedTimes.has(columns.time_s[row]));
       }
-      if (this.#isTold[incident] || event.startsWith("service"))
+      if (this.#isReported[incident] || event.startsWith("service"))
         events.push(eventOf(columns, row, this.#names));
     }
     return events;

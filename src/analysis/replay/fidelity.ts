@@ -1,25 +1,26 @@
-/** Whether a history that is simulated again is the one that its run stored. */
+/** Checks that a replayed replication matches the results that its run stored. */
 import { join } from "node:path";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { StoredRun } from "../../runner/stored-run.ts";
-import { isThere } from "../../storage/folder/entries.ts";
+import { entryExists } from "../../storage/folder/entries.ts";
 import { engineNotice } from "../../storage/provenance.ts";
 import { OUTAGES } from "../../tables/tables.ts";
-import type { History } from "./history.ts";
 import type { ReplayedOutage } from "./replay.ts";
+import type { SamplePath } from "./sample-path.ts";
 
 /**
- * Compares the outages of a replayed history with its rows in outages.arrow. Returns undefined if the run does not include
- * the replication, or was copied without that table. Rejects with a ResultsError if the table cannot be read.
+ * Returns whether the `outages` of a replayed sample path match its rows in outages.arrow. Returns undefined
+ * if the run does not include the replication, or was copied without that table. Rejects with a ResultsError
+ * if the table cannot be read.
  */
 export async function matchesStoredOutages(
   run: StoredRun,
-  { replication, branch }: History,
+  { replication, branch }: SamplePath,
   outages: readonly ReplayedOutage[],
 ): Promise<boolean | undefined> {
-  if (replication >= run.finished || !isThere(join(run.folder, OUTAGES.file))) return undefined;
+  if (replication >= run.finished || !entryExists(join(run.folder, OUTAGES.file))) return undefined;
   const replayed = new Set(outages.map(({ service, start, duration }) => `${service} ${start} ${duration}`));
   let stored = 0;
   for await (const { to, batches } of storedRows(run, [OUTAGES])) {
@@ -33,11 +34,14 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // Importance sampling stores no row for an outage that its branches account for.
+  // Under importance sampling, the nominal path stores no row for an outage that its branches account for.
   return run.plan !== undefined || stored === outages.length;
 }
 
-/** The warning for a timeline of a run that was simulated again. It is undefined if the engine and the outages are the same. */
+/**
+ * Returns the warning to show with a replayed timeline, or undefined if the engine version is the same and
+ * the outages do not differ from the stored ones.
+ */
 export function fidelityWarning({ provenance }: StoredRun, matches: boolean | undefined): string | undefined {
   const notice = engineNotice(provenance);
   if (matches === false) {

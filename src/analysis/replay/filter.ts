@@ -1,23 +1,28 @@
-/** Which events of a replication are wanted. */
+/** Filters the events of a replayed replication by incident, component and time. */
 
 import { type TimelineColumns, timelineDictionaries } from "../../engine/observers/timeline.ts";
 import type { Model } from "../../model/model.ts";
 import type { EventFilter } from "./replay.ts";
 
-/** Times are shown in tenths of a second; what rounds to a bound counts as at it. */
+/**
+ * The tolerance for time bounds, in seconds. Times are displayed in tenths of a second, so an event that
+ * rounds to a bound is included.
+ */
 const HALF_A_TENTH = 0.05;
 
-export interface Wanted {
-  /** Those of these incidents; of all, and of none, when undefined. */
+export interface EventCriteria {
+  /**
+   * The incidents whose events are kept. If undefined, all events pass, including those without an incident.
+   */
   readonly incidents?: ReadonlySet<number>;
-  /** Those that one of these parts is named in. */
+  /** If specified, only events that mention one of these components are kept. */
   readonly parts?: readonly string[];
-  /** From and to, s; both included. */
+  /** The start of the time range, in seconds. Both `from` and `to` are inclusive. */
   readonly from: number;
   readonly to: number;
 }
 
-export function eventFilter(model: Model, { incidents, parts, from, to }: Wanted): EventFilter {
+export function eventFilter(model: Model, { incidents, parts, from, to }: EventCriteria): EventFilter {
   const dictionaries = timelineDictionaries(model);
   const named = new Set(parts);
   const flags = (names: readonly string[]) => Uint8Array.from(names, (name) => (named.has(name) ? 1 : 0));
@@ -34,18 +39,19 @@ export function eventFilter(model: Model, { incidents, parts, from, to }: Wanted
 }
 
 /**
- * All parts that a name stands for: the part of that name, with or without its cluster, what is in the cluster or the
- * group of that name; otherwise all whose names begin so. Empty when there is none.
+ * Returns the full names of the components that `name` refers to: a component, with or without its cluster
+ * prefix, or all members of a cluster or group. If there are none, it returns the components whose names
+ * start with `name`, which may be an empty list.
  */
 export function partsNamed(model: Model, name: string): string[] {
-  const all = [...new Set(timelineDictionaries(model).parts)];
+  const fullNames = [...new Set(timelineDictionaries(model).parts)];
   const isMeant = (full: string): boolean =>
     [full, withoutCluster(full)].some(
-      (own) => own === name || (own.startsWith(`${name}-`) && /^\d+$/.test(own.slice(name.length + 1))),
+      (form) => form === name || (form.startsWith(`${name}-`) && /^\d+$/.test(form.slice(name.length + 1))),
     ) || full.startsWith(`${name}/`);
-  const meant = all.filter(isMeant);
+  const meant = fullNames.filter(isMeant);
   if (meant.length > 0) return meant;
-  return all.filter((full) => full.startsWith(name) || withoutCluster(full).startsWith(name));
+  return fullNames.filter((full) => full.startsWith(name) || withoutCluster(full).startsWith(name));
 }
 
 export function withoutCluster(name: string): string {

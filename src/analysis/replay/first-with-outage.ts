@@ -1,29 +1,35 @@
-/** A history worth watching: most years of a good site have no outage. */
+/** Finds a replication with an outage to display, since most simulated years of a reliable site have none. */
 import type { Model } from "../../model/model.ts";
-import { begin } from "./history.ts";
+import { begin } from "./sample-path.ts";
 
-/** How far it is looked for: a second or two. Larger sites have enough to see in any history. */
-const MOST = { histories: 20, events: 300_000, hosts: 100 };
+/**
+ * The limits of the search, which keep it to a second or two. Sites with more hosts are not searched, because
+ * any of their replications has enough activity to watch.
+ */
+const SEARCH_LIMITS = { replications: 20, events: 300_000, hosts: 100 };
 const SLICES = 50;
-/** Less downtime is that of elections, s. */
-const LEAST = 30;
+/** The minimum downtime that counts, in seconds. Less than this is usually caused by leader elections. */
+const DOWNTIME_MIN = 30;
 
-/** Number of the first replication of a seed in which a service is down; undefined if none is found soon. */
+/**
+ * Returns the number of the first replication of `seed` in which a service has significant downtime, or
+ * undefined if none is found within the search limits.
+ */
 export function firstWithOutage(model: Model, seed: string): number | undefined {
-  if (model.hosts.length > MOST.hosts) return undefined;
+  if (model.hosts.length > SEARCH_LIMITS.hosts) return undefined;
   let events = 0;
-  for (let replication = 0; replication < MOST.histories; replication++) {
+  for (let replication = 0; replication < SEARCH_LIMITS.replications; replication++) {
     const simulation = begin(model, { seed, replication }, {});
     for (let slice = 1; slice <= SLICES; slice++) {
       events += simulation.advance(model.horizon * (slice / SLICES));
       if (
         simulation
-          .counted()
+          .runningTotals()
           .subarray(0, model.services.length)
-          .some((down) => down >= LEAST)
+          .some((down) => down >= DOWNTIME_MIN)
       )
         return replication;
-      if (events > MOST.events) return undefined;
+      if (events > SEARCH_LIMITS.events) return undefined;
     }
   }
   return undefined;

@@ -1,7 +1,7 @@
 /**
- * One history told again: simulated twice from scenario, seed and number alone, first to learn which outages it has
- * and which incidents led to them, then to keep the events that were asked for. Memory holds those and a slice of the
- * rest, however long the history is.
+ * Replays one sample path from only its scenario, seed and replication number. It is simulated twice: first
+ * to find its outages and the incidents behind them, and then to collect the requested events. Memory holds
+ * only those events and one slice of the others, however long the timeline is.
  */
 
 import {
@@ -15,23 +15,26 @@ import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, TIMELINE } from "../../tables/tables.ts";
-import { begin, endOf, type History } from "./history.ts";
+import { begin, endOf, type SamplePath } from "./sample-path.ts";
 
-/** Events are handed on after each of so many parts of the history. */
+/** The number of time slices in a replay. Events are handed to the caller after each slice. */
 const SLICES = 1000;
 
 export interface ReplayedOutage {
   readonly service: string;
-  /** s; as in outages.arrow, so within the observed time. */
+  /** The start time in seconds. As in outages.arrow, it is clipped to the observed period. */
   readonly start: number;
   readonly duration: number;
-  /** The horizon cut it off. */
+  /** Whether the outage was still going on at the horizon. */
   readonly censored: boolean;
-  /** The incident that brought it about; undefined if none did. */
+  /** The incident that is the root cause of the outage, or undefined if there is none. */
   readonly incident: number | undefined;
-  /** Other incidents that kept the service down together with it. */
+  /** The other incidents that were necessary for the outage. */
   readonly contributing: readonly number[];
-  /** Parts on the way from the incident to the service, the one it began with first; see the chains table. */
+  /**
+   * The causal chain: the names of the components that lead from the root-cause incident to the service, as
+   * in the chains table.
+   */
   readonly way: readonly string[];
 }
 
@@ -39,58 +42,63 @@ export interface ReplayedIncident {
   readonly incident: number;
   readonly cause: string;
   readonly part: string;
-  /** s */
+  /** The start time in seconds. */
   readonly start: number;
-  /** When the last thing that belongs to it happened, s. */
+  /** The time of the incident's last event, in seconds. */
   readonly end: number;
-  /** From its start until all it took down was back, s; undefined when that was after the horizon. */
+  /**
+   * The time in seconds from the start of the incident until everything that it took down was back. It is
+   * undefined if that was after the horizon.
+   */
   readonly recovery: number | undefined;
   readonly hostsLost: number;
   readonly instancesLost: number;
 }
 
-/** What a history came to. */
+/** A summary of the downtime, outages and incidents of a replayed sample path. */
 export interface ReplayOverview {
-  /** Simulation events handled. */
+  /** The number of simulation events processed. */
   readonly events: number;
   readonly services: readonly {
     readonly name: string;
     readonly downtime: number;
     readonly outages: number;
   }[];
-  /** In the order of their starts. */
+  /** The outages of all services, ordered by start time. */
   readonly outages: readonly ReplayedOutage[];
-  /** All of them, by number. */
+  /** All incidents, indexed by incident number. */
   readonly incidents: readonly ReplayedIncident[];
 }
 
 export interface ReplayedEvent {
-  /** s */
+  /** The simulated time in seconds. */
   readonly time: number;
   readonly incident: number | undefined;
-  /** Cause of the incident. */
+  /** The cause of the incident to which the event belongs. */
   readonly cause: string | undefined;
   readonly event: TimelineEvent;
   readonly part: string;
-  /** Host or quorum member it happened at; see the timeline table. */
+  /** The host or quorum member at which the event happened, as in the timeline table. */
   readonly at: string | undefined;
   readonly target: string | undefined;
   readonly detail: string | undefined;
-  /** Of an end: how long it lasted, s. */
+  /** For an event that ends a condition, how long the condition lasted, in seconds. */
   readonly duration: number | undefined;
 }
 
-/** Says of an event whether it is kept; asked with a row of the columns. */
+/** A predicate that decides whether to keep the event in row `row` of the timeline `columns`. */
 export type EventFilter = (columns: TimelineColumns, row: number) => boolean;
 
-/** Simulates a history and says what it came to; `onEvents` is given all rows of its timeline, batch by batch. */
+/**
+ * Simulates a sample path and returns its summary. `onEvents` receives all rows of the timeline in batches.
+ */
 export function overviewOf(
   model: Model,
-  history: History,
+  samplePath: SamplePath,
   onEvents?: (batch: ColumnBatch) => void,
 ): ReplayOverview {
   const ends: number[] = [];
-  const { events, batches } = simulate(model, history, (batch) => {
+  const { events, batches } = simulate(model, samplePath, (batch) => {
     const { columns } = rowsOf([batch], TIMELINE);
     for (let row = 0; row < batch.rows; row++) {
       if (columns.incident[row] !== NONE) ends[columns.incident[row]] = columns.time_s[row];
@@ -107,24 +115,24 @@ export function overviewOf(
 }
 
 /**
- * Simulates a history until a time, s, and returns those of its events that the filter keeps, at most `most` of them.
- * `cutAt` is the time from which events are missing because there were more, s.
+ * Simulates a sample path up to the time `until` and returns at most `limit` events that pass the filter. If
+ * more events match, `cutAt` is the time from which they are missing. Times are in seconds.
  */
 export function eventsOf(
   model: Model,
-  history: History,
+  samplePath: SamplePath,
   isKept: EventFilter,
   until: number,
-  most: number,
+  limit: number,
 ): { readonly events: readonly ReplayedEvent[]; readonly cutAt: number | undefined } {
   const names = timelineDictionaries(model);
   const events: ReplayedEvent[] = [];
   let cutAt: number | undefined;
-  simulate(model, history, (batch) => {
+  simulate(model, samplePath, (batch) => {
     const { columns } = rowsOf([batch], TIMELINE);
     for (let row = 0; row < batch.rows; row++) {
       if (!isKept(columns, row)) continue;
-      if (events.length === most) {
+      if (events.length === limit) {
         cutAt = columns.time_s[row];
         return false;
       }
@@ -135,14 +143,14 @@ export function eventsOf(
   return { events, cutAt };
 }
 
-/** Simulates slice by slice until the end, or until `onEvents` wants no more. */
+/** Simulates a sample path slice by slice, until it ends or `onEvents` returns false. */
 function simulate(
   model: Model,
-  history: History,
+  samplePath: SamplePath,
   onEvents: (batch: ColumnBatch) => boolean,
 ): { readonly events: number; readonly batches: readonly ColumnBatch[] } {
-  const simulation = begin(model, history, { timeline: true });
-  const end = endOf(model, history);
+  const simulation = begin(model, samplePath, { timeline: true });
+  const end = endOf(model, samplePath);
   let events = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
     events += simulation.advance(end * (slice / SLICES));
@@ -152,7 +160,7 @@ function simulate(
   return { events, batches: simulation.take() };
 }
 
-/** A row of the timeline in words; `names` are its dictionaries. */
+/** Decodes one row of the timeline table, using the dictionaries in `names` to turn codes into names. */
 export function eventOf(
   columns: TimelineColumns,
   row: number,
@@ -186,34 +194,34 @@ function services(model: Model, batches: readonly ColumnBatch[]): ReplayOverview
 function outages(model: Model, batches: readonly ColumnBatch[]): ReplayedOutage[] {
   const { rows, columns } = rowsOf(batches, OUTAGES);
   const parts = partNames(model);
-  const ways = waysByOutage(batches);
+  const chains = chainsByOutage(batches);
   return Array.from({ length: rows }, (_, row): ReplayedOutage => {
     const incident = columns.incident[row];
-    const own = ways.get(columns.outage[row]) ?? new Map<number, number[]>();
+    const byIncident = chains.get(columns.outage[row]) ?? new Map<number, number[]>();
     return {
       service: model.services[columns.service[row]].name,
       start: columns.start_s[row],
       duration: columns.duration_s[row],
       censored: columns.censored[row] === 1,
       incident: incident === NONE ? undefined : incident,
-      contributing: [...own.keys()].filter((other) => other !== incident).sort((a, b) => a - b),
-      way: (own.get(incident) ?? []).map((part) => parts[part]),
+      contributing: [...byIncident.keys()].filter((other) => other !== incident).sort((a, b) => a - b),
+      way: (byIncident.get(incident) ?? []).map((part) => parts[part]),
     };
   }).sort((a, b) => a.start - b.start);
 }
 
-/** By outage and incident: the parts on the way from the incident to the outage. */
-function waysByOutage(batches: readonly ColumnBatch[]): ReadonlyMap<number, Map<number, number[]>> {
+/** Returns the causal chains as lists of component numbers, keyed by outage and then by incident. */
+function chainsByOutage(batches: readonly ColumnBatch[]): ReadonlyMap<number, Map<number, number[]>> {
   const { rows, columns } = rowsOf(batches, CHAINS);
-  const ways = new Map<number, Map<number, number[]>>();
+  const chains = new Map<number, Map<number, number[]>>();
   for (let row = 0; row < rows; row++) {
-    const own = ways.get(columns.outage[row]) ?? new Map<number, number[]>();
-    const way = own.get(columns.incident[row]) ?? [];
-    way[columns.step[row]] = columns.part[row];
-    own.set(columns.incident[row], way);
-    ways.set(columns.outage[row], own);
+    const byIncident = chains.get(columns.outage[row]) ?? new Map<number, number[]>();
+    const chain = byIncident.get(columns.incident[row]) ?? [];
+    chain[columns.step[row]] = columns.part[row];
+    byIncident.set(columns.incident[row], chain);
+    chains.set(columns.outage[row], byIncident);
   }
-  return ways;
+  return chains;
 }
 
 function incidents(

@@ -7,7 +7,6 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nearest, suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 import { eventFilter, partsNamed, withoutCluster } from "./filter.ts";
-import { endOf, type History } from "./history.ts";
 import {
   eventsOf,
   type ReplayedEvent,
@@ -15,8 +14,9 @@ import {
   type ReplayedOutage,
   type ReplayOverview,
 } from "./replay.ts";
+import { endOf, type SamplePath } from "./sample-path.ts";
 
-/** The filters of the command line. Times are in seconds. */
+/** The filters specified on the command line of `quorate replay`. Times are in seconds. */
 export interface Query {
   readonly service?: string;
   readonly incident?: number;
@@ -32,16 +32,16 @@ export interface IncidentEvents {
   readonly events: readonly ReplayedEvent[];
 }
 
-export interface Selection {
+export interface ReplaySelection {
   /** The query, limited to the time span of a branch unless it specifies a time or an incident. */
   readonly query: Query;
-  readonly history: History;
+  readonly samplePath: SamplePath;
   readonly overview: ReplayOverview;
   /** The outages that match the query. Empty if the query names a component. */
   readonly outages: readonly ReplayedOutage[];
   /** The selected events in chronological order. */
   readonly events: readonly ReplayedEvent[];
-  /** The same events by incident, ordered by the start of the incident. */
+  /** The selected events grouped by incident, ordered by the start of the incident. */
   readonly byIncident: readonly IncidentEvents[];
   /** The number of incidents that caused a matching outage but exceeded the limit. */
   readonly omittedIncidents: number;
@@ -49,17 +49,17 @@ export interface Selection {
   readonly cutAt: number | undefined;
 }
 
-export interface Limits {
-  /** The most incidents to select by default, starting with the longest outages. */
+export interface IncidentLimits {
+  /** The maximum number of incidents to select by default, starting with those behind the longest outages. */
   readonly incidents: number;
-  /** The most contributing incidents to add to each of them. */
+  /** The maximum number of contributing incidents to add for each selected incident. */
   readonly contributing: number;
 }
 
-/** Half a million events take about 100 MB. */
+/** The maximum number of events to collect. Half a million events take about 100 MB. */
 export const EVENTS_MAX = 500_000;
-export const TEXT_LIMITS: Limits = { incidents: 5, contributing: 4 };
-export const JSON_LIMITS: Limits = { incidents: Infinity, contributing: Infinity };
+export const TEXT_LIMITS: IncidentLimits = { incidents: 5, contributing: 4 };
+export const JSON_LIMITS: IncidentLimits = { incidents: Infinity, contributing: Infinity };
 
 /** Times in a query are rounded to this many seconds. */
 const TIME_RESOLUTION = 0.1;
@@ -67,13 +67,13 @@ const TIME_RESOLUTION = 0.1;
 /** Simulates the replication again to collect its events. Throws a UsageError for an invalid query. */
 export function select(
   model: Model,
-  history: History,
+  samplePath: SamplePath,
   overview: ReplayOverview,
   requested: Query,
-  limits: Limits,
-): Selection {
-  const query = withinBranch(requested, history);
-  const end = endOf(model, history);
+  limits: IncidentLimits,
+): ReplaySelection {
+  const query = withinBranch(requested, samplePath);
+  const end = endOf(model, samplePath);
   const { from = 0, to = end } = query;
   const parts = query.part === undefined ? undefined : matchingParts(model, query.part);
   checkIncident(overview, query);
@@ -83,15 +83,15 @@ export function select(
   const { incidents, omittedIncidents = 0 } = matchingIncidents(outages, query, limits);
   const filter = eventFilter(model, { incidents, parts, from, to });
   const until = incidents === undefined ? to : Math.min(to, lastEventTime(incidents, overview));
-  const { events, cutAt } = eventsOf(model, history, filter, until + TIME_RESOLUTION, EVENTS_MAX);
+  const { events, cutAt } = eventsOf(model, samplePath, filter, until + TIME_RESOLUTION, EVENTS_MAX);
   const byIncident = groupByIncident(events, overview);
-  return { query, history, overview, outages, events, byIncident, omittedIncidents, cutAt };
+  return { query, samplePath, overview, outages, events, byIncident, omittedIncidents, cutAt };
 }
 
-function withinBranch(query: Query, { branch }: History): Query {
+function withinBranch(query: Query, { branch }: SamplePath): Query {
   const { from, to, incident } = query;
   if (branch === undefined || from !== undefined || to !== undefined || incident !== undefined) return query;
-  return { ...query, from: branch.departures[0].time, to: branch.end };
+  return { ...query, from: branch.branchPoints[0].time, to: branch.end };
 }
 
 function lastEventTime(numbers: ReadonlySet<number>, { incidents }: ReplayOverview): number {
@@ -103,9 +103,9 @@ function lastEventTime(numbers: ReadonlySet<number>, { incidents }: ReplayOvervi
 function matchingParts(model: Model, name: string): string[] {
   const parts = partsNamed(model, name);
   if (parts.length > 0) return parts;
-  const { parts: all } = timelineDictionaries(model);
-  const groups = [...new Set(all.map((part) => part.replace(/-\d+$/, "")))];
-  const near = nearest(name, [...all, ...all.map(withoutCluster)]);
+  const { parts: fullNames } = timelineDictionaries(model);
+  const groups = [...new Set(fullNames.map((part) => part.replace(/-\d+$/, "")))];
+  const near = nearest(name, [...fullNames, ...fullNames.map(withoutCluster)]);
   const hint = near === undefined ? suggestion(name, groups) : `did you mean ${JSON.stringify(near)}?`;
   throw new UsageError(`there is no component ${JSON.stringify(name)}; ${hint}`);
 }
@@ -135,11 +135,14 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query
   );
 }
 
-/** `incidents` is undefined if the query matches every incident. `NONE` stands for events without one. */
+/**
+ * Returns the incidents to show. `incidents` is undefined if the query matches every incident, and its member
+ * `NONE` stands for events that belong to no incident.
+ */
 function matchingIncidents(
   outages: readonly ReplayedOutage[],
   { incident, part, service, all }: Query,
-  limits: Limits,
+  limits: IncidentLimits,
 ): { readonly incidents?: ReadonlySet<number>; readonly omittedIncidents?: number } {
   if (incident !== undefined) return { incidents: new Set([incident]) };
   if (service === undefined && (part !== undefined || all)) return {};
@@ -155,9 +158,12 @@ function matchingIncidents(
   return { incidents: new Set(numbers), omittedIncidents: longestFirst.length - selected.length };
 }
 
-function groupByIncident(all: readonly ReplayedEvent[], { incidents }: ReplayOverview): IncidentEvents[] {
+function groupByIncident(
+  selected: readonly ReplayedEvent[],
+  { incidents }: ReplayOverview,
+): IncidentEvents[] {
   const startOf = ({ incident, events }: IncidentEvents): number => incident?.start ?? events[0].time;
-  return grouped(all, ({ incident }) => incident)
+  return grouped(selected, ({ incident }) => incident)
     .map(([number, events]) => ({ incident: number === undefined ? undefined : incidents[number], events }))
     .sort((a, b) => startOf(a) - startOf(b));
 }

@@ -1,13 +1,15 @@
-/** What to replay: a scenario file and a seed, or a run's folder, which has both. */
+/**
+ * Loads the input of a replay: either a scenario file with a seed, or a results folder, which contains both.
+ */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import { HISTORIES } from "../../runner/default-replications.ts";
+import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
 import { type RunScenario, runScenario } from "../../runner/scenario.ts";
 import { readStoredRun, type StoredRun } from "../../runner/stored-run.ts";
 import { compile } from "../../scenario/index.ts";
-import { parseVariant } from "../../scenario/load/one-variant.ts";
-import { scenarioText } from "../../scenario/readable.ts";
+import { scenarioText } from "../../scenario/input-files.ts";
+import { parseVariant } from "../../scenario/load/single-variant.ts";
 import { fileName } from "../../storage/file-name.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -16,18 +18,19 @@ export interface ReplaySource {
   readonly scenario: RunScenario;
   readonly model: Model;
   readonly seed: string;
-  /** Replications that are run unless told. */
+  /** The default number of replications to simulate when searching for the worst one. */
   readonly replications: number;
-  /** The run that is replayed; undefined for a scenario file. */
+  /** The stored run that is replayed, or undefined for a scenario file. */
   readonly run: StoredRun | undefined;
 }
 
-/** Seed of scenario files unless told. */
+/** The seed used for a scenario file if none is specified. */
 const DEFAULT_SEED = "1";
 
 /**
- * Reads a run's folder or a scenario file. `seed` is for files, `variant` for these and for comparisons. ScenarioError or ResultsError for what cannot be read or
- * is not right, UsageError for a seed beside a run.
+ * Reads a results folder or a scenario file. `seed` applies to scenario files, and `variant` to scenario
+ * files and comparison folders. Throws a ScenarioError or ResultsError for unreadable or invalid input, and a
+ * UsageError if `seed` or `variant` conflicts with a stored run.
  */
 export function replaySource(path: string, seed: string | undefined, variant?: string): ReplaySource {
   if (!isFolder(path)) return fromFile(path, seed ?? DEFAULT_SEED, variant);
@@ -48,7 +51,7 @@ function fromFile(file: string, seed: string, variant: string | undefined): Repl
   const text = scenarioText(file);
   const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
-  const replications = model.legacy?.replications ?? HISTORIES;
+  const replications = model.legacy?.replications ?? DEFAULT_REPLICATION_COUNT;
   return { scenario: runScenario(resolved, model), model, replications, seed, run: undefined };
 }
 
@@ -60,5 +63,11 @@ function fromRun(folder: string, seed: string | undefined): ReplaySource {
     );
   }
   const { resolved, model } = run;
-  return { scenario: runScenario(resolved, model), model, replications: HISTORIES, seed: run.seed, run };
+  return {
+    scenario: runScenario(resolved, model),
+    model,
+    replications: DEFAULT_REPLICATION_COUNT,
+    seed: run.seed,
+    run,
+  };
 }

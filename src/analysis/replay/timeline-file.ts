@@ -1,21 +1,24 @@
-/** The whole timeline of a history as an Arrow file, written as it is simulated. */
+/** Streams the full timeline of a sample path to an Arrow file while it is simulated. */
 
 import { timelineDictionaries } from "../../engine/observers/timeline.ts";
 import type { Model } from "../../model/model.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";
 import { TIMELINE } from "../../tables/tables.ts";
-import type { History } from "./history.ts";
 import { overviewOf, type ReplayOverview } from "./replay.ts";
+import type { SamplePath } from "./sample-path.ts";
 
-/** Rejects nothing itself; throws a ResultsError when the file cannot be written, and leaves none behind then. */
+/**
+ * Simulates a sample path, writes its timeline to `path` and returns its summary. If the file cannot be
+ * written, it throws a ResultsError and leaves no partial file.
+ */
 export function writeTimeline(
   path: string,
   model: Model,
-  history: History,
+  samplePath: SamplePath,
   metadata: Readonly<Record<string, string>>,
 ): ReplayOverview {
-  const { seed, replication, branch } = history;
+  const { seed, replication, branch } = samplePath;
   const writer = openWriter(path, model, {
     ...metadata,
     seed,
@@ -25,7 +28,7 @@ export function writeTimeline(
     warm_up_s: String(model.warmUp),
   });
   try {
-    const overview = overviewOf(model, history, (batch) => writer.append(batch));
+    const overview = overviewOf(model, samplePath, (batch) => writer.append(batch));
     writer.close();
     return overview;
   } catch (error) {
@@ -42,7 +45,10 @@ function openWriter(path: string, model: Model, metadata: Readonly<Record<string
   }
 }
 
-/** What the file system says is for the person at the terminal; all else is ours. */
+/**
+ * Wraps a file system error in a user-facing ResultsError. Any other error is a bug and is returned
+ * unchanged.
+ */
 function asResultsError(path: string, error: unknown): unknown {
   if (!(error instanceof Error && "syscall" in error)) return error;
   return new ResultsError(`${path} cannot be written: ${error.message}`, { cause: error });

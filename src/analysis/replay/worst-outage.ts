@@ -1,6 +1,6 @@
 /**
- * The outage to reckon with in a run whose failures were forced: one as long, or longer, comes once in a thousand years. The
- * longest that was made to happen may come once in a million.
+ * Selects the representative worst outage of an importance-sampling run: the one with a return period of
+ * 1,000 years. The longest forced outage is unsuitable, because it may occur only once in a million years.
  */
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
@@ -8,30 +8,36 @@ import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-ro
 import { OUTAGES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 
-/** From one to the next, s. Of a service that is down more seldom it is the longest of so many outages. */
-const APART = 1000 * YEAR;
+/** The target return period, in seconds. */
+const RETURN_PERIOD = 1000 * YEAR;
+/** For a service that is rarely down, the chosen outage is instead the longest in this many outages. */
 const OUTAGES_LEAST = 10;
 
-/** Of more, those of the first replications stand for all. */
+/** Reading stops after this many outages, and the replications read so far represent the whole run. */
 const OUTAGES_ENOUGH = 200_000;
 
 export interface WorstOutage {
   readonly replication: number;
-  /** Undefined when it came by itself. */
+  /** The number of the branch, or undefined if the outage occurred on the nominal path. */
   readonly branch: number | undefined;
-  /** s */
+  /** The start time in seconds. */
   readonly start: number;
   readonly duration: number;
-  /** From one that lasts as long, or longer, to the next, by expectation, s. */
+  /**
+   * The return period: the expected time in seconds between outages that last at least as long as this one.
+   */
   readonly apart: number;
 }
 
-/** Finds it in the table of a run. Undefined when the service was never down. Rejects with a ResultsError when the table cannot be read. */
+/**
+ * Finds the representative worst outage of `service` in a run's outage table. Returns undefined if the
+ * service was never down. Rejects with a ResultsError if the table cannot be read.
+ */
 export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);
   const observed = replications * (run.model.horizon - run.model.warmUp);
-  const all = outages.reduce((sum, { weight }) => sum + weight, 0);
-  const enough = Math.min(observed / APART, all / OUTAGES_LEAST);
+  const totalWeight = outages.reduce((sum, { weight }) => sum + weight, 0);
+  const enough = Math.min(observed / RETURN_PERIOD, totalWeight / OUTAGES_LEAST);
   let expected = 0;
   for (const { weight, ...outage } of outages.sort((a, b) => b.duration - a.duration)) {
     expected += weight;

@@ -1,4 +1,7 @@
-/** worst.json: the worst timeline of a run, stored so that its report shows it whichever engine is installed later. */
+/**
+ * Reads and writes worst.json, which stores the worst timeline of a run so that reports can show it
+ * regardless of the engine version installed later.
+ */
 import { join } from "node:path";
 import { z } from "zod";
 import {
@@ -9,24 +12,27 @@ import {
 } from "../../engine/observers/timeline.ts";
 import { EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
-import { checked, checksumsIn, readJson } from "../../storage/folder/checksums.ts";
+import { writeAtomically } from "../../storage/atomic-file.ts";
+import { checksumsIn, readJson, verifiedPath } from "../../storage/folder/checksums.ts";
 import { WORST_FILE } from "../../storage/run-folder.ts";
-import { writeWhole } from "../../storage/whole-file.ts";
-import { endOf } from "./history.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "./replay.ts";
-import type { WorstHistory } from "./worst-history.ts";
+import { endOf } from "./sample-path.ts";
+import type { WorstSamplePath } from "./worst-case.ts";
 
 export interface WorstTimeline
-  extends Pick<WorstHistory, "service" | "seed" | "replication" | "of" | "downtime" | "apart" | "longest"> {
-  /** The number of the branch, if the timeline is one of importance sampling. */
+  extends Pick<
+    WorstSamplePath,
+    "service" | "seed" | "replication" | "of" | "downtime" | "apart" | "longest"
+  > {
+  /** The number of the branch, if the timeline comes from importance sampling. */
   readonly branch?: number;
-  /** When the timeline ends, in seconds. */
+  /** The time at which the timeline ends, in seconds. */
   readonly end: number;
   /** The number of outages of all services in the timeline. */
   readonly outageCount: number;
-  /** The longest of these outages, in the order of their starts. */
+  /** The longest outages in the timeline, at most `OUTAGES_MAX` of them, ordered by start time. */
   readonly outages: readonly ReplayedOutage[];
-  /** The incidents that these outages refer to. */
+  /** The incidents that `outages` and `longest` refer to. */
   readonly incidents: readonly Pick<ReplayedIncident, "incident" | "cause" | "part" | "start">[];
   /** The events of the incidents behind the `longest` outage. */
   readonly events: readonly ReplayedEvent[];
@@ -34,9 +40,9 @@ export interface WorstTimeline
 
 const OUTAGES_MAX = 10_000;
 
-/** Keeps what the report shows of a simulated history. */
-export function timelineOf(history: WorstHistory, model: Model): WorstTimeline {
-  const { service, seed, replication, of, downtime, apart, longest, overview, events } = history;
+/** Extracts the data that the report shows from a replayed worst sample path. */
+export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline {
+  const { service, seed, replication, of, downtime, apart, longest, overview, events } = worst;
   const outages = overview.outages
     .toSorted((a, b) => b.duration - a.duration)
     .slice(0, OUTAGES_MAX)
@@ -48,11 +54,11 @@ export function timelineOf(history: WorstHistory, model: Model): WorstTimeline {
     service,
     seed,
     replication,
-    branch: history.branch?.number,
+    branch: worst.branch?.number,
     of,
     downtime,
     apart,
-    end: endOf(model, history),
+    end: endOf(model, worst),
     longest,
     outageCount: overview.outages.length,
     outages,
@@ -64,20 +70,28 @@ export function timelineOf(history: WorstHistory, model: Model): WorstTimeline {
 }
 
 export function writeWorstTimeline(folder: string, timeline: WorstTimeline): void {
-  writeWhole(join(folder, WORST_FILE), [`${JSON.stringify(timeline)}\n`]);
+  writeAtomically(join(folder, WORST_FILE), [`${JSON.stringify(timeline)}\n`]);
 }
 
-/** Returns undefined if the run has none. Throws a ResultsError if the file is damaged. */
+/**
+ * Reads the worst.json of a run, or returns undefined if there is none. Throws a ResultsError if it is
+ * damaged.
+ */
 export function readWorstTimeline(folder: string): WorstTimeline | undefined {
-  return checksumsIn(folder).has(WORST_FILE) ? readJson(checked(folder, WORST_FILE), STORED) : undefined;
+  return checksumsIn(folder).has(WORST_FILE) ? readJson(verifiedPath(folder, WORST_FILE), STORED) : undefined;
 }
 
-/** JSON omits a field that is undefined; the types of replayed rows require the key. */
+/**
+ * Returns a schema for a field that JSON omits when it is undefined, but whose key the parsed type requires.
+ */
 function omissible<T>(type: z.ZodType<T>) {
   return type.optional().transform((value) => value);
 }
 
-/** The upper limit is far beyond any horizon; it keeps arithmetic on a forged file finite. */
+/**
+ * The schema of a time in seconds. The limit is far beyond any horizon and keeps arithmetic on a forged file
+ * finite.
+ */
 const SECONDS = z.number().min(0).max(1e30);
 const COUNT = z.int().nonnegative();
 
@@ -91,7 +105,7 @@ const OUTAGE = z.object({
   way: z.array(z.string()),
 });
 
-/** The events whose wording depends on their `detail`, with its possible values. */
+/** The valid values of `detail` for each event type whose description depends on it. */
 const DETAILS: Partial<Record<TimelineEvent, readonly (string | undefined)[]>> = {
   "effect began": EFFECTS,
   "effect ended": EFFECTS,

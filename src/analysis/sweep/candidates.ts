@@ -1,24 +1,28 @@
-/** What a sweep knows of the model of each of its points; the models themselves are made when they are simulated. */
+/**
+ * Summarizes the model of each design point of a sweep. The full models are built only when they are
+ * simulated.
+ */
 
 import { costTotals } from "../../metrics/definitions/cost.ts";
 import type { Model } from "../../model/model.ts";
 
-export interface Candidate {
+/** The services, SLOs and cost of one design point. */
+export interface SweepCandidate {
   readonly services: readonly { readonly name: string; readonly objective: number }[];
-  /** What has to be paid without what is optional; undefined when the scenario says nothing of it. */
+  /** The cost excluding optional items, or undefined if the scenario specifies no costs. */
   readonly cost?: { readonly total: number; readonly currency: string; readonly period: number };
 }
 
-/** A service of a point's model that is reported. */
+/** A service that the sweep reports on, as it appears in the model of one design point. */
 export interface WatchedService {
   readonly name: string;
-  /** Its place in the model of the point. */
+  /** The index of the service in the model of the design point. */
   readonly index: number;
-  /** Wanted availability, 0..1; NaN when none is stated. */
+  /** The SLO as an availability between 0 and 1, or NaN if the service has none. */
   readonly objective: number;
 }
 
-export function candidateOf({ services, cost }: Model): Candidate {
+export function candidateOf({ services, cost }: Model): SweepCandidate {
   return {
     services: services.map(({ name, objective }) => ({ name, objective })),
     ...(cost !== undefined &&
@@ -29,10 +33,10 @@ export function candidateOf({ services, cost }: Model): Candidate {
 }
 
 /**
- * Names of the services to report: those that every point has and that have an objective at some point; all that every
- * point has when none has one.
+ * Returns the names of the services to report: those that exist at every design point and have an SLO at one
+ * or more. If none has an SLO, it returns all services that exist at every design point.
  */
-export function watchedNames(candidates: readonly Candidate[]): string[] {
+export function watchedNames(candidates: readonly SweepCandidate[]): string[] {
   const everywhere = candidates[0].services
     .map(({ name }) => name)
     .filter((name) => candidates.every(({ services }) => services.some((other) => other.name === name)));
@@ -44,8 +48,8 @@ export function watchedNames(candidates: readonly Candidate[]): string[] {
   return wanted.length > 0 ? wanted : everywhere;
 }
 
-/** The watched services of a point. */
-export function watchedServices({ services }: Candidate, names: readonly string[]): WatchedService[] {
+/** Looks up the index and SLO of each service in `names` at one design point. */
+export function watchedServices({ services }: SweepCandidate, names: readonly string[]): WatchedService[] {
   return names.map((name) => {
     const index = services.findIndex((service) => service.name === name);
     return { name, index, objective: services[index].objective };

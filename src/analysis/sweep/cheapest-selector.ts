@@ -1,43 +1,45 @@
-/** Picks the cheapest point that meets every objective. */
+/** Selects the cheapest design point of a sweep that meets every SLO. */
 
-import { Numbers } from "../../metrics/accumulators/numbers.ts";
-import { plain } from "../../runner/manifest.ts";
+import { NumberList } from "../../metrics/accumulators/number-list.ts";
+import { roundShare } from "../../runner/manifest.ts";
 import { CheapestSelection } from "../../statistics/cheapest-selection.ts";
-import type { Wanted } from "../../statistics/selection.ts";
+import type { ObservationRequest } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Candidate } from "./candidates.ts";
+import type { SweepCandidate } from "./candidates.ts";
 import {
-  type Choice,
   type Selector,
   type SelectorOptions,
   type Standing,
+  type SweepChoice,
   TOLERANCE_SHARE,
 } from "./selector.ts";
 
 /**
- * Values are downtime over what the objective allows, so the limit is 1. For one objective this is CheapestSelection. For
- * several, one objective is looked at after the other: all points cheaper than the cheapest that meets it are out, and
- * whenever that point rises, the other objectives are looked at again from there. So every point is tested against an
- * objective once at most, and each test has an equal share of the error.
+ * Finds the cheapest feasible design point by sequential testing. Observations are downtime divided by the
+ * error budget, so the limit is 1. With one SLO, this is a single `CheapestSelection`. With several, they are
+ * tested in turn: all points cheaper than the cheapest that meets an SLO are eliminated, and whenever that
+ * changes the candidate, the other SLOs are tested again from there. Each point is thus tested at most once
+ * per SLO, and each test gets an equal share of the error probability.
  */
 export class CheapestSelector implements Selector {
   readonly #services: readonly string[];
   readonly #options: SelectorOptions;
-  /** Points from the cheapest to the dearest. */
+  /** The numbers of the design points in order of increasing cost. */
   readonly #order: readonly number[];
-  /** Share of time that may be down, by point and service. */
+  /** The error budget as a fraction of time, indexed by design point and service. */
   readonly #allowed: readonly (readonly number[])[];
-  /** All values so far by point and service. */
-  readonly #values: readonly (readonly Numbers[])[];
+  /** All observations so far, as multiples of the error budget, indexed by design point and service. */
+  readonly #values: readonly (readonly NumberList[])[];
   readonly #standings: Standing[];
-  /** Place in the order of the cheapest point that is not out, and how many services in a row it has met. */
+  /** The position in `#order` of the cheapest design point that has not been eliminated. */
   #candidate = 0;
+  /** The number of consecutive SLOs that the current candidate has met. */
   #met = 0;
   #service = 0;
   #test: CheapestSelection;
 
   constructor(
-    candidates: readonly Candidate[],
+    candidates: readonly SweepCandidate[],
     services: readonly string[],
     objectives: readonly (readonly number[])[],
     options: SelectorOptions,
@@ -46,14 +48,14 @@ export class CheapestSelector implements Selector {
     this.#services = services;
     this.#options = options;
     this.#order = [...candidates.keys()].sort((a, b) => cost(a) - cost(b) || a - b);
-    // Without the rounding in the last digits of the difference.
-    this.#allowed = objectives.map((of) => of.map((objective) => plain(1 - objective)));
-    this.#values = candidates.map(() => services.map(() => new Numbers()));
+    // Remove the floating-point noise that the subtraction leaves in the last digits.
+    this.#allowed = objectives.map((byService) => byService.map((objective) => roundShare(1 - objective)));
+    this.#values = candidates.map(() => services.map(() => new NumberList()));
     this.#standings = candidates.map(() => "undecided");
     this.#test = this.#startTest();
   }
 
-  wanted(): Wanted[] {
+  wanted(): ObservationRequest[] {
     return this.#test
       .wanted()
       .map(({ design, count }) => ({ design: this.#order[this.#candidate + design], count }));
@@ -69,16 +71,17 @@ export class CheapestSelector implements Selector {
       place,
       shares[this.#service].map((share) => share / this.#allowed[point][this.#service]),
     );
-    while (this.#isRunning() && this.#test.wanted().length === 0) this.#goOn();
+    while (this.#isRunning() && this.#test.wanted().length === 0) this.#finishTest();
   }
 
-  choice(): Choice {
+  choice(): SweepChoice {
     const isFound = this.#met === this.#services.length;
     return {
       goal: "cheapest",
       services: this.#services,
       indifference: this.#services.map(
-        (_, service) => this.#tolerance(service) * Math.min(...this.#allowed.map((of) => of[service])) * YEAR,
+        (_, service) =>
+          this.#tolerance(service) * Math.min(...this.#allowed.map((byService) => byService[service])) * YEAR,
       ),
       confidence: this.#options.confidence,
       selected: isFound ? this.#order[this.#candidate] : undefined,
@@ -91,8 +94,11 @@ export class CheapestSelector implements Selector {
     return this.#met < this.#services.length && this.#candidate < this.#order.length;
   }
 
-  /** A test is over: points cheaper than the one it found are out, and the next service is looked at. */
-  #goOn(): void {
+  /**
+   * Concludes the current test by eliminating the points cheaper than the one that it selected, and starts
+   * the test for the next service if necessary.
+   */
+  #finishTest(): void {
     const { selected, designs } = this.#test.result();
     const found = selected ?? designs.length;
     for (const [place, { status }] of designs.slice(0, found).entries()) {
@@ -110,7 +116,10 @@ export class CheapestSelector implements Selector {
     this.#test = this.#startTest();
   }
 
-  /** Of the service, for the points that are not out, with what is known of them. */
+  /**
+   * Starts a test of the current service on the remaining design points, seeded with their observations so
+   * far.
+   */
   #startTest(): CheapestSelection {
     const points = this.#order.slice(this.#candidate);
     const tests = this.#order.length * this.#services.length;
@@ -127,10 +136,10 @@ export class CheapestSelector implements Selector {
     return test;
   }
 
-  /** As a share of what the objective allows. */
+  /** Returns the indifference zone of a service as a fraction of its error budget. */
   #tolerance(service: number): number {
     const { indifference } = this.#options;
-    const most = Math.max(...this.#allowed.map((of) => of[service]));
-    return indifference === undefined ? TOLERANCE_SHARE : indifference / (most * YEAR);
+    const largestBudget = Math.max(...this.#allowed.map((byService) => byService[service]));
+    return indifference === undefined ? TOLERANCE_SHARE : indifference / (largestBudget * YEAR);
   }
 }

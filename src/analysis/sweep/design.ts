@@ -1,35 +1,46 @@
-/** Which combinations of values a sweep simulates, and in which order. */
+/**
+ * Generates the design points of a sweep, which are the combinations of parameter values to simulate, in
+ * order.
+ */
 import { latinHypercube } from "../../statistics/sensitivity/latin-hypercube.ts";
 import { morrisDesign, morrisRows } from "../../statistics/sensitivity/morris.ts";
 import { sobolDesign, sobolRows } from "../../statistics/sensitivity/sobol.ts";
 import { extremes, isRange, type Parameter, type Value, valueAtPosition } from "./parameter.ts";
 
 /**
+ * The method by which a sweep chooses its design points:
  * - `grid`: every combination of the values.
  * - `latin`: `size` points of a Latin hypercube.
- * - `morris`: `size` trajectories.
- * - `sobol`: `size` base samples.
- * - `one-at-a-time`: the scenario as it is, and with each value of one parameter.
+ * - `morris`: `size` Morris trajectories.
+ * - `sobol`: `size` base samples for Sobol indices.
+ * - `one-at-a-time`: the baseline, and then each value of one parameter at a time.
  */
-export type Plan =
+export type SweepPlan =
   | { readonly kind: "grid" | "one-at-a-time" }
   | { readonly kind: "latin" | "morris" | "sobol"; readonly size: number };
 
-/** A design: the value of each parameter; undefined where the scenario is left as it is. */
-export type Point = readonly (Value | undefined)[];
+/**
+ * The value of each parameter at one design point. An undefined entry leaves the scenario's value unchanged.
+ */
+export type DesignPoint = readonly (Value | undefined)[];
 
-export interface Design {
-  readonly plan: Plan;
-  /** Each different one once. */
-  readonly points: readonly Point[];
-  /** By row of the plan, the number of its point. */
+/** The rows that a sweep plan generates, and the distinct design points to which they map. */
+export interface DesignMatrix {
+  readonly plan: SweepPlan;
+  /** The distinct design points. */
+  readonly points: readonly DesignPoint[];
+  /** For each row of the plan, the index of its design point in `points`. */
   readonly rows: readonly number[];
-  /** By row, where it is in [0, 1] on each parameter; empty for a grid and for one at a time. */
+  /**
+   * For each row, its position in [0, 1] along each parameter. It is empty for grid and one-at-a-time plans.
+   */
   readonly positions: readonly Float64Array[];
 }
 
-/** How many rows a plan has: an upper bound on the points to simulate. */
-export function rowsOfPlan(plan: Plan, parameters: readonly Parameter[]): number {
+/**
+ * Returns the number of rows that `plan` generates, which is an upper bound on the number of design points.
+ */
+export function rowsOfPlan(plan: SweepPlan, parameters: readonly Parameter[]): number {
   const sizes = parameters.map((parameter) => extremes(parameter).length);
   switch (plan.kind) {
     case "grid":
@@ -45,8 +56,15 @@ export function rowsOfPlan(plan: Plan, parameters: readonly Parameter[]): number
   }
 }
 
-/** `uniform` gives numbers in [0, 1). RangeError for a range in a grid, which has no end of values. */
-export function createDesign(plan: Plan, parameters: readonly Parameter[], uniform: () => number): Design {
+/**
+ * Generates the design matrix for `plan`. `uniform` must return random numbers in [0, 1). Throws a RangeError
+ * if a grid has a continuous range instead of a list of values.
+ */
+export function createDesign(
+  plan: SweepPlan,
+  parameters: readonly Parameter[],
+  uniform: () => number,
+): DesignMatrix {
   switch (plan.kind) {
     case "grid":
       return distinct(plan, grid(parameters), []);
@@ -61,9 +79,9 @@ export function createDesign(plan: Plan, parameters: readonly Parameter[], unifo
   }
 }
 
-/** The first parameter changes slowest. */
-function grid(parameters: readonly Parameter[]): Point[] {
-  let points: Point[] = [[]];
+/** Returns every combination of the parameter values, with the first parameter varying slowest. */
+function grid(parameters: readonly Parameter[]): DesignPoint[] {
+  let points: DesignPoint[] = [[]];
   for (const { name, values } of parameters) {
     if (isRange(values)) throw new RangeError(`${name} is a range, but a grid needs a list of values`);
     points = points.flatMap((point) => values.map((value) => [...point, value]));
@@ -71,24 +89,30 @@ function grid(parameters: readonly Parameter[]): Point[] {
   return points;
 }
 
-function oneAtATime(parameters: readonly Parameter[]): Point[] {
-  const base: Point = parameters.map(() => undefined);
+function oneAtATime(parameters: readonly Parameter[]): DesignPoint[] {
+  const base: DesignPoint = parameters.map(() => undefined);
   const changed = parameters.flatMap((parameter, i) =>
     extremes(parameter).map((value) => base.with(i, value)),
   );
   return [base, ...changed];
 }
 
-function sampled(plan: Plan, parameters: readonly Parameter[], positions: Float64Array[]): Design {
+function sampled(plan: SweepPlan, parameters: readonly Parameter[], positions: Float64Array[]): DesignMatrix {
   const rows = positions.map((at) => parameters.map((parameter, i) => valueAtPosition(parameter, at[i])));
   return distinct(plan, rows, positions);
 }
 
-/** Rows with the same values are one point: it is simulated once. */
-function distinct(plan: Plan, all: readonly Point[], positions: readonly Float64Array[]): Design {
+/**
+ * Builds a design matrix in which rows with equal values share a design point, so that it is simulated once.
+ */
+function distinct(
+  plan: SweepPlan,
+  rowValues: readonly DesignPoint[],
+  positions: readonly Float64Array[],
+): DesignMatrix {
   const numbers = new Map<string, number>();
-  const points: Point[] = [];
-  const rows = all.map((point) => {
+  const points: DesignPoint[] = [];
+  const rows = rowValues.map((point) => {
     const key = JSON.stringify(point.map((value) => value?.raw ?? []));
     const known = numbers.get(key);
     if (known !== undefined) return known;
@@ -98,8 +122,11 @@ function distinct(plan: Plan, all: readonly Point[], positions: readonly Float64
   return { plan, points, rows, positions };
 }
 
-/** What the scenario is given at a point: values by path. */
-export function overridesOfPoint(parameters: readonly Parameter[], point: Point): Record<string, unknown> {
+/** Returns the scenario overrides for a design point, as a map from path to value. */
+export function overridesOfPoint(
+  parameters: readonly Parameter[],
+  point: DesignPoint,
+): Record<string, unknown> {
   const pairs = parameters.flatMap(({ paths }, i) => {
     const value = point[i];
     return value === undefined ? [] : paths.map((path, at) => [path, value.raw[at]]);
@@ -107,8 +134,11 @@ export function overridesOfPoint(parameters: readonly Parameter[], point: Point)
   return Object.fromEntries(pairs);
 }
 
-/** `clusters.prod.hosts.esx.count=8, mtbf=1y`: the changes of a design, or "baseline" without any. */
-export function pointText(parameters: readonly Parameter[], point: Point): string {
+/**
+ * Formats the changes at a design point, as in `clusters.prod.hosts.esx.count=8, mtbf=1y`. Returns "baseline"
+ * if there are none.
+ */
+export function pointText(parameters: readonly Parameter[], point: DesignPoint): string {
   const changes = parameters.flatMap(({ name }, i) => {
     const value = point[i];
     return value === undefined ? [] : [`${name}=${value.text}`];

@@ -1,51 +1,56 @@
-/** Picks the point at which one service has the least downtime. */
+/** Selects the design point of a sweep at which one service has the least downtime. */
 
-import { Numbers } from "../../metrics/accumulators/numbers.ts";
+import { NumberList } from "../../metrics/accumulators/number-list.ts";
 import { BestSelection } from "../../statistics/best-selection.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import type { Wanted } from "../../statistics/selection.ts";
+import type { ObservationRequest } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import { type Choice, type Selector, type SelectorOptions, TOLERANCE_SHARE } from "./selector.ts";
+import { type Selector, type SelectorOptions, type SweepChoice, TOLERANCE_SHARE } from "./selector.ts";
 
-/** Without an objective at least so much need not be told apart, s of downtime a year. */
+/** The minimum indifference zone for a service without an SLO, in seconds of downtime per year. */
 const INDIFFERENCE = 300;
-/** Replications of each point that show how long downtimes are at all. */
+/** The number of pilot replications per design point, which estimate the scale of the downtime. */
 const PILOT = 100;
 
 /**
- * Unless the person says what need not be told apart, that is known after a pilot, before any point is eliminated: it
- * takes replications in inverse proportion to it, so five minutes would be dear where all points are down for days.
+ * Finds the design point with the least downtime by sequential indifference-zone selection. Unless the user
+ * specifies the zone, a pilot determines it before any point is eliminated. A narrower zone needs more
+ * replications, so a fixed five minutes would be expensive when all points are down for days.
  */
 export class LeastDowntimeSelector implements Selector {
   readonly #service: number;
   readonly #name: string;
   readonly #options: SelectorOptions;
-  /** What need not be told apart at least, s of downtime a year. */
-  readonly #least: number;
-  readonly #pilot: readonly Numbers[];
+  /** The minimum indifference zone, in seconds of downtime per year. */
+  readonly #minIndifference: number;
+  readonly #pilot: readonly NumberList[];
   readonly #pilotSize: number;
   #indifference = Number.NaN;
-  /** Undefined during the pilot. */
+  /** The selection procedure, which is undefined until the pilot has ended. */
   #selection: BestSelection | undefined;
 
-  /** Of the first service with an objective, or the first of all. */
+  /** Creates a selector for the first service that has an SLO, or for the first service if none has one. */
   constructor(
     services: readonly string[],
     objectives: readonly (readonly number[])[],
     options: SelectorOptions,
   ) {
-    const wanted = services.findIndex((_, service) => objectives.some((of) => !Number.isNaN(of[service])));
+    const wanted = services.findIndex((_, service) =>
+      objectives.some((byService) => !Number.isNaN(byService[service])),
+    );
     this.#service = Math.max(0, wanted);
     this.#name = services[this.#service];
     this.#options = options;
-    const stated = objectives.map((of) => of[this.#service]).filter((objective) => objective < 1);
+    const stated = objectives
+      .map((byService) => byService[this.#service])
+      .filter((objective) => objective < 1);
     const allowed = 1 - Math.max(...stated);
-    this.#least = stated.length > 0 ? TOLERANCE_SHARE * allowed * YEAR : INDIFFERENCE;
-    this.#pilot = objectives.map(() => new Numbers());
+    this.#minIndifference = stated.length > 0 ? TOLERANCE_SHARE * allowed * YEAR : INDIFFERENCE;
+    this.#pilot = objectives.map(() => new NumberList());
     this.#pilotSize = Math.min(PILOT, options.maximum);
   }
 
-  wanted(): readonly Wanted[] {
+  wanted(): readonly ObservationRequest[] {
     if (this.#selection !== undefined) return this.#selection.wanted();
     return this.#pilot
       .map(({ length }, design) => ({ design, count: this.#pilotSize - length }))
@@ -62,7 +67,7 @@ export class LeastDowntimeSelector implements Selector {
     if (this.#pilot.every(({ length }) => length >= this.#pilotSize)) this.#endPilot();
   }
 
-  choice(): Choice {
+  choice(): SweepChoice {
     const result = this.#selection?.result();
     return {
       goal: "least-downtime",
@@ -75,12 +80,16 @@ export class LeastDowntimeSelector implements Selector {
     };
   }
 
-  /** The replications of the pilot are the first of the selection. */
+  /**
+   * Fixes the indifference zone and starts the selection, reusing the pilot replications as its first
+   * observations.
+   */
   #endPilot(): void {
     const samples = this.#pilot.map((values) => values.values().slice());
     const means = samples.map((values) => momentsOf(values.subarray(0, this.#pilotSize)).mean);
     const { indifference, confidence, maximum } = this.#options;
-    this.#indifference = indifference ?? Math.max(this.#least, TOLERANCE_SHARE * Math.min(...means));
+    this.#indifference =
+      indifference ?? Math.max(this.#minIndifference, TOLERANCE_SHARE * Math.min(...means));
     this.#selection = new BestSelection({
       designs: samples.length,
       confidence,

@@ -1,4 +1,7 @@
-/** The run.json of a sweep. It has no absolute paths, and only `timing` differs between identical sweeps. */
+/**
+ * Defines and builds the run.json of a sweep. It has no absolute paths, and only `timing` differs between
+ * identical sweeps.
+ */
 import { z } from "zod";
 import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
 import { scenarioOf } from "../../runner/scenario.ts";
@@ -6,7 +9,7 @@ import { parsePath } from "../../scenario/paths.ts";
 import { PROVENANCE } from "../../storage/provenance.ts";
 import type { SweepOutcome } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
-import { type Choice, GOALS, STANDINGS } from "./selector.ts";
+import { GOALS, STANDINGS, type SweepChoice } from "./selector.ts";
 import { sweepWarnings } from "./warnings.ts";
 
 const SCALAR = z.union([z.string(), z.number(), z.boolean(), z.null()]);
@@ -29,16 +32,22 @@ const PARAMETER = z.union([
 const SELECTION = z.object({
   goal: z.enum(GOALS),
   services: z.array(z.string()).min(1).readonly(),
-  /** By service. It is null if the sweep was interrupted before the pilot had determined it. */
+  /**
+   * The indifference zone of each service. It is null if the sweep was interrupted before the pilot
+   * determined it.
+   */
   indifference_s_per_year: z.array(z.number().nullable()).readonly(),
   confidence: z.number(),
   selected: z.int().nullable(),
   decided: z.boolean(),
-  /** Every design in order, including those that were not simulated. */
+  /** The standing of every design point in order, including those that were not simulated. */
   points: z.array(z.object({ point: z.int(), standing: z.enum(STANDINGS), replications: z.int() })),
 });
 
-/** Accepts the run.json of every release, so a new field must be optional. */
+/**
+ * The schema of a sweep's run.json. It must accept the files of every release, so a new field must be
+ * optional.
+ */
 export const SWEEP_MANIFEST = PROVENANCE.extend({
   version: z.number(),
   command: z.literal("sweep"),
@@ -55,7 +64,7 @@ export const SWEEP_MANIFEST = PROVENANCE.extend({
   horizon_s: z.number(),
   warm_up_s: z.number(),
   confidence: z.number(),
-  /** The period that the column `cost_period` covers. Releases before 0.3.0 did not store it. */
+  /** The currency and period of the column `cost_period`. Releases before 0.3.0 did not store them. */
   cost: z.object({ currency: z.string(), period_s: z.number() }).optional(),
   replications: z.object({ per_point: z.int(), finished: z.int() }),
   selection: SELECTION.optional(),
@@ -116,7 +125,7 @@ function parameterJson({ name, paths, values }: Parameter): StoredParameter {
   return { name, paths, low: `${low}${unit}`, high: `${high}${unit}`, whole: isWhole, scale };
 }
 
-function choiceJson(choice: Choice, { points }: SweepOutcome): StoredSelection {
+function choiceJson(choice: SweepChoice, { points }: SweepOutcome): StoredSelection {
   return {
     goal: choice.goal,
     services: choice.services,

@@ -1,57 +1,68 @@
-/** What a sweep is, how it is run, and what it came to. */
+/** Defines the types for a sweep, its options and its outcome. */
 import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { RunScenario } from "../../runner/scenario.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import type { Candidate } from "./candidates.ts";
-import type { Design } from "./design.ts";
+import type { SweepCandidate } from "./candidates.ts";
+import type { DesignMatrix } from "./design.ts";
 import type { Parameter, Value } from "./parameter.ts";
-import type { Choice } from "./selector.ts";
+import type { SweepChoice } from "./selector.ts";
 import type { Sensitivity } from "./sensitivity.ts";
 import type { SimulatedPoint } from "./tables.ts";
 
-/** Most designs of one sweep. */
+/** The maximum number of design points in a sweep. */
 export const POINTS_MAX = 10_000;
 
-/** A sweep whose every point is known to be right. */
+/** A planned sweep in which the scenario of every design point has been validated. */
 export interface Sweep {
   readonly scenario: RunScenario;
-  /** The parameters as they were written. */
+  /** The `--set` arguments as the user wrote them. */
   readonly set: readonly string[];
   readonly parameters: readonly Parameter[];
-  readonly design: Design;
-  /** What the scenario itself has at the paths of the parameters; undefined where it has nothing. */
-  readonly asIs: readonly (Value | undefined)[];
-  /** By point. */
-  readonly candidates: readonly Candidate[];
+  readonly design: DesignMatrix;
+  /** The baseline scenario's value for each parameter, or undefined if it does not set one. */
+  readonly baselineValues: readonly (Value | undefined)[];
+  /** The services, SLOs and cost of each design point. */
+  readonly candidates: readonly SweepCandidate[];
   readonly modelOf: (point: number) => Model;
   /** The warnings about features of the scenario that a sweep does not evaluate. */
   readonly warnings: readonly Warning[];
-  /** Of the scenario itself, s. */
+  /** The horizon of the baseline scenario, in seconds. */
   readonly horizon: number;
   readonly warmUp: number;
 }
 
 export interface SweepOptions {
   readonly seed: string;
-  /** Whether what is rare is made to fail, as it is unless told, or left as it comes. */
+  /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
   readonly method?: Method;
-  /** Of each point; the most of one point when one is selected. */
+  /** The number of replications per design point. With `select`, it is the maximum per design point. */
   readonly replications: number;
-  /** Two-sided confidence of all intervals, and chance with which a selection is right, 0..1. */
+  /**
+   * The two-sided confidence level of all intervals and the probability of correct selection, between 0 and
+   * 1.
+   */
   readonly confidence: number;
   readonly workers: number;
-  /** Where results go: a new or empty folder, or one with an earlier run. */
+  /** The results folder, which must be new, be empty or contain an earlier run. */
   readonly folder: string;
   readonly version: string;
-  /** Pick a point, and spend replications where they decide; `indifference` is downtime a year, s. */
+  /**
+   * If set, the sweep selects a design point and spends replications where they affect the decision.
+   * `indifference` is in seconds of downtime per year.
+   */
   readonly select?: { readonly indifference?: number };
-  /** Replications per task; found by measuring unless told. Results do not depend on it. */
+  /**
+   * The number of replications per task. By default it is tuned from timings. Results do not depend on it.
+   */
   readonly batchSize?: number;
-  /** Stops it; what is finished is written. */
+  /** A signal that stops the sweep. The replications that have finished are still written. */
   readonly signal?: AbortSignal;
-  /** The result in the folder is replaced only by a complete one that has as much or more. */
+  /**
+   * Whether the sweep resumes an earlier one, whose result is then replaced only by a complete result that is
+   * at least as large.
+   */
   readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;
 }
@@ -60,27 +71,27 @@ export interface SweepOutcome {
   readonly sweep: Sweep;
   readonly options: SweepOptions;
   readonly points: readonly SimulatedPoint[];
-  /** Names of the services that are reported. */
+  /** The names of the reported services. */
   readonly services: readonly string[];
   readonly sensitivities: readonly Sensitivity[];
-  readonly choice?: Choice;
+  readonly choice?: SweepChoice;
   readonly interrupted: boolean;
-  /** The folder held an earlier run, which this one takes the place of. */
+  /** Whether this sweep replaced an earlier run in the results folder. */
   readonly replaced: boolean;
-  /** Rows by file. */
+  /** The number of rows in each table file, keyed by file name. */
   readonly tables: Readonly<Record<string, number>>;
   readonly timing: SweepTiming;
 }
 
-/** Whether anything was finished: without that nothing is written. */
+/** Returns whether any design point finished a replication. If none did, nothing is written. */
 export function isAnySimulated({ points }: Pick<SweepOutcome, "points">): boolean {
   return points.some(({ replications }) => replications > 0);
 }
 
-/** What differs from one sweep to the same again. */
+/** The performance figures of a sweep, which may differ between otherwise identical runs. */
 export interface SweepTiming {
   readonly workers: number;
-  /** s */
+  /** The elapsed wall-clock time in seconds. */
   readonly wall: number;
   readonly events: number;
   readonly simulatedYears: number;

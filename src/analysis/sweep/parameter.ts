@@ -1,45 +1,45 @@
-/** What a sweep varies: paths into a scenario and the values they take. */
+/** Defines the parameters of a sweep: paths into a scenario and the values that they take. */
 import { hertzOf } from "../../compat/scenario/old.ts";
 import { type Dimension, parseUnit } from "../../text/units.ts";
 
-/** What a scenario is given at a path: a YAML scalar; null takes the key away. */
+/** A YAML scalar to assign to a scenario path. The value null removes the key. */
 export type Scalar = string | number | boolean | null;
 
-/** A value of a parameter. */
+/** One value of a sweep parameter. */
 export interface Value {
-  /** As a person writes it. */
+  /** The value as the user writes it. */
   readonly text: string;
-  /** By path of the parameter. */
+  /** The scalar to assign to each of the parameter's paths. */
   readonly raw: readonly Scalar[];
-  /** That at the first path; undefined for a name or a flag. */
+  /** The numeric value at the first path, or undefined for a name or a boolean. */
   readonly quantity?: Quantity;
 }
 
 export interface Quantity {
-  /** In SI; a number without a unit is itself. */
+  /** The value in SI units. A dimensionless number is unchanged. */
   readonly value: number;
   readonly unit: string;
 }
 
-/** Everything between two values, as likely as anything else. */
-export interface Range {
-  /** In `unit`. */
+/** A range of parameter values that is sampled uniformly or log-uniformly. */
+export interface ParameterRange {
+  /** The lower end of the range, expressed in `unit`. */
   readonly low: number;
   readonly high: number;
-  /** Text that follows a number: "h", "GiB", or nothing. */
+  /** The suffix of each value, such as "h" or "GiB". It is empty for plain numbers. */
   readonly unit: string;
-  /** Whole numbers only. */
+  /** Whether only integers are sampled. */
   readonly isWhole: boolean;
-  /** Equal chances for equal ratios rather than equal differences. */
+  /** Whether the range is sampled log-uniformly rather than uniformly. */
   readonly isLogarithmic: boolean;
 }
 
 export interface Parameter {
-  /** The first of its paths, by which it is called. */
+  /** The name of the parameter, which is its first path. */
   readonly name: string;
-  /** All are set together. */
+  /** The scenario paths that the parameter sets together. */
   readonly paths: readonly string[];
-  readonly values: readonly Value[] | Range;
+  readonly values: readonly Value[] | ParameterRange;
 }
 
 const SI_UNITS: Readonly<Record<Dimension, string>> = {
@@ -51,10 +51,12 @@ const SI_UNITS: Readonly<Record<Dimension, string>> = {
   timePerSize: "s/B",
 };
 
-/** Significant digits of a value taken from a range. */
+/** The number of significant digits of a value sampled from a range. */
 const DIGITS = 6;
 
-/** The value of a number, or of a text that holds a number and a unit; undefined for anything else. */
+/**
+ * Converts a number, or a string with a number and a unit, to SI units. Returns undefined for anything else.
+ */
 export function quantityOf(raw: unknown): Quantity | undefined {
   if (typeof raw === "number") return Number.isFinite(raw) ? { value: raw, unit: "1" } : undefined;
   if (typeof raw !== "string") return undefined;
@@ -66,40 +68,43 @@ export function quantityOf(raw: unknown): Quantity | undefined {
   return hertz === undefined ? undefined : { value: hertz, unit: "Hz" };
 }
 
-export function isRange(values: Parameter["values"]): values is Range {
+export function isRange(values: Parameter["values"]): values is ParameterRange {
   return "low" in values;
 }
 
-/** The value at `position` in [0, 1] of all that it can be; the values of a list share it evenly. */
+/**
+ * Maps `position` in [0, 1] to a value of the parameter. The values of a list get equal parts of the
+ * interval.
+ */
 export function valueAtPosition({ paths, values }: Parameter, position: number): Value {
   return isRange(values)
     ? rangeValue(values, position, paths.length)
-    : values[partAt(position, values.length)];
+    : values[binAt(position, values.length)];
 }
 
-/** The ends of a range, or all values of a list. */
+/** Returns the two endpoints of a range parameter, or all values of a list parameter. */
 export function extremes({ paths, values }: Parameter): readonly Value[] {
   return isRange(values) ? [0, 1].map((end) => rangeValue(values, end, paths.length)) : values;
 }
 
-/** Which of `count` equal parts of [0, 1] a position is in. */
-function partAt(position: number, count: number): number {
+/** Divides [0, 1] into `count` equal bins and returns the index of the bin that contains `position`. */
+function binAt(position: number, count: number): number {
   return Math.min(count - 1, Math.floor(position * count));
 }
 
-/** The same for all paths. */
-function rangeValue(range: Range, position: number, paths: number): Value {
+/** Returns the value at `position` in `range`, repeated for each of the parameter's `paths`. */
+function rangeValue(range: ParameterRange, position: number, paths: number): Value {
   const number = numberInRange(range, position);
   const raw = range.unit === "" ? number : `${number}${range.unit}`;
   return { text: String(raw), raw: new Array<Scalar>(paths).fill(raw), quantity: quantityOf(raw) };
 }
 
-function numberInRange({ low, high, isWhole, isLogarithmic }: Range, position: number): number {
-  if (isWhole && !isLogarithmic) return low + partAt(position, high - low + 1);
+function numberInRange({ low, high, isWhole, isLogarithmic }: ParameterRange, position: number): number {
+  if (isWhole && !isLogarithmic) return low + binAt(position, high - low + 1);
   const between = isLogarithmic
     ? Math.exp(Math.log(low) + position * (Math.log(high) - Math.log(low)))
     : low + position * (high - low);
   const rounded = isWhole ? Math.round(between) : Number(between.toPrecision(DIGITS));
-  // Rounding may lead past an end.
+  // Rounding can move the value outside the range.
   return Math.min(high, Math.max(low, rounded));
 }

@@ -1,46 +1,51 @@
-/** A sweep, every point of which is made and checked before the first replication. */
+/** Plans a sweep, building and validating every design point before the first replication runs. */
 
 import { runScenario } from "../../runner/scenario.ts";
 import { compile, type Resolved } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { watchedNames } from "./candidates.ts";
-import { createDesign, type Plan, rowsOfPlan } from "./design.ts";
+import { createDesign, rowsOfPlan, type SweepPlan } from "./design.ts";
 import { POINTS_MAX, type Sweep } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import {
-  changesOnly,
+  baselineValuesOf,
   checkCandidates,
   checkObjectives,
   checkPaths,
   checkPoints,
   modelsOf,
-  valuesAsIs,
+  withoutBaselineValues,
 } from "./points.ts";
 import { sweepRandom } from "./random.ts";
 import { scenarioWarnings } from "./warnings.ts";
 
-/** Designs that one can be selected from, as all of them are in memory at once. */
+/** The maximum number of design points for `--select`, which keeps all of their models in memory at once. */
 const SELECTED_FROM_MAX = 200;
 
 export interface SweepRequest {
-  /** What is to vary, as read and as written, and how. */
+  /** The parameters to vary, parsed from the `--set` arguments in `set`. */
   readonly parameters: readonly Parameter[];
   readonly set: readonly string[];
-  readonly plan: Plan;
+  readonly plan: SweepPlan;
   readonly seed: string;
-  /** One of the points is to be picked. */
+  /** Whether the sweep is to select one of its design points. */
   readonly selects: boolean;
 }
 
-/** The sweep of a scenario; a UsageError says what is wrong with the request, and which points cannot be simulated. */
+/**
+ * Plans a sweep of the scenario `base`. Throws a UsageError that describes an invalid request or lists the
+ * design points that cannot be simulated.
+ */
 export function planSweep(base: Resolved, request: SweepRequest): Sweep {
   const { plan, selects } = request;
   checkPaths(request.parameters, base);
   const model = compile(base);
-  const asIs = valuesAsIs(request.parameters, base);
+  const baselineValues = baselineValuesOf(request.parameters, base);
   const parameters =
-    plan.kind === "one-at-a-time" ? changesOnly(request.parameters, asIs) : request.parameters;
+    plan.kind === "one-at-a-time"
+      ? withoutBaselineValues(request.parameters, baselineValues)
+      : request.parameters;
   checkSize(plan, parameters, selects);
   const design = createDesign(plan, parameters, sweepRandom(request.seed, "design"));
   const modelOf = modelsOf(base, parameters, design);
@@ -53,7 +58,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
     set: request.set,
     parameters,
     design,
-    asIs,
+    baselineValues,
     candidates,
     modelOf,
     warnings: scenarioWarnings(base, model),
@@ -62,7 +67,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
   };
 }
 
-function checkSize(plan: Plan, parameters: readonly Parameter[], selects: boolean): void {
+function checkSize(plan: SweepPlan, parameters: readonly Parameter[], selects: boolean): void {
   const range = parameters.find(({ values }) => isRange(values));
   if (plan.kind === "grid" && range !== undefined) {
     throw new UsageError(
@@ -70,12 +75,12 @@ function checkSize(plan: Plan, parameters: readonly Parameter[], selects: boolea
     );
   }
   const rows = rowsOfPlan(plan, parameters);
-  const most = selects ? SELECTED_FROM_MAX : POINTS_MAX;
-  if (rows > most) {
+  const limit = selects ? SELECTED_FROM_MAX : POINTS_MAX;
+  if (rows > limit) {
     const advice =
       plan.kind === "grid" ? "list fewer values, or sample them with --latin" : "use fewer samples or values";
     throw new UsageError(
-      `the sweep has ${formatCount(rows)} designs, but the limit${selects ? " for --select" : ""} is ${formatCount(most)}; ${advice}`,
+      `the sweep has ${formatCount(rows)} designs, but the limit${selects ? " for --select" : ""} is ${formatCount(limit)}; ${advice}`,
     );
   }
   if (selects && rows < 2)

@@ -1,8 +1,8 @@
-/** What is kept of one point of a sweep while its replications come in, and what is left of it when it is complete. */
+/** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
 import type { ReplicationBatch } from "../../../workers/task.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
-import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
-import { ServiceRecords, type WatchedModel } from "../../metrics/accumulators/service-records.ts";
+import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
+import { type ObservedModel, ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
 import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
@@ -11,57 +11,63 @@ import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { WatchedService } from "./candidates.ts";
 
-/** A point as far as it was simulated. */
+/** The estimates for a design point, from the replications that were simulated. */
 export interface PointResult {
   readonly replications: number;
   readonly events: number;
-  /** Those that are watched; none without replications. */
+  /** The estimates for each reported service. The list is empty if there are no replications. */
   readonly services: readonly PointService[];
-  /** Replications by group, of the groups that have any. */
+  /** The number of replications in each nonempty replication group. */
   readonly groupCounts: Float64Array;
 }
 
 export interface PointService extends ServiceEstimates {
-  /** Mean downtime by group of replications, s per year. */
+  /** The mean downtime in each replication group, in seconds per year. */
   readonly groupMeans: GroupMeans;
 }
 
-/** Of a point that was not begun. */
-export const NOTHING: PointResult = {
+/** The result of a design point that has no replications. */
+export const EMPTY_POINT_RESULT: PointResult = {
   replications: 0,
   events: 0,
   services: [],
   groupCounts: new Float64Array(0),
 };
 
-/** Groups of replications that tell noise from effect; replication r is in group r modulo their number. */
+/**
+ * The number of replication groups, which let sensitivity measures separate sampling error from real effects.
+ * Replication r belongs to group r modulo this number.
+ */
 export const GROUPS = 30;
 
 /**
- * Outages kept of each service, 48 bytes each. A selection has the records of all its points in memory, which may be 200,
- * and this many know any quantile well enough.
+ * The maximum number of outages kept per service, at 48 bytes each. A selection holds the records of up to
+ * 200 design points in memory, and this many outages estimate any quantile well enough.
  */
 const OUTAGES_MAX = 20_000;
 
 export class PointRecord {
   readonly #watched: readonly WatchedService[];
-  readonly #model: WatchedModel;
-  readonly #records: ServiceRecords;
+  readonly #model: ObservedModel;
+  readonly #records: ServiceAccumulators;
   #replications = 0;
   #events = 0;
 
-  constructor(watched: readonly WatchedService[], model: WatchedModel) {
+  constructor(watched: readonly WatchedService[], model: ObservedModel) {
     this.#watched = watched;
     this.#model = model;
     const numbers = watched.map(({ index }) => index);
-    this.#records = new ServiceRecords(model, numbers, OUTAGES_MAX);
+    this.#records = new ServiceAccumulators(model, numbers, OUTAGES_MAX);
   }
 
   get replications(): number {
     return this.#replications;
   }
 
-  /** Adds the next replications in order; returns their shares of time down, by watched service. */
+  /**
+   * Adds the next batch of replications, which must arrive in order. Returns the unavailability in each of
+   * these replications for each reported service.
+   */
   add({ batches, events, from, to }: ReplicationBatch): Float64Array[] {
     const before = this.#replications;
     this.#records.add(rowsOf(batches, REPLICATIONS), rowsOf(batches, OUTAGES));
@@ -71,7 +77,7 @@ export class PointRecord {
   }
 
   result(confidence: number): PointResult {
-    if (this.#replications === 0) return NOTHING;
+    if (this.#replications === 0) return EMPTY_POINT_RESULT;
     const groupCounts = new Float64Array(Math.min(GROUPS, this.#replications));
     for (let replication = 0; replication < this.#replications; replication++) {
       groupCounts[replication % GROUPS]++;
@@ -94,7 +100,7 @@ export class PointRecord {
   }
 }
 
-function groupMeans({ downtimeShares }: ServiceRecord, counts: Float64Array): GroupMeans {
+function groupMeans({ downtimeShares }: ServiceAccumulator, counts: Float64Array): GroupMeans {
   const sums = new Float64Array(counts.length);
   downtimeShares.values().forEach((share, replication) => {
     sums[replication % GROUPS] += share;

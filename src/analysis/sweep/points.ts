@@ -1,17 +1,23 @@
-/** The points of a sweep: their models, and what can be wrong with them. */
+/** Builds and validates the models for the design points of a sweep. */
 import type { Model } from "../../model/model.ts";
-import { compileAsRead, parseScenario, type Resolved, ScenarioError } from "../../scenario/index.ts";
+import { compileFixed, parseScenario, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type Candidate, candidateOf } from "./candidates.ts";
-import { type Design, overridesOfPoint, pointText } from "./design.ts";
+import { candidateOf, type SweepCandidate } from "./candidates.ts";
+import { type DesignMatrix, overridesOfPoint, pointText } from "./design.ts";
 import { isRange, type Parameter, quantityOf, type Value } from "./parameter.ts";
 
-/** Messages about points that are told; the others are counted. */
+/**
+ * The maximum number of distinct error messages to print for invalid design points. The rest are only
+ * counted.
+ */
 const MESSAGES_MAX = 5;
 
-/** UsageError when the scenario has nothing that a path could lead through; the last key may be new. */
+/**
+ * Throws a UsageError if a parameter's path leads through a key that the scenario lacks. Only the last key of
+ * a path may be new.
+ */
 export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved): void {
   for (const text of parameters.flatMap(({ paths }) => paths)) {
     const path = parsePath(text);
@@ -31,8 +37,8 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
   }
 }
 
-/** What the scenario itself has at the first path of each parameter; undefined where that is no single value. */
-export function valuesAsIs(parameters: readonly Parameter[], { raw }: Resolved): (Value | undefined)[] {
+/** Returns the scenario's value at the first path of each parameter, or undefined if that is not a scalar. */
+export function baselineValuesOf(parameters: readonly Parameter[], { raw }: Resolved): (Value | undefined)[] {
   return parameters.map(({ name }) => {
     const found = valueAt(raw, parsePath(name));
     const isScalar = typeof found === "string" || typeof found === "number" || typeof found === "boolean";
@@ -40,41 +46,50 @@ export function valuesAsIs(parameters: readonly Parameter[], { raw }: Resolved):
   });
 }
 
-/** Without the values that the scenario has already, which a change from it cannot be measured by. UsageError when none is left. */
-export function changesOnly(
+/**
+ * Removes the baseline value from each parameter's list, because it would be compared with itself. Throws a
+ * UsageError if a parameter has no other value.
+ */
+export function withoutBaselineValues(
   parameters: readonly Parameter[],
-  asIs: readonly (Value | undefined)[],
+  baselineValues: readonly (Value | undefined)[],
 ): Parameter[] {
   return parameters.map((parameter, i) => {
     const { name, values } = parameter;
     if (isRange(values)) return parameter;
-    const others = values.filter(({ raw }) => raw.length > 1 || raw[0] !== asIs[i]?.raw[0]);
+    const others = values.filter(({ raw }) => raw.length > 1 || raw[0] !== baselineValues[i]?.raw[0]);
     if (others.length > 0) return { ...parameter, values: others };
     throw new UsageError(
-      `--set ${name}: ${asIs[i]?.text} is already the baseline value; specify a different value`,
+      `--set ${name}: ${baselineValues[i]?.text} is already the baseline value; specify a different value`,
     );
   });
 }
 
-/** The model of each point, made anew each time, as all of them may be too large to keep. */
+/**
+ * Returns a function that compiles the model of a design point. Models are not cached, because together they
+ * may not fit in memory.
+ */
 export function modelsOf(
   base: Resolved,
   parameters: readonly Parameter[],
-  { points }: Design,
+  { points }: DesignMatrix,
 ): (point: number) => Model {
   const { source, files, overrides, variant } = base;
   return (point) => {
     const changes = { ...overrides, ...overridesOfPoint(parameters, points[point]) };
-    return compileAsRead(parseScenario(source.text, source.fileName, changes, files, variant));
+    return compileFixed(parseScenario(source.text, source.fileName, changes, files, variant));
   };
 }
 
-/** Makes every point once. One UsageError for all that are wrong: which values, and why. */
+/**
+ * Compiles every design point once and returns their summaries. If any are invalid, throws a single
+ * UsageError with their parameter values and problems.
+ */
 export function checkPoints(
   parameters: readonly Parameter[],
-  { points }: Design,
+  { points }: DesignMatrix,
   modelOf: (point: number) => Model,
-): Candidate[] {
+): SweepCandidate[] {
   const messages = new Map<string, number[]>();
   const candidates = points.flatMap((_, number) => {
     try {
@@ -89,16 +104,19 @@ export function checkPoints(
     }
   });
   if (messages.size === 0) return candidates;
-  const told = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
+  const reports = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
     const subject = others.length === 0 ? "is" : `and ${others.length} more are`;
     return `design ${first} (${pointText(parameters, points[first])}) ${subject} invalid:\n${message}`;
   });
-  if (messages.size > MESSAGES_MAX) told.push(`... and ${messages.size - MESSAGES_MAX} more problems`);
-  throw new UsageError(told.join("\n"));
+  if (messages.size > MESSAGES_MAX) reports.push(`... and ${messages.size - MESSAGES_MAX} more problems`);
+  throw new UsageError(reports.join("\n"));
 }
 
-/** Costs are beside each other, so they are in one currency and over one period; and there is a service to report. */
-export function checkCandidates(candidates: readonly Candidate[], services: readonly string[]): void {
+/**
+ * Throws a UsageError unless the design points are comparable: they must have a service in common, and their
+ * costs must use the same currency and period.
+ */
+export function checkCandidates(candidates: readonly SweepCandidate[], services: readonly string[]): void {
   if (services.length === 0)
     throw new UsageError(
       "the designs have no service in common to compare; keep at least one service in every design",
@@ -114,8 +132,8 @@ export function checkCandidates(candidates: readonly Candidate[], services: read
   }
 }
 
-/** No number of replications shows that there is no downtime at all. */
-export function checkObjectives(candidates: readonly Candidate[]): void {
+/** Throws a UsageError for an SLO of 100 %, because no number of replications can prove zero downtime. */
+export function checkObjectives(candidates: readonly SweepCandidate[]): void {
   for (const { services } of candidates) {
     const absolute = services.find(({ objective }) => objective === 1);
     if (absolute === undefined) continue;

@@ -1,7 +1,10 @@
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
 
-/** Random numbers in (0, 1) for one purpose of a sweep, from its seed; those of the simulation are not touched by them. */
+/**
+ * Returns a generator of uniform random numbers in (0, 1) for one `purpose` of a sweep. Its stream is derived
+ * from `seed` and is separate from those of the simulation.
+ */
 export function sweepRandom(seed: string, purpose: "design" | "bootstrap"): () => number {
   const streams = new Streams(new StateArrays(), [`sweep|${purpose}`]);
   streams.reseed(seed, 0);

@@ -1,9 +1,9 @@
-/** `quorate sweep`: many designs of one scenario, simulated on the same histories. */
+/** Implements `quorate sweep`: simulates many design points of one scenario with common random numbers. */
 import { join } from "node:path";
-import { recordedModel } from "../../metrics/accumulators/record.ts";
-import { Job, type Share, shareOf } from "../../runner/checkpoints/job.ts";
+import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
+import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
-import { HISTORIES } from "../../runner/default-replications.ts";
+import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
 import { withPool } from "../../runner/pool/pool.ts";
 import { replicate } from "../../runner/pool/replicate.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
@@ -11,56 +11,71 @@ import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import { learnForAll, type PointRunner, pointRunner } from "./branches.ts";
+import { learnBranchPlans, type PointRunner, pointRunner } from "./branches.ts";
 import { type WatchedService, watchedNames, watchedServices } from "./candidates.ts";
 import { sweepManifest } from "./manifest.ts";
 import { isAnySimulated, type Sweep, type SweepOptions, type SweepOutcome } from "./outcome.ts";
 import { PointRecord, type PointResult } from "./point-record.ts";
 import { sweepRandom } from "./random.ts";
 import { createSelector } from "./selection.ts";
-import type { Choice } from "./selector.ts";
+import type { SweepChoice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
-import { simulatePoints, simulateShare, someAtOnce } from "./simulate-points.ts";
+import { forEachConcurrently, simulatePoints, simulateShard } from "./simulate-points.ts";
 import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
 
-/** Replications of each point unless told; with branches each tells far more. */
-const HISTORIES_WITH_BRANCHES = 30;
+/**
+ * The default number of replications per design point under importance sampling, where each replication is
+ * far more informative than a plain one.
+ */
+const REPLICATIONS_WITH_BRANCHES = 30;
 
-/** Most of one point, when one is selected, unless told. */
+/** The default maximum number of replications per design point for `--select`. */
 export const SELECTED_MAX = 10_000;
 
-type GivenOptions = Omit<SweepOptions, "replications"> & { readonly replications?: number };
+type RequestedOptions = Omit<SweepOptions, "replications"> & { readonly replications?: number };
 
 /**
- * Simulates all points and writes the folder. Tables are the same, byte for byte, for any number of workers. Rejects with
- * a ResultsError when the folder cannot be used, and with a ReplicationError when a replication fails.
+ * Simulates all design points and writes the results folder. The tables are byte-identical for any number of
+ * workers. Rejects with a ResultsError if the folder cannot be used, and with a ReplicationError if a
+ * replication fails.
  */
-export function runSweep(sweep: Sweep, given: GivenOptions): Promise<SweepOutcome> {
+export function runSweep(sweep: Sweep, requested: RequestedOptions): Promise<SweepOutcome> {
   const start = performance.now();
-  return withSweep(sweep, given, (job, runnerOf, options) => sweepIn(job, sweep, runnerOf, options, start));
+  return withSweep(sweep, requested, (job, runnerOf, options) =>
+    sweepIn(job, sweep, runnerOf, options, start),
+  );
 }
 
-/** Simulates a share of the replications, as far as it is not there, into parts. Returns whether all of it is there. */
-export function sweepShare(sweep: Sweep, given: GivenOptions & { readonly part: Share }): Promise<boolean> {
+/**
+ * Simulates one shard of a sweep and saves it as checkpoints, skipping replications that are already saved.
+ * Returns whether the shard is complete.
+ */
+export function sweepShard(
+  sweep: Sweep,
+  requested: RequestedOptions & { readonly part: Shard },
+): Promise<boolean> {
   const points = sweep.candidates.length;
-  return withSweep(sweep, given, async (_, runnerOf, options) => {
-    const { count } = shareOf(given.part, points * options.replications);
-    await simulateShare(given.part, points, sweep.modelOf, {
+  return withSweep(sweep, requested, async (_, runnerOf, options) => {
+    const { count } = shardRange(requested.part, points * options.replications);
+    await simulateShard(requested.part, points, sweep.modelOf, {
       ...options,
       runnerOf,
-      onProgress: teller(count, options),
+      onProgress: progressReporter(count, options),
     });
     return !options.signal?.aborted;
   });
 }
 
-/** Does the work in the folder, when it is known how points are simulated, and how often. */
+/**
+ * Opens the sweep's job in the results folder, determines the sampling plan and the number of replications,
+ * and then calls `work`.
+ */
 function withSweep<T>(
   sweep: Sweep,
-  given: GivenOptions,
+  requested: RequestedOptions,
   work: (job: Job, runnerOf: PointRunner, options: SweepOptions) => Promise<T>,
 ): Promise<T> {
-  const { version, seed, method = "forced", confidence, replications, select } = given;
+  const { version, seed, method = "forced", confidence, replications, select } = requested;
   const request: Request = {
     ...requestHead(version, "sweep", [sweep.scenario]),
     sweep: { set: sweep.set, plan: sweep.design.plan, select },
@@ -70,11 +85,15 @@ function withSweep<T>(
     confidence,
     replications,
   };
-  return Job.do(request, given, async (job) => {
-    const learned = await learnForAll(sweep.candidates.length, sweep.modelOf, given);
-    const usual =
-      select !== undefined ? SELECTED_MAX : learned.length > 0 ? HISTORIES_WITH_BRANCHES : HISTORIES;
-    return work(job, pointRunner(learned, job), { ...given, replications: replications ?? usual });
+  return Job.do(request, requested, async (job) => {
+    const learned = await learnBranchPlans(sweep.candidates.length, sweep.modelOf, requested);
+    const defaultCount =
+      select !== undefined
+        ? SELECTED_MAX
+        : learned.length > 0
+          ? REPLICATIONS_WITH_BRANCHES
+          : DEFAULT_REPLICATION_COUNT;
+    return work(job, pointRunner(learned, job), { ...requested, replications: replications ?? defaultCount });
   });
 }
 
@@ -95,7 +114,7 @@ async function sweepIn(
     (result, number): SimulatedPoint => ({
       ...result,
       number,
-      values: sweep.design.points[number].map((value, i) => value ?? sweep.asIs[i]),
+      values: sweep.design.points[number].map((value, i) => value ?? sweep.baselineValues[i]),
       candidate: sweep.candidates[number],
     }),
   );
@@ -128,31 +147,34 @@ async function sweepIn(
   return outcome;
 }
 
-/** The same number of replications of every point. */
+/** Simulates the same number of replications at every design point. */
 function simulateAll(
   watched: readonly (readonly WatchedService[])[],
   sweep: Sweep,
   runnerOf: PointRunner,
   options: SweepOptions,
 ): Promise<PointResult[]> {
-  const onProgress = teller(watched.length * options.replications, options);
+  const onProgress = progressReporter(watched.length * options.replications, options);
   return simulatePoints(watched, sweep.modelOf, { ...options, runnerOf, onProgress });
 }
 
-/** Of the progress of so many replications, from now on. */
-function teller(of: number, { onProgress }: SweepOptions): (done: number) => void {
+/** Returns a callback that reports progress toward a total of `of` replications, timed from this call. */
+function progressReporter(of: number, { onProgress }: SweepOptions): (done: number) => void {
   const start = performance.now();
   return (done) => onProgress?.({ phase: "run", done, of, elapsed: secondsSince(start) });
 }
 
-/** Round by round what the selection wants; a round that was cut short does not count. */
+/**
+ * Simulates the replications that the selector requests, round by round, until it decides. An interrupted
+ * round does not count toward the decision.
+ */
 async function simulateToSelect(
   watched: readonly (readonly WatchedService[])[],
   services: readonly string[],
   sweep: Sweep,
   runnerOf: PointRunner,
   options: SweepOptions,
-): Promise<{ results: PointResult[]; choice: Choice }> {
+): Promise<{ results: PointResult[]; choice: SweepChoice }> {
   const { seed, workers, signal, confidence, replications } = options;
   const selector = createSelector(sweep.candidates, services, {
     confidence,
@@ -161,12 +183,12 @@ async function simulateToSelect(
   });
   const start = performance.now();
   const models = watched.map((_, point) => sweep.modelOf(point));
-  const records = models.map((model, point) => new PointRecord(watched[point], recordedModel(model)));
+  const records = models.map((model, point) => new PointRecord(watched[point], summarizeModel(model)));
   let done = 0;
   await withPool({ models, migrations: false }, { workers, signal }, async (pool) => {
     for (let wanted = selector.wanted(); wanted.length > 0 && !signal?.aborted; wanted = selector.wanted()) {
       const of = done + wanted.reduce((sum, { count }) => sum + count, 0);
-      await someAtOnce(wanted, ({ design, count }) =>
+      await forEachConcurrently(wanted, ({ design, count }) =>
         replicate(
           runnerOf(pool.runner(design), models[design], design),
           { seed, first: records[design].replications, count },
@@ -203,7 +225,7 @@ function sensitivitiesOf(
   );
 }
 
-/** Returns the files with the rows in each. */
+/** Writes the sweep and sensitivity tables, and returns the number of rows in each file. */
 async function writeTables(
   { parameters, scenario, horizon, warmUp }: Sweep,
   points: readonly SimulatedPoint[],

@@ -1,21 +1,23 @@
-/** What picks one of the points of a sweep asks for and tells. */
-import type { Wanted } from "../../statistics/selection.ts";
+/** Defines the interface and result of the sequential procedures that select one design point of a sweep. */
+import type { ObservationRequest } from "../../statistics/selection.ts";
 
-/** What need not be told apart unless the person says: this share of what an objective allows, or of the least downtime. */
+/** The default indifference zone, as a fraction of the error budget or of the lowest downtime. */
 export const TOLERANCE_SHARE = 0.1;
 
 /**
- * - `cheapest`: of those that meet every objective.
- * - `least-downtime`: of one service.
+ * The goals of a selection:
+ * - `cheapest`: the cheapest design point that meets every SLO.
+ * - `least-downtime`: the design point at which one service has the least downtime.
  */
 export const GOALS = ["cheapest", "least-downtime"] as const;
 export type Goal = (typeof GOALS)[number];
 
 /**
- * - `meets`, `misses`: every objective, or one of them at least.
- * - `dropped`: dearer than one that meets them all.
- * - `standing`, `eliminated`: may still be the one with least downtime, or not.
- * - `alike`: given up for another with the same downtime in every replication.
+ * The possible states of a design point in a selection:
+ * - `meets`, `misses`: it meets every SLO, or misses at least one.
+ * - `dropped`: it costs more than a point that meets every SLO.
+ * - `standing`, `eliminated`: it may still have the least downtime, or has been ruled out.
+ * - `alike`: it was dropped in favor of a point with identical downtime in every replication.
  */
 export const STANDINGS = [
   "meets",
@@ -28,37 +30,47 @@ export const STANDINGS = [
 ] as const;
 export type Standing = (typeof STANDINGS)[number];
 
-export interface Choice {
+export interface SweepChoice {
   readonly goal: Goal;
-  /** Those whose objectives count, or the one whose downtime is to be least. */
+  /** The services whose SLOs must be met, or the single service whose downtime is minimized. */
   readonly services: readonly string[];
-  /** By service: downtime that either answer will do within, s a year. */
+  /**
+   * The indifference zone of each service, in seconds of downtime per year. Within it, either decision is
+   * acceptable.
+   */
   readonly indifference: readonly number[];
-  /** Chance with which the choice is right. */
+  /** The probability of correct selection. */
   readonly confidence: number;
-  /** The point chosen; undefined when none meets the objectives, or none is known to. */
+  /** The number of the selected design point, or undefined if none is known to meet the SLOs. */
   readonly selected?: number;
-  /** Whether the choice, or that there is none, holds at the confidence. */
+  /** Whether the selection, or the finding that no point qualifies, holds at the confidence level. */
   readonly isDecided: boolean;
-  /** By point. */
+  /** The state of each design point. */
   readonly standings: readonly Standing[];
 }
 
-/** Asked for the replications it wants next until it wants none. */
+/**
+ * A sequential selection procedure. The caller simulates the replications that `wanted` returns and passes
+ * them to `add`, until `wanted` returns an empty list.
+ */
 export interface Selector {
-  wanted(): readonly Wanted[];
-  /** Shares of time down of the next replications of a point, by watched service. */
+  wanted(): readonly ObservationRequest[];
+  /**
+   * Adds the next replications of a design point. `shares` holds their unavailabilities for each reported
+   * service.
+   */
   add(point: number, shares: readonly Float64Array[]): void;
-  choice(): Choice;
+  choice(): SweepChoice;
 }
 
 export interface SelectorOptions {
   readonly confidence: number;
   /**
-   * s of downtime a year. Unless told a tenth of what the objective allows; to find the least downtime also a tenth of the
-   * least in a pilot if that is more, and 5 min in place of the former without an objective.
+   * The indifference zone, in seconds of downtime per year. The default is a tenth of the error budget. When
+   * minimizing downtime, it is 5 minutes if there is no SLO, and is raised to a tenth of the lowest downtime
+   * in the pilot if that is larger.
    */
   readonly indifference?: number;
-  /** Most replications of one point. */
+  /** The maximum number of replications per design point. */
   readonly maximum: number;
 }

@@ -1,50 +1,59 @@
-/** Runs the same replications of many points, on pools of threads that hold some of them at a time. */
+/**
+ * Runs the same replications at many design points, on thread pools that each hold a limited number of
+ * models.
+ */
 import type { ReplicationRunner } from "../../../workers/task.ts";
-import { recordedModel } from "../../metrics/accumulators/record.ts";
+import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
-import { type Share, shareOf } from "../../runner/checkpoints/job.ts";
+import { type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
 import { withPool } from "../../runner/pool/pool.ts";
-import { type Range, replicate } from "../../runner/pool/replicate.ts";
+import { type ReplicationRange, replicate } from "../../runner/pool/replicate.ts";
 import type { PointRunner } from "./branches.ts";
 import type { WatchedService } from "./candidates.ts";
-import { NOTHING, PointRecord, type PointResult } from "./point-record.ts";
+import { EMPTY_POINT_RESULT, PointRecord, type PointResult } from "./point-record.ts";
 
-/** Points whose models and simulations are in memory together; starting a pool takes about as long as 200 ms of work. */
+/**
+ * The number of design points whose models and simulations are in memory together. Each batch needs a new
+ * thread pool, which takes about 200 ms to start.
+ */
 const POINTS_PER_POOL = 32;
-/** Points worked on at the same time, so that no thread waits for the last replications of one. */
+/** The number of design points simulated concurrently, so that no thread idles while a point finishes. */
 const POINTS_AT_ONCE = 2;
 
 export interface SimulateOptions {
   readonly seed: string;
-  /** Of each point. */
+  /** The number of replications per design point. */
   readonly replications: number;
-  /** Of the estimates. */
+  /** The confidence level of the estimates. */
   readonly confidence: number;
   readonly workers: number;
-  /** Replications per task; found by measuring unless told. Results do not depend on it. */
+  /**
+   * The number of replications per task. By default it is tuned from timings. Results do not depend on it.
+   */
   readonly batchSize?: number;
   readonly runnerOf: PointRunner;
-  /** Stops it; what is finished is returned. */
+  /** A signal that stops the simulation. The results that have finished are still returned. */
   readonly signal?: AbortSignal;
-  /** Told how many replications are done of all points together. */
+  /** Receives the total number of finished replications over all design points. */
   readonly onProgress?: (done: number) => void;
 }
 
 /**
- * Runs replications 0 to `replications` of every point, given by its watched services, and keeps only what each comes to, so
- * that memory does not grow with their number. Rejects when a replication fails.
+ * Runs the first `options.replications` replications at every design point. `points` lists the reported
+ * services of each. Only the estimates of a finished point are kept, so that raw results do not accumulate in
+ * memory. Rejects if a replication fails.
  */
 export async function simulatePoints(
   points: readonly (readonly WatchedService[])[],
   modelOf: (point: number) => Model,
   options: SimulateOptions,
 ): Promise<PointResult[]> {
-  const results = points.map(() => NOTHING);
+  const results = points.map(() => EMPTY_POINT_RESULT);
   const range = { seed: options.seed, first: 0, count: options.replications };
   let done = 0;
   await withEachPoint([...points.keys()], modelOf, options, async (point, model, runner) => {
-    const record = new PointRecord(points[point], recordedModel(model));
+    const record = new PointRecord(points[point], summarizeModel(model));
     await replicate(
       runner,
       range,
@@ -60,28 +69,33 @@ export async function simulatePoints(
   return results;
 }
 
-/** A share of the replications of so many points, counted point by point, for runners that keep them. */
-export function simulateShare(
-  share: Share,
+/**
+ * Simulates one shard of the replications of all design points, which are numbered point by point. Results
+ * are not returned, so the runners must save them.
+ */
+export function simulateShard(
+  shard: Shard,
   points: number,
   modelOf: (point: number) => Model,
   options: SimulateOptions,
 ): Promise<void> {
   const { seed, replications } = options;
-  const all = shareOf(share, points * replications);
-  const rangeOf = (point: number): Range => {
+  const all = shardRange(shard, points * replications);
+  const rangeOf = (point: number): ReplicationRange => {
     const start = all.first - point * replications;
     const first = Math.max(0, start);
     return { seed, first, count: Math.min(replications, start + all.count) - first };
   };
-  const own = Array.from({ length: points }, (_, point) => point).filter((point) => rangeOf(point).count > 0);
+  const shardPoints = Array.from({ length: points }, (_, point) => point).filter(
+    (point) => rangeOf(point).count > 0,
+  );
   let done = 0;
-  const tell = ({ from, to }: { from: number; to: number }) => {
+  const reportProgress = ({ from, to }: { from: number; to: number }) => {
     done += to - from;
     options.onProgress?.(done);
   };
-  return withEachPoint(own, modelOf, options, (point, _, runner) =>
-    replicate(runner, rangeOf(point), tell, options),
+  return withEachPoint(shardPoints, modelOf, options, (point, _, runner) =>
+    replicate(runner, rangeOf(point), reportProgress, options),
   );
 }
 
@@ -92,18 +106,20 @@ async function withEachPoint(
   work: (point: number, model: Model, runner: ReplicationRunner) => Promise<unknown>,
 ): Promise<void> {
   for (let first = 0; first < points.length && !options.signal?.aborted; first += POINTS_PER_POOL) {
-    const some = points.slice(first, first + POINTS_PER_POOL);
-    const models = some.map((point) => modelOf(point));
+    const batch = points.slice(first, first + POINTS_PER_POOL);
+    const models = batch.map((point) => modelOf(point));
     await withPool({ models, migrations: false }, options, (pool) =>
-      someAtOnce(some.keys(), (i) =>
-        work(some[i], models[i], options.runnerOf(pool.runner(i), models[i], some[i])),
+      forEachConcurrently(batch.keys(), (i) =>
+        work(batch[i], models[i], options.runnerOf(pool.runner(i), models[i], batch[i])),
       ),
     );
   }
 }
 
-/** Does the work of all points, in their order but for those that are worked on together. */
-export async function someAtOnce<T>(
+/**
+ * Calls `work` for each item of `points` in order, with at most `POINTS_AT_ONCE` calls running concurrently.
+ */
+export async function forEachConcurrently<T>(
   points: Iterable<T>,
   work: (point: T) => Promise<unknown>,
 ): Promise<void> {

@@ -1,33 +1,39 @@
-/** The table of the points of a sweep. It has columns for the parameters, so it is made for each sweep. */
+/**
+ * Builds the table of a sweep's design points. Its schema has columns for the parameters, so it differs
+ * between sweeps.
+ */
 
-import { toldMetrics } from "../../metrics/definitions/metric.ts";
+import { labeledMetrics } from "../../metrics/definitions/metric.ts";
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
-import { plain } from "../../runner/manifest.ts";
+import { roundShare } from "../../runner/manifest.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { SWEEP_FILE } from "../../storage/run-folder.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import { boundColumns, SERVICE } from "../../tables/schemas/columns.ts";
 import type { Column, Table } from "../../tables/table.ts";
-import type { Candidate } from "./candidates.ts";
-import type { Point } from "./design.ts";
+import type { SweepCandidate } from "./candidates.ts";
+import type { DesignPoint } from "./design.ts";
 import type { Parameter, Value } from "./parameter.ts";
 import type { PointResult } from "./point-record.ts";
 
-/** A point as it was simulated. */
+/** A design point with its parameter values and simulation results. */
 export interface SimulatedPoint extends PointResult {
   readonly number: number;
-  /** By parameter; those of the scenario itself where the point changes nothing, undefined where it has none. */
-  readonly values: Point;
-  readonly candidate: Candidate;
+  /**
+   * The value of each parameter. If the design point does not change a parameter, this is the baseline value,
+   * or undefined if the scenario has none.
+   */
+  readonly values: DesignPoint;
+  readonly candidate: SweepCandidate;
 }
 
-/** Metrics that stand beside each other; the unit is at the end of a column's name where it is a time. */
-const METRICS = toldMetrics(SERVICE_METRICS, "beside").map((metric) => ({
+/** The service metrics that the sweep table includes. Columns measured in seconds get the suffix `_s`. */
+const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map((metric) => ({
   ...metric,
   column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name,
 }));
 
-/** One row per point and service. */
+/** Returns the schema of the sweep table, which has one row per design point and service. */
 export function sweepTable(parameters: readonly Parameter[], points: readonly SimulatedPoint[]): Table {
   const currency = points.find(({ candidate }) => candidate.cost !== undefined)?.candidate.cost?.currency;
   return {
@@ -66,12 +72,15 @@ function parameterColumns({ name, paths }: Parameter, index: number, unit: strin
   ];
 }
 
-/** The name of the column that holds a numeric parameter's values as they were written. */
+/** Returns the name of the column that holds a numeric parameter's values as the user wrote them. */
 export function writtenName(name: string): string {
   return `${name} as written`;
 }
 
-/** The SI unit that all values of a parameter have; undefined when some are names. */
+/**
+ * Returns the SI unit shared by all values of a parameter, or undefined if the units differ or a value is not
+ * numeric.
+ */
 function unitOf(points: readonly SimulatedPoint[], parameter: number): string | undefined {
   const values = points.flatMap(({ values: at }) => at[parameter] ?? []);
   const units = new Set(
@@ -108,7 +117,7 @@ const RESULT_COLUMNS: readonly Column[] = [
   },
 ];
 
-/** Rows of the points that have replications. */
+/** Returns the rows of the sweep table. Design points without replications have no rows. */
 export function sweepRows(
   parameters: readonly Parameter[],
   points: readonly SimulatedPoint[],
@@ -122,7 +131,7 @@ export function sweepRows(
       replications,
       ...Object.fromEntries(METRICS.flatMap(({ name, column }) => metricCells(column, metrics[name]))),
       confidence: metrics.availability.confidence,
-      objective: objective === undefined ? null : plain(objective.availability),
+      objective: objective === undefined ? null : roundShare(objective.availability),
       verdict: objective?.verdict ?? null,
       cost_period: candidate.cost?.total ?? null,
     })),

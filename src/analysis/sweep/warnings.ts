@@ -1,4 +1,4 @@
-/** The warnings of a sweep. */
+/** Builds the warnings of a sweep. */
 import type { Model } from "../../model/model.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { toWarning } from "../../warnings/catalog.ts";
@@ -6,7 +6,7 @@ import type { Warning } from "../../warnings/warning.ts";
 import type { SweepManifest } from "./manifest.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
-/** Warns of the features of a scenario that a sweep does not evaluate. */
+/** Returns warnings for the features of a scenario that a sweep does not evaluate. */
 export function scenarioWarnings({ ranges }: Resolved, { services }: Model): Warning[] {
   const parameters = new Set(ranges.map(({ input }) => input)).size;
   const yearly = services.filter((service) => service.yearly?.length).map(({ name }) => name);
@@ -20,8 +20,8 @@ export function scenarioWarnings({ ranges }: Resolved, { services }: Model): War
 }
 
 /**
- * Puts the warnings about the progress and size of a sweep around those about its scenario. They follow from
- * fields that every release stored, so an older results folder gets them too.
+ * Combines the scenario's warnings with those about an interrupted or undersized sweep. The latter are
+ * derived from fields that every release stored, so older results folders get them too.
  */
 export function sweepWarnings(
   { design, replications, selection, interrupted }: SweepManifest,
@@ -30,8 +30,8 @@ export function sweepWarnings(
 ): Warning[] {
   const warnings = [...ofScenario];
   if (interrupted) {
-    const complete = designs.filter((each) => each.replications >= replications.per_point).length;
-    const partial = designs.filter((each) => each.replications > 0).length - complete;
+    const complete = designs.filter((point) => point.replications >= replications.per_point).length;
+    const partial = designs.filter((point) => point.replications > 0).length - complete;
     const figures = { designs: design.points, ...(selection === undefined && { complete, partial }) };
     warnings.unshift(toWarning({ code: "sweep-interrupted", parts: [], figures }));
   }

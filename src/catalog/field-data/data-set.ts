@@ -1,16 +1,19 @@
-/** Published field data as failure models, in the words of the scenario language. */
-import type { Facts } from "../fact.ts";
+/** The format of a field data set: published failure data, expressed as failure modes in scenario syntax. */
+import type { DefaultTree } from "../sourced-default.ts";
 
 export interface FieldData {
-  /** What a scenario writes: `failures: NAME`. */
+  /** The name that selects the data set in a scenario: `failures: NAME`. */
   readonly name: string;
   readonly title: string;
-  /** Authors, title, place, year. */
+  /** The authors, title, venue and year of the source. */
   readonly citation: string;
-  /** What the source says, a sentence each. */
+  /** The findings of the source, one per entry. */
   readonly says: readonly string[];
-  /** What of it the failures leave out or simplify. */
+  /** The ways in which the failure modes omit or simplify those findings. */
   readonly leavesOut: readonly string[];
-  /** Failures by name, by whose they are: "host", "instance", "service", "change", or a kind of domain. */
-  readonly kinds: Readonly<Record<string, Facts>>;
+  /**
+   * The failure modes by name, for each kind of component: "host", "instance", "service", "change" or a kind
+   * of domain.
+   */
+  readonly kinds: Readonly<Record<string, DefaultTree>>;
 }

@@ -1,6 +1,6 @@
-/** Drives at Backblaze. One drive per host; `disk: {count: 12}` makes it twelve. */
+/** Field data on hard drives at Backblaze. Each host has one drive; `disk: {count: 12}` gives it twelve. */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 export const diskDriveStats: FieldData = {
@@ -20,7 +20,7 @@ export const diskDriveStats: FieldData = {
   kinds: {
     host: {
       disk: {
-        afr: fact("1.57%", "AFR of all drives in 2024"),
+        afr: sourced("1.57%", "AFR of all drives in 2024"),
         repair: assumed(
           { mean: "24h", p95: "3d" },
           "the statistics give no replacement times; the value is from hypervisor-host-default",

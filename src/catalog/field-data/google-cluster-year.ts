@@ -1,11 +1,11 @@
 /**
- * The first year of a new cluster at Google. The talk counts events per cluster; here they are rates per part, for a
- * cluster of 2,000 machines in 50 racks of 40 (its racks hold 40 to 80) on 3 power feeds and in 3 rows of about 670 (its
- * power and moves concern 500 to 1,000 machines), with one cooling plant, one network and one router. An MTBF is parts /
- * events a year: 2,000 machines / 1,000 failures = 2 y.
+ * Field data on the first year of a new cluster at Google. The talk counts events per cluster. To get rates
+ * per component, this file assumes 2,000 machines in 50 racks of 40 (the talk says 40 to 80), 3 power feeds
+ * and 3 rows of about 670 machines (it says 500 to 1,000), and one cooling plant, network and router. Each
+ * MTBF is the number of components divided by the events per year: 2,000 machines / 1,000 failures = 2 years.
  */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const RACK_RETURN = "1h..6h";
@@ -36,7 +36,7 @@ export const googleClusterYear: FieldData = {
   kinds: {
     host: {
       machine: {
-        mtbf: fact("2y", "1,000 machine failures per year among 2,000 machines"),
+        mtbf: sourced("2y", "1,000 machine failures per year among 2,000 machines"),
         repair: assumed(
           { median: "63m", p95: "22.4h" },
           "the talk gives no repair time; the value is from lanl-2005",
@@ -45,48 +45,51 @@ export const googleClusterYear: FieldData = {
     },
     rack: {
       outage: {
-        mtbf: fact("2.5y", "20 rack failures per year among 50 racks of 40 machines"),
-        repair: fact(RACK_RETURN, "recovery takes 1 to 6 hours"),
+        mtbf: sourced("2.5y", "20 rack failures per year among 50 racks of 40 machines"),
+        repair: sourced(RACK_RETURN, "recovery takes 1 to 6 hours"),
       },
     },
     switch: {
       "packet-loss": {
-        mtbf: fact("10y", "5 of 50 racks per year have packet loss, with one switch per rack"),
+        mtbf: sourced("10y", "5 of 50 racks per year have packet loss, with one switch per rack"),
         repair: assumed(RACK_RETURN, "the talk gives no repair time; the value is that of a rack failure"),
       },
     },
     feed: {
       outage: {
-        mtbf: fact("3y", "1 failure per year among 3 power feeds of about 670 machines each"),
-        repair: fact("6h", "recovery takes about 6 hours"),
+        mtbf: sourced("3y", "1 failure per year among 3 power feeds of about 670 machines each"),
+        repair: sourced("6h", "recovery takes about 6 hours"),
       },
     },
     row: {
       move: {
-        mtbf: fact("3y", "1 move of 500 to 1,000 machines per year, among 3 rows of about 670 machines each"),
-        repair: fact("6h", "machines are powered down for about 6 hours"),
+        mtbf: sourced(
+          "3y",
+          "1 move of 500 to 1,000 machines per year, among 3 rows of about 670 machines each",
+        ),
+        repair: sourced("6h", "machines are powered down for about 6 hours"),
       },
     },
     cooling: {
       overheating: {
-        mtbf: fact("2y", "0.5 overheating events per year"),
-        repair: fact("24h..48h", "recovery takes 1 to 2 days"),
+        mtbf: sourced("2y", "0.5 overheating events per year"),
+        repair: sourced("24h..48h", "recovery takes 1 to 2 days"),
       },
     },
     network: {
       maintenance: {
-        mtbf: fact("0.25y", "4 of 8 maintenances per year cause connectivity losses"),
-        repair: fact("30m", "about 30 minutes of random connectivity losses"),
+        mtbf: sourced("0.25y", "4 of 8 maintenances per year cause connectivity losses"),
+        repair: sourced("30m", "about 30 minutes of random connectivity losses"),
       },
     },
     router: {
       reload: {
-        mtbf: fact("730h", "12 router reloads per year"),
-        repair: fact("2m", "a reload takes a couple of minutes"),
+        mtbf: sourced("730h", "12 router reloads per year"),
+        repair: sourced("2m", "a reload takes a couple of minutes"),
       },
       failure: {
-        mtbf: fact("2920h", "3 router failures per year"),
-        repair: fact("1h", "traffic is diverted for an hour"),
+        mtbf: sourced("2920h", "3 router failures per year"),
+        repair: sourced("1h", "traffic is diverted for an hour"),
       },
     },
   },

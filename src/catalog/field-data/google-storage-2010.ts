@@ -1,6 +1,6 @@
-/** Storage nodes at Google, as their file system saw them. */
+/** Field data on storage nodes at Google, with outages as the distributed file system observed them. */
 
-import { assumed } from "../fact.ts";
+import { assumed } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const PAPER = "cited from the paper, but not verified against its text";

@@ -1,6 +1,6 @@
-/** What a server has on every platform with a hypervisor unless the scenario says otherwise. */
+/** The default failure modes of a host on every platform with a hypervisor. */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 export const hypervisorHostDefault: FieldData = {
@@ -18,12 +18,12 @@ export const hypervisorHostDefault: FieldData = {
   kinds: {
     host: {
       crash: {
-        mtbf: fact(
+        mtbf: sourced(
           "10y",
           "0.085 system software crashes per machine-year (lanl-2005); 0.26 failures from all causes (Birke et al., DSN 2014)",
         ),
         repair: assumed("10m..15m", "duration of a reboot; large servers take 5 to 15 min"),
-        by: fact("nobody", "a reboot needs no operator"),
+        by: sourced("nobody", "a reboot needs no operator"),
       },
       hardware: {
         afr: assumed("8%", "8 % of servers need a repair each year (Vishwanath and Nagappan)"),

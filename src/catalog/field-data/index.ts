@@ -1,4 +1,4 @@
-/** The field data a scenario can name. A new data set is one new file and one line here. */
+/** The field data sets that a scenario can name. To add one, create its file and list it here. */
 import type { FieldData } from "./data-set.ts";
 import { diskDriveStats } from "./disk-drive-stats.ts";
 import { googleClusterYear } from "./google-cluster-year.ts";

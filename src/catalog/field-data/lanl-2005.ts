@@ -1,6 +1,6 @@
-/** Nine years of failures of the clusters at Los Alamos. */
+/** Field data on nine years of node failures in the clusters of Los Alamos National Laboratory. */
 
-import { fact } from "../fact.ts";
+import { sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 export const lanl2005: FieldData = {
@@ -21,12 +21,12 @@ export const lanl2005: FieldData = {
   kinds: {
     host: {
       node: {
-        lifetime: fact(
+        lifetime: sourced(
           { weibull: { shape: 0.75, mean: "1780h" } },
           "shape 0.7 to 0.8 (Schroeder and Gibson); mean node uptime 1,780 h (Javadi et al.)",
         ),
-        renewed: fact("repair", "the study measures time between failures, regardless of restarts"),
-        repair: fact(
+        renewed: sourced("repair", "the study measures time between failures, regardless of restarts"),
+        repair: sourced(
           { median: "63m", p95: "22.4h" },
           "lognormal (Schroeder and Gibson); median 1.05 h, mean 5.92 h (Javadi et al.)",
         ),

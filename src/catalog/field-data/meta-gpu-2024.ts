@@ -1,6 +1,9 @@
-/** Hosts with GPUs during one training run at Meta: 16,384 GPUs, 8 to a host: 2,048 hosts x 54 d / 419 = 264 d. */
+/**
+ * Field data on GPU hosts during one training run at Meta. With 16,384 GPUs at 8 per host, the MTBF is 2,048
+ * hosts x 54 days / 419 interruptions = 264 days.
+ */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 export const metaGpu2024: FieldData = {
@@ -18,7 +21,7 @@ export const metaGpu2024: FieldData = {
   kinds: {
     host: {
       interruption: {
-        mtbf: fact("264d", "2,048 hosts x 54 d / 419 interruptions"),
+        mtbf: sourced("264d", "2,048 hosts x 54 d / 419 interruptions"),
         repair: assumed(
           { mean: "24h", p95: "3d" },
           "the report gives no repair time; the value is from hypervisor-host-default",

@@ -1,6 +1,9 @@
-/** Hardware repairs of servers at Microsoft. 78 % of the rate -ln(1 - 8 %) per year is disks, an AFR of 6.3 %; the rest 1.82 %. */
+/**
+ * Field data on server hardware repairs at Microsoft. Disks cause 78% of the total rate of -ln(1 - 0.08) per
+ * year, which is an AFR of 6.3%. The remainder is an AFR of 1.82%.
+ */
 
-import { assumed } from "../fact.ts";
+import { assumed } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const PAPER = "cited from the paper, but not verified against its text";

@@ -1,6 +1,6 @@
-/** Network devices in data centers at Microsoft. */
+/** Field data on network devices in Microsoft's data centers. */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const REPAIR = assumed(
@@ -24,13 +24,13 @@ export const network2011: FieldData = {
   ],
   kinds: {
     switch: {
-      outage: { afr: fact("5%", "about 5 % of top-of-rack switches fail each year"), repair: REPAIR },
+      outage: { afr: sourced("5%", "about 5 % of top-of-rack switches fail each year"), repair: REPAIR },
     },
     network: {
-      outage: { afr: fact("10%", "about 10 % of aggregation switches fail each year"), repair: REPAIR },
+      outage: { afr: sourced("10%", "about 10 % of aggregation switches fail each year"), repair: REPAIR },
     },
     "load-balancer": {
-      outage: { afr: fact("20%", "1 in 5 load balancers fails each year"), repair: REPAIR },
+      outage: { afr: sourced("20%", "1 in 5 load balancers fails each year"), repair: REPAIR },
     },
   },
 };

@@ -1,6 +1,9 @@
-/** Guests, services and changes, for whoever has no record of their own. Nothing has these failures unless it names them. */
+/**
+ * Assumed failure rates of guests, services and changes, for users who have no records of their own. They
+ * apply only where a scenario names this data set.
+ */
 
-import { assumed } from "../fact.ts";
+import { assumed } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const NOTICED = assumed(

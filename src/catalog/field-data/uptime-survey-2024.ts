@@ -1,6 +1,9 @@
-/** Sites, as their operators answer. 53 % in three years: a rate of -ln(1 - 0.53) / 3 y = 0.2517 / y, 54 % of it power. */
+/**
+ * Field data on site outages from a survey of operators. 53% had an outage within three years, which gives a
+ * rate of -ln(1 - 0.53) / 3 = 0.2517 per year. Power causes 54% of the outages.
+ */
 
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";
 
 const REPAIR = assumed(
@@ -23,14 +26,14 @@ export const uptimeSurvey2024: FieldData = {
   kinds: {
     site: {
       power: {
-        afr: fact(
+        afr: sourced(
           "12.7%",
           "53 % had an outage in three years, and power causes 54 % of outages: 1 - (1 - 0.53)^(0.54 / 3)",
         ),
         repair: REPAIR,
       },
       other: {
-        afr: fact(
+        afr: sourced(
           "10.9%",
           "53 % had an outage in three years, and 46 % of outages have causes other than power: 1 - (1 - 0.53)^(0.46 / 3)",
         ),

@@ -1,22 +1,25 @@
 /**
- * SUSE Harvester 1.7: KubeVirt with Longhorn on the same nodes. Its own controller gives up a lost node: 15 s after the
- * node is not ready it asks for its VMs to be migrated, 180 s later it marks the node out of service, which deletes the
- * VM pods by force. The host is not rebooted; the VM that may still run there loses its volume to the new one, which
- * is why the model counts it as fenced.
+ * SUSE Harvester 1.7: KubeVirt with Longhorn on the same nodes. Harvester's controller requests the migration
+ * of a node's VMs 15 s after the node becomes NotReady. After another 180 s it marks the node out of service,
+ * which force-deletes the VM pods. The host is not rebooted, but a VM that still runs there loses its volume
+ * to the replacement, so the model treats the host as fenced.
  *
- * Sources are paths in harvester/harvester and longhorn/longhorn-manager unless named otherwise.
+ * Sources are paths in harvester/harvester and longhorn/longhorn-manager unless stated otherwise.
  */
-import { assumed, fact } from "../fact.ts";
-import { BY_HAND, ETCD, FENCING, kubevirt, notReadyFor } from "./kubevirt.ts";
-import { longhornWorkedOn } from "./longhorn.ts";
+import { assumed, sourced } from "../sourced-default.ts";
+import { ETCD, FENCING, kubevirt, MANUAL_RECOVERY, notReadyFor } from "./kubevirt.ts";
+import { longhornDatastore } from "./longhorn.ts";
 import type { Platform } from "./platform.ts";
 import { NONE } from "./server.ts";
 
 const NODE_DOWN = "pkg/controller/master/node/node_down_controller.go (pull request 9480)";
 
-/** Its upgrade works on hosts, and waits. */
-const LONGHORN = longhornWorkedOn(
-  fact(
+/**
+ * Longhorn as Harvester runs it: an upgrade waits for all volumes to be healthy before it drains the next
+ * host.
+ */
+const LONGHORN = longhornDatastore(
+  sourced(
     "when-whole",
     "package/upgrade/upgrade_node.sh wait_longhorn_engines: a drain waits indefinitely until all attached volumes are healthy; node-drain-policy then protects the last replica",
   ),
@@ -28,18 +31,18 @@ export const harvester: Platform = {
   title: "SUSE Harvester: KubeVirt with Longhorn",
   cluster: {
     ...kubevirt.cluster,
-    storage: fact("longhorn", "storage class harvester-longhorn is the default"),
-    eviction: fact("migrate-if-possible", "harvester pull request 5496: LiveMigrateIfPossible"),
+    storage: sourced("longhorn", "storage class harvester-longhorn is the default"),
+    eviction: sourced("migrate-if-possible", "harvester pull request 5496: LiveMigrateIfPossible"),
     overcommit: {
-      cpu: fact(10, "pkg/settings, overcommit-config: cpu 1000 % (1600 % before 1.7)"),
-      memory: fact(1.5, "pkg/settings, overcommit-config: memory 150 %"),
+      cpu: sourced(10, "pkg/settings, overcommit-config: cpu 1000 % (1600 % before 1.7)"),
+      memory: sourced(1.5, "pkg/settings, overcommit-config: memory 150 %"),
     },
   },
   hosts: {
     ...kubevirt.hosts,
     reserved: {
       cpu: assumed(2, "reserved for the operating system, Kubernetes, Longhorn and KubeVirt"),
-      memory: fact(
+      memory: sourced(
         "8GB",
         "reference figures: 4 GB for OS and Kubernetes, 2 GB for Longhorn, 2 GB for KubeVirt; 3 nodes of 64 GB leave 168 GB",
       ),
@@ -49,20 +52,20 @@ export const harvester: Platform = {
     "force-reset": {
       does: "Harvester restarts the VMs of a failed or unreachable node on other nodes after about 4 min.",
       recovery: {
-        by: fact("automatic", `${NODE_DOWN}; pkg/settings, vm-force-reset-policy: enabled`),
-        minHealthy: fact("0%", `${NODE_DOWN}: the controller ignores how many other nodes are down`),
-        whenSilent: fact("fence", `${NODE_DOWN}: the controller treats an unreachable node as failed`),
+        by: sourced("automatic", `${NODE_DOWN}; pkg/settings, vm-force-reset-policy: enabled`),
+        minHealthy: sourced("0%", `${NODE_DOWN}: the controller ignores how many other nodes are down`),
+        whenSilent: sourced("fence", `${NODE_DOWN}: the controller treats an unreachable node as failed`),
       },
       settings: {
         after: notReadyFor(
-          fact("195s", `${NODE_DOWN}: period 15 s and vmMigrationTimeout 180 s (1.6 and older: 300 s)`),
+          sourced("195s", `${NODE_DOWN}: period 15 s and vmMigrationTimeout 180 s (1.6 and older: 300 s)`),
           "how long a node must be NotReady before it is marked out of service",
         ),
       },
     },
     none: NONE,
     ...FENCING,
-    people: BY_HAND,
+    people: MANUAL_RECOVERY,
   },
   storage: { longhorn: LONGHORN },
   management: { ...ETCD, controllers: "among" },

@@ -1,4 +1,4 @@
-/** The platforms a cluster can have. A new platform is one new file and one line here. */
+/** The platforms that a cluster can use. To add one, create its file and list it here. */
 import { bareMetal } from "./bare-metal.ts";
 import { harvester } from "./harvester.ts";
 import { kind } from "./kind.ts";

@@ -1,11 +1,11 @@
 /**
- * Kind: a Kubernetes cluster of containers on one machine, for development. Everything goes at once and comes back with
- * the machine. Nothing migrates and nothing is restarted elsewhere, for there is no elsewhere.
+ * Kind: a Kubernetes cluster of containers on one development machine. All nodes fail and return with that
+ * machine. With only one host, nothing migrates or restarts elsewhere.
  */
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import { bareMetal } from "./bare-metal.ts";
 import type { Platform } from "./platform.ts";
-import { DEMAND, NONE, PAGED } from "./server.ts";
+import { DEMAND, NONE, RESPONDER_TIMES } from "./server.ts";
 
 const MACHINE = "typical developer machine";
 
@@ -15,7 +15,7 @@ export const kind: Platform = {
   title: "Kind: Kubernetes in containers on one machine",
   cluster: {
     demand: DEMAND,
-    storage: fact("local", "kind quick start: nodes are containers with disks on the machine"),
+    storage: sourced("local", "kind quick start: nodes are containers with disks on the machine"),
   },
   hosts: {
     cpu: assumed(8, MACHINE),
@@ -26,7 +26,7 @@ export const kind: Platform = {
       reboot: {
         mtbf: assumed("14d", "a developer machine reboots for updates"),
         repair: assumed("3m..10m", "a developer machine reboots for updates"),
-        by: fact("nobody", "a reboot needs no operator"),
+        by: sourced("nobody", "a reboot needs no operator"),
       },
     },
   },
@@ -38,9 +38,9 @@ export const kind: Platform = {
   },
   policies: {
     recovery: {
-      concurrencyPerHost: fact(100, "containers start concurrently"),
-      ...PAGED,
-      restartOnReturn: fact(
+      concurrencyPerHost: sourced(100, "containers start concurrently"),
+      ...RESPONDER_TIMES,
+      restartOnReturn: sourced(
         true,
         "kind issue 3463: node containers restart once automatically, for example after a reboot (moby issue 47846)",
       ),

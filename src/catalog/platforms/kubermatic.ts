@@ -1,9 +1,9 @@
 /**
- * Kubermatic Virtualization: KubeVirt with the Kube-OVN network, as its manual lays out a highly available installation.
- * The network has databases of its own, each a Raft group on the three control-plane nodes. Without their majority VMs keep
- * their flows, but a new or migrated VM gets no network.
+ * Kubermatic Virtualization: KubeVirt with the Kube-OVN network, following the manual's high-availability
+ * deployment. Kube-OVN has two databases, each a Raft group on the three control-plane nodes. If they lose
+ * quorum, running VMs keep their network flows, but new or migrated VMs get no network.
  */
-import { fact } from "../fact.ts";
+import { sourced } from "../sourced-default.ts";
 import { kubevirt } from "./kubevirt.ts";
 import type { Platform } from "./platform.ts";
 
@@ -17,9 +17,9 @@ export const kubermatic: Platform = {
   title: "Kubermatic Virtualization: KubeVirt with Kube-OVN",
   cluster: {
     ...kubevirt.cluster,
-    eviction: fact("migrate", `${MANUAL} the storage and network requirements imply live migration`),
+    eviction: sourced("migrate", `${MANUAL} the storage and network requirements imply live migration`),
   },
-  hosts: { ...kubevirt.hosts, network: fact("10Gbps", `${MANUAL} 10 Gb/s recommended, 1 Gb/s minimum`) },
+  hosts: { ...kubevirt.hosts, network: sourced("10Gbps", `${MANUAL} 10 Gb/s recommended, 1 Gb/s minimum`) },
   management: {
     controllers: "apart",
     quorum: { "platform-etcd": STATE, "ovn-northbound": STATE, "ovn-southbound": STATE },

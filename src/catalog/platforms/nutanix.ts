@@ -1,14 +1,16 @@
 /**
- * Nutanix AHV: a leader among the controller VMs watches every host and restarts what a lost one ran, as far as there is
- * room unless HA reservation guarantees it; restarted VMs go back when their host does, for the sake of data locality.
- * Disks of all hosts form one store of replication factor 2 or 3. The scheduler acts on contention, not on imbalance.
- * Prism, its management plane, runs on every host and is needed for none of this.
+ * Nutanix AHV. A leader among the controller VMs monitors every host and restarts the VMs of a failed one, on
+ * a best-effort basis unless HA reservation guarantees capacity. The VMs migrate back when their host
+ * returns, for data locality. The disks of all hosts form one datastore with replication factor 2 or 3. The
+ * scheduler reacts to contention, not to imbalance. Prism, the management plane, runs on every host and is
+ * not needed for restarts.
  *
- * Nutanix publishes few numbers; sources are its own blog and community posts, and those of its engineers.
+ * Nutanix publishes few numbers, so the sources are blog and community posts by the company and its
+ * engineers.
  */
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import type { Platform } from "./platform.ts";
-import { FROM_BACKUP, HYPERVISOR, MOVE_COST, NONE, PAGED, PATCHING, PEOPLE } from "./server.ts";
+import { FROM_BACKUP, HYPERVISOR, MOVE_COST, NONE, PATCHING, PEOPLE, RESPONDER_TIMES } from "./server.ts";
 
 const VMHA = "magander.se, Acropolis virtual machine high availability part II (2017)";
 const COMMUNITY_HA = "next.nutanix.com 39759, Virtual Machine High Availability (2021)";
@@ -17,7 +19,10 @@ const HEALING = "nutanix.com, Nutanix disk self-healing (2014)";
 const BIBLE = "nutanixbible.com, AOS data resilience and HA";
 const CHECKS = "Life Cycle Manager: pre-checks reject a cluster without full data resiliency";
 const UPGRADES = "nutanixbible.com, non-disruptive upgrades";
-const WATCHING = fact("primary", `${VMHA}: the Acropolis leader polls libvirtd on each host every second`);
+const DETECTION = sourced(
+  "primary",
+  `${VMHA}: the Acropolis leader polls libvirtd on each host every second`,
+);
 
 export const nutanix: Platform = {
   name: "nutanix",
@@ -25,10 +30,10 @@ export const nutanix: Platform = {
   ...HYPERVISOR,
   cluster: {
     ...HYPERVISOR.cluster,
-    storage: fact("aos", `${BIBLE}: the disks of all hosts form one datastore that every host can reach`),
+    storage: sourced("aos", `${BIBLE}: the disks of all hosts form one datastore that every host can reach`),
     overcommit: {
-      cpu: fact("unlimited", `${COMMUNITY_HA}: only memory is counted`),
-      memory: fact(1, `${ADS}: memory overcommit is off by default and is enabled per VM`),
+      cpu: sourced("unlimited", `${COMMUNITY_HA}: only memory is counted`),
+      memory: sourced(1, `${ADS}: memory overcommit is off by default and is enabled per VM`),
     },
   },
   hosts: {
@@ -40,7 +45,7 @@ export const nutanix: Platform = {
   },
   policies: {
     recovery: {
-      ...PAGED,
+      ...RESPONDER_TIMES,
       diskTimeout: assumed(
         "never",
         "I/O never times out, as in other virtio-scsi guests; no published figure found",
@@ -49,13 +54,13 @@ export const nutanix: Platform = {
       handling: assumed("2s..5s", "duration of the power-on task of one VM; no published figure found"),
       restartOnReturn: assumed(true, "VMs that were not restarted on another host start with their host"),
     },
-    placement: { strategy: fact("most-free", `${ADS}: selects the host with the least contention`) },
+    placement: { strategy: sourced("most-free", `${ADS}: selects the host with the least contention`) },
     migration: {
-      enabled: fact(true, "AHV administration guide: live migration"),
+      enabled: sourced(true, "AHV administration guide: live migration"),
       outboundPerHost: assumed(2, "AHV migrates two VMs per host at a time; no published figure found"),
       perHost: assumed(4, "inbound and outbound migrations combined; no published figure found"),
-      streamBandwidth: fact("unlimited", "AHV uses the available network bandwidth"),
-      downtimeTarget: fact("300ms", "QEMU, qapi/migration.json: downtime-limit"),
+      streamBandwidth: sourced("unlimited", "AHV uses the available network bandwidth"),
+      downtimeTarget: sourced("300ms", "QEMU, qapi/migration.json: downtime-limit"),
       overhead: assumed("5s..10s", "migration setup and handover"),
       whenNotConverging: assumed(
         "throttle",
@@ -64,18 +69,18 @@ export const nutanix: Platform = {
     },
     maintenance: {
       ...PATCHING,
-      whenBlocked: fact("power-off", "AHV best practices: maintenance powers off VMs that cannot migrate"),
-      pauseWhenDegraded: fact(true, CHECKS),
-      stopsWhenBlocked: fact(true, `${UPGRADES}: the upgrade stops at the first problem`),
+      whenBlocked: sourced("power-off", "AHV best practices: maintenance powers off VMs that cannot migrate"),
+      pauseWhenDegraded: sourced(true, CHECKS),
+      stopsWhenBlocked: sourced(true, `${UPGRADES}: the upgrade stops at the first problem`),
     },
   },
   recovery: {
     ha: {
       does: "AHV restarts the VMs of a failed host on other hosts after about 1 min, and migrates them back when the host returns.",
       recovery: {
-        detection: WATCHING,
-        by: fact("automatic", `${COMMUNITY_HA}: best-effort HA is enabled by default`),
-        deadAfter: fact(
+        detection: DETECTION,
+        by: sourced("automatic", `${COMMUNITY_HA}: best-effort HA is enabled by default`),
+        deadAfter: sourced(
           "40s..60s",
           `${VMHA}: a host is declared failed if the connection is not reestablished within 40 to 60 s`,
         ),
@@ -84,34 +89,40 @@ export const nutanix: Platform = {
           `about 20 s to elect a leader, 40 to 60 s for detection, and restart preparation; ${VMHA} gives no total`,
         ),
         preparation: assumed("5s..15s", "time to place the VMs and open their disks"),
-        agentIsHeartbeat: fact(true, `${VMHA}: a host is declared failed when its libvirt does not respond`),
-        whenSilent: fact(
+        agentIsHeartbeat: sourced(
+          true,
+          `${VMHA}: a host is declared failed when its libvirt does not respond`,
+        ),
+        whenSilent: sourced(
           "fence",
           "magander.se, Nutanix AHV VMHA (2019): VMs on a partitioned host are powered off and restarted on other hosts",
         ),
-        minHealthy: fact(
+        minHealthy: sourced(
           "50%",
           "virtualramblings.com: in a network partition, the side with quorum restarts the VMs",
         ),
-        returnsHome: fact(
+        returnsHome: sourced(
           true,
           "next.nutanix.com 37424, Configuring HA: VMs are migrated back for data locality",
         ),
       },
     },
-    people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: WATCHING } },
+    people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: DETECTION } },
     none: NONE,
   },
   rebalancing: {
     ads: {
       does: "Acropolis Dynamic Scheduling migrates VMs off hosts with CPU contention.",
       rebalancing: {
-        enabled: fact(true, "next.nutanix.com 39295, Acropolis dynamic scheduling: enabled by default"),
-        strategy: fact("overload", `${ADS}: acts on contention only`),
-        above: fact("85%", `${ADS}: host CPU above 85 %`),
-        interval: fact("15m", `${ADS}: every 15 min for CPU (the memory check every 2 min is not modeled)`),
-        repairsRules: fact(true, `${ADS}: enforces anti-affinity and affinity`),
-        stability: fact(
+        enabled: sourced(true, "next.nutanix.com 39295, Acropolis dynamic scheduling: enabled by default"),
+        strategy: sourced("overload", `${ADS}: acts on contention only`),
+        above: sourced("85%", `${ADS}: host CPU above 85 %`),
+        interval: sourced(
+          "15m",
+          `${ADS}: every 15 min for CPU (the memory check every 2 min is not modeled)`,
+        ),
+        repairsRules: sourced(true, `${ADS}: enforces anti-affinity and affinity`),
+        stability: sourced(
           "15m",
           "next.nutanix.com 39295: the scheduler assumes that the load of the last 15 min persists",
         ),
@@ -124,17 +135,18 @@ export const nutanix: Platform = {
   storage: {
     aos: {
       does: "AOS distributes the replicated data of each virtual disk across all hosts.",
-      copies: fact(2, `${BIBLE}: replication factor 2; factor 3 requires at least five hosts`),
-      // Available in the case of a node or disk failure: Nutanix bible.
+      copies: sourced(2, `${BIBLE}: replication factor 2; factor 3 requires at least five hosts`),
+      // According to the Nutanix Bible, data stays available after a node or disk failure, so one replica is
+      // enough.
       need: () => 1,
       store: {
-        layout: fact("spread", `${BIBLE}: the data of each disk is distributed across all nodes`),
+        layout: sourced("spread", `${BIBLE}: the data of each disk is distributed across all nodes`),
         pause: assumed(
           "1s..10s",
           "timeout for an unresponsive replica; no published figure found (the 30 s in myvirtualcloud.net 2014 apply to VMs whose local controller VM fails)",
         ),
-        rebuildAfter: fact("60s", `${HEALING}: recovery starts 60 s after a node failure`),
-        rebuildAfterDiskLoss: fact("0s", `${HEALING}: recovery starts immediately after a disk failure`),
+        rebuildAfter: sourced("60s", `${HEALING}: recovery starts 60 s after a node failure`),
+        rebuildAfterDiskLoss: sourced("0s", `${HEALING}: recovery starts immediately after a disk failure`),
         rebuildBandwidth: assumed("300MB/s", `${HEALING}: up to a quarter of a node's tasks are rebuilds`),
         rebuildsPerHost: assumed(10, `${HEALING}: 10 of 25 tasks per second`),
         resync: assumed("1m..10m", "only changed data is copied"),

@@ -1,8 +1,9 @@
 /**
- * OpenShift Virtualization 4.20: KubeVirt with the defaults of the HyperConverged operator. Fencing is an add-on here
- * too (Workload Availability: node health check with self node remediation or fence agents).
+ * OpenShift Virtualization 4.20: KubeVirt with the defaults of the HyperConverged operator. As in KubeVirt,
+ * fencing is an add-on (Workload Availability: a node health check with self node remediation or fence
+ * agents).
  */
-import { assumed, fact } from "../fact.ts";
+import { assumed, sourced } from "../sourced-default.ts";
 import { GRACE_PERIOD, kubevirt } from "./kubevirt.ts";
 import { option, type Platform } from "./platform.ts";
 import { MOVE_COST } from "./server.ts";
@@ -16,7 +17,7 @@ export const openshift: Platform = {
   title: "Red Hat OpenShift Virtualization",
   cluster: {
     ...kubevirt.cluster,
-    eviction: fact("migrate", `${OPERATOR}: evictionStrategy LiveMigrate on multi-node clusters`),
+    eviction: sourced("migrate", `${OPERATOR}: evictionStrategy LiveMigrate on multi-node clusters`),
   },
   hosts: {
     ...kubevirt.hosts,
@@ -33,20 +34,20 @@ export const openshift: Platform = {
     descheduler: {
       does: "The descheduler moves instances from hosts with above-average load to hosts with below-average load.",
       rebalancing: {
-        enabled: fact(true, DESCHEDULER),
-        strategy: fact("deviation", `${DESCHEDULER}: acts on hosts whose load deviates from the mean`),
-        deviation: fact("10%", `${DESCHEDULER}, devDeviationThresholds Low`),
-        interval: fact("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
+        enabled: sourced(true, DESCHEDULER),
+        strategy: sourced("deviation", `${DESCHEDULER}: acts on hosts whose load deviates from the mean`),
+        deviation: sourced("10%", `${DESCHEDULER}, devDeviationThresholds Low`),
+        interval: sourced("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MOVE_COST,
-        movesPerRun: fact(
+        movesPerRun: sourced(
           5,
           `${OPERATOR} parallelMigrationsPerCluster: evictions beyond this limit are queued`,
         ),
       },
       settings: {
         topologySpread: option(
-          fact(
+          sourced(
             false,
             "the scheduler never violates a required rule, and violations of preferred rules are not corrected",
           ),
@@ -60,7 +61,7 @@ export const openshift: Platform = {
     ...kubevirt.options,
     "node-monitor-grace-period": {
       ...GRACE_PERIOD,
-      otherwise: fact("40s", "OpenShift 4.20, worker latency profile Default"),
+      fallback: sourced("40s", "OpenShift 4.20, worker latency profile Default"),
     },
   },
 };

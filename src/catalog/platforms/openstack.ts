@@ -1,15 +1,24 @@
 /**
- * OpenStack with KVM and Ceph: Nova places by weighers and notices a dead compute service, but restarts nothing by
- * itself. Instances stay off even when their host is back until somebody starts them; people with a pager can evacuate; or
- * Masakari with Pacemaker fences the host and evacuates through Nova. All of it needs the control plane.
+ * OpenStack with KVM and Ceph. Nova places instances with weighers and detects a dead compute service, but
+ * restarts nothing itself. Even after their host returns, instances stay off until someone starts them.
+ * Either responders evacuate them, or Masakari with Pacemaker fences the host and evacuates them through
+ * Nova. All of this needs the control plane.
  *
- * Sources are paths in the repository openstack/nova, openstack/masakari, openstack/masakari-monitors and openstack/watcher
- * unless named otherwise.
+ * Sources are paths in openstack/nova, openstack/masakari, openstack/masakari-monitors and openstack/watcher
+ * unless stated otherwise.
  */
-import { assumed, fact } from "../fact.ts";
-import { cephWorkedOn, NO_OUT } from "./ceph.ts";
+import { assumed, sourced } from "../sourced-default.ts";
+import { cephDatastore, NO_OUT } from "./ceph.ts";
 import { type Choices, option, type Platform } from "./platform.ts";
-import { HYPERVISOR, MOVE_COST, NO_DISK_TIMEOUT, notStarted, PAGED, PATCHING, PEOPLE } from "./server.ts";
+import {
+  HYPERVISOR,
+  MOVE_COST,
+  NO_DISK_TIMEOUT,
+  noRecovery,
+  PATCHING,
+  PEOPLE,
+  RESPONDER_TIMES,
+} from "./server.ts";
 
 const EVACUATE = "nova/doc/source/admin/evacuate.rst";
 const COMPUTE = "nova/conf/compute.py";
@@ -19,32 +28,33 @@ const HOST_FAILURE = "masakari/engine/drivers/taskflow/host_failure.py";
 const WATCHER = "watcher/decision_engine/strategy/strategies";
 
 const RECOVERY: Choices = {
-  // Nobody leaves the instances of a dead server off for the day its repair takes.
+  // Manual recovery is the default, because operators do not leave a failed server's instances off for the
+  // day that its repair takes.
   people: { ...PEOPLE, does: "Responders are paged and evacuate the instances of a failed host." },
-  none: notStarted(`${COMPUTE} resume_guests_state_on_host_boot`),
+  none: noRecovery(`${COMPUTE} resume_guests_state_on_host_boot`),
   masakari: {
     does: "Pacemaker fences a failed host, and Masakari evacuates its instances after 4 to 6 min.",
     recovery: {
-      by: fact("automatic", HOST_FAILURE),
-      deadAfter: fact(
+      by: sourced("automatic", HOST_FAILURE),
+      deadAfter: sourced(
         "5s..68s",
         "masakari-monitors, masakarimonitors/conf/host.py monitoring_interval 60 s, plus the timeouts in corosync/exec/totemconfig.c: token (3 s + 650 ms per host beyond two) and consensus (1.2 x token)",
       ),
-      whenSilent: fact("fence", "Pacemaker fences a host that leaves the cluster membership (STONITH)"),
-      fencing: fact(
+      whenSilent: sourced("fence", "Pacemaker fences a host that leaves the cluster membership (STONITH)"),
+      fencing: sourced(
         "5s..60s",
         "ClusterLabs/pacemaker stonith-timeout 60 s; the IPMI check has a 5 s timeout and 3 tries, 10 s apart (masakarimonitors/conf/host.py)",
       ),
-      minHealthy: fact(
+      minHealthy: sourced(
         "51%",
         "masakarimonitors/hostmonitor/host_handler/handle_host.py: no failure is reported without quorum",
       ),
-      preparation: fact("180s", `${ENGINE} wait_period_after_service_update, applied in ${HOST_FAILURE}`),
-      attempts: fact(["120s"], `${ENGINE} process_unfinished_notifications_interval: retried once`),
+      preparation: sourced("180s", `${ENGINE} wait_period_after_service_update, applied in ${HOST_FAILURE}`),
+      attempts: sourced(["120s"], `${ENGINE} process_unfinished_notifications_interval: retried once`),
     },
     settings: {
       atOnce: option(
-        fact(3, `${ENGINE} host_failure_recovery_threads`),
+        sourced(3, `${ENGINE} host_failure_recovery_threads`),
         "maximum number of concurrent evacuations per failed host",
         (concurrencyPerLostHost: number) => ({ recovery: { concurrencyPerLostHost } }),
       ),
@@ -58,19 +68,25 @@ export const openstack: Platform = {
   ...HYPERVISOR,
   cluster: {
     ...HYPERVISOR.cluster,
-    storage: fact(
+    storage: sourced(
       "shared",
       `${EVACUATE}: evacuation preserves volumes and shared storage, but not local disks`,
     ),
     overcommit: {
-      cpu: fact(1.5, `Reference Architecture: Hypervisor, 1.5; ${COMPUTE} initial_cpu_allocation_ratio 4.0`),
-      memory: fact(1, `Reference Architecture: Hypervisor, 1.0; ${COMPUTE} initial_ram_allocation_ratio`),
+      cpu: sourced(
+        1.5,
+        `Reference Architecture: Hypervisor, 1.5; ${COMPUTE} initial_cpu_allocation_ratio 4.0`,
+      ),
+      memory: sourced(1, `Reference Architecture: Hypervisor, 1.0; ${COMPUTE} initial_ram_allocation_ratio`),
     },
   },
-  hosts: { ...HYPERVISOR.hosts, reserved: { memory: fact("512MiB", `${COMPUTE} reserved_host_memory_mb`) } },
+  hosts: {
+    ...HYPERVISOR.hosts,
+    reserved: { memory: sourced("512MiB", `${COMPUTE} reserved_host_memory_mb`) },
+  },
   policies: {
     recovery: {
-      detection: fact(
+      detection: sourced(
         "management",
         "nova/servicegroup/drivers/db.py: compute services report their state to the database",
       ),
@@ -78,29 +94,29 @@ export const openstack: Platform = {
         "10s..40s",
         "compute services reconnect after 1 to 30 s (oslo.messaging, impl_rabbit.py) and report every 10 s",
       ),
-      ...PAGED,
+      ...RESPONDER_TIMES,
       handling: assumed(
         "10s..60s",
         `scheduling, volume attachment and port binding for one evacuation, which times out after 90 s (${ENGINE} wait_period_after_evacuation)`,
       ),
-      concurrencyPerHost: fact(10, `${COMPUTE} max_concurrent_builds`),
+      concurrencyPerHost: sourced(10, `${COMPUTE} max_concurrent_builds`),
       diskTimeout: NO_DISK_TIMEOUT,
-      whenNoRoom: fact(
+      whenNoRoom: sourced(
         "operator",
         "nova/conductor/manager.py rebuild_instance: NoValidHost puts the instance in the ERROR state",
       ),
-      needsManagement: fact(true, "nova/compute/api.py: evacuation requires the Nova API"),
-      restartOnReturn: fact(false, `${COMPUTE} resume_guests_state_on_host_boot false`),
+      needsManagement: sourced(true, "nova/compute/api.py: evacuation requires the Nova API"),
+      restartOnReturn: sourced(false, `${COMPUTE} resume_guests_state_on_host_boot false`),
     },
     placement: {
-      strategy: fact("weighers", "nova/weights.py, nova/conf/scheduler.py"),
+      strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
     },
     migration: {
-      enabled: fact(true, "nova/doc/source/admin/live-migration-usage.rst"),
-      streamBandwidth: fact("unlimited", `${LIBVIRT} live_migration_bandwidth 0`),
+      enabled: sourced(true, "nova/doc/source/admin/live-migration-usage.rst"),
+      streamBandwidth: sourced("unlimited", `${LIBVIRT} live_migration_bandwidth 0`),
       overhead: assumed("10s..30s", "checks on both compute hosts, volume attachments and port bindings"),
-      whenNotConverging: fact("go-on", `${LIBVIRT} live_migration_permit_auto_converge false`),
-      timeoutLeastMemory: fact("2GiB", `${LIBVIRT} live_migration_completion_timeout: at least 2 GiB`),
+      whenNotConverging: sourced("go-on", `${LIBVIRT} live_migration_permit_auto_converge false`),
+      timeoutLeastMemory: sourced("2GiB", `${LIBVIRT} live_migration_completion_timeout: at least 2 GiB`),
     },
     maintenance: PATCHING,
   },
@@ -112,9 +128,9 @@ export const openstack: Platform = {
     watcher: {
       does: "A continuous Watcher audit periodically migrates instances to balance load.",
       rebalancing: {
-        enabled: fact(true, "Watcher with auto_trigger"),
-        deviation: fact("10%", `${WATCHER}/workload_stabilization.py: thresholds 0.1`),
-        above: fact("25%", `${WATCHER}/workload_balance.py: threshold 25 %`),
+        enabled: sourced(true, "Watcher with auto_trigger"),
+        deviation: sourced("10%", `${WATCHER}/workload_stabilization.py: thresholds 0.1`),
+        above: sourced("25%", `${WATCHER}/workload_balance.py: threshold 25 %`),
         interval: assumed("1h", "interval of a continuous audit, which the operator chooses"),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MOVE_COST,
@@ -138,8 +154,8 @@ export const openstack: Platform = {
     },
   },
   storage: {
-    ceph: cephWorkedOn(
-      fact(
+    ceph: cephDatastore(
+      sourced(
         "when-whole",
         "Red Hat OpenStack Platform 16.1, Rebooting a Ceph Storage cluster: reboot the next host when all placement groups are active+clean",
       ),
@@ -148,35 +164,35 @@ export const openstack: Platform = {
   },
   options: {
     service_down_time: option(
-      fact("60s", "nova/conf/service.py: service_down_time 60 s, report_interval 10 s"),
+      sourced("60s", "nova/conf/service.py: service_down_time 60 s, report_interval 10 s"),
       "time without a report after which a compute service is considered down",
       (seconds: number) => ({
         recovery: { deadAfter: `${seconds - 10}s..${seconds}s`, managementGrace: `${seconds}s` },
       }),
     ),
     max_concurrent_live_migrations: option(
-      fact(1, COMPUTE),
+      sourced(1, COMPUTE),
       "maximum number of concurrent outbound migrations per host",
       (outboundPerHost: number) => ({ migration: { outboundPerHost } }),
     ),
     live_migration_completion_timeout: option(
-      fact("800s", LIBVIRT),
+      sourced("800s", LIBVIRT),
       "migration timeout per GiB of memory",
       (seconds: number) => ({ migration: { timeoutPerByte: `${seconds}s/GiB` } }),
     ),
     live_migration_timeout_action: option(
-      fact("abort", LIBVIRT),
+      sourced("abort", LIBVIRT),
       "whether a migration that times out aborts, or pauses the instance until all memory is copied",
       (action: string) => ({ migration: { timeoutAction: action === "abort" ? "abort" : "pause" } }),
       ["abort", "force_complete"],
     ),
     live_migration_downtime: option(
-      fact("500ms", `${LIBVIRT}; the stepwise increase of this limit is not modeled`),
+      sourced("500ms", `${LIBVIRT}; the stepwise increase of this limit is not modeled`),
       "target duration of the switchover pause",
       (seconds: number) => ({ migration: { downtimeTarget: `${seconds}s` } }),
     ),
     hw_watchdog_action: option(
-      fact(
+      sourced(
         "disabled",
         "glance, metadefs/compute-watchdog.json: disabled by default; the Linux i6300esb driver has a 30 s timeout",
       ),

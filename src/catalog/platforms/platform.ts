@@ -1,9 +1,10 @@
 /**
- * What a platform is: facts and choices. Facts are values in the words of the scenario language with their source: what a
- * cluster has unless a scenario says otherwise, and how the engine's policies differ from doing nothing. A
- * choice is a way to recover, to balance or to keep volumes, with facts of its own and the few settings that go with it.
+ * The types that describe a platform. A platform has sourced defaults in scenario syntax, for a cluster's
+ * keys and for the engine policies that differ from doing nothing. It also offers choices of recovery,
+ * rebalancing and storage, each with further defaults and a few settings.
  */
 
+import type { ReplicatedDatastore } from "../../model/datastores.ts";
 import type { AdmissionPolicy } from "../../model/policies/admission.ts";
 import type { MaintenancePolicy } from "../../model/policies/maintenance.ts";
 import type { MigrationPolicy } from "../../model/policies/migration.ts";
@@ -11,10 +12,9 @@ import type { PlacementPolicy } from "../../model/policies/placement.ts";
 import type { ProactivePolicy } from "../../model/policies/proactive.ts";
 import type { RebalancingPolicy } from "../../model/policies/rebalancing.ts";
 import type { RecoveryPolicy } from "../../model/policies/recovery.ts";
-import type { ReplicatedStore } from "../../model/stores.ts";
-import type { Fact, Facts, FactValue } from "../fact.ts";
+import type { DefaultTree, DefaultValue, SourcedDefault } from "../sourced-default.ts";
 
-/** What the engine goes by in a cluster, and in a store that is replicated on its hosts. */
+/** The engine's policies for a cluster and for a datastore that is replicated on its hosts. */
 export interface EnginePolicies {
   readonly recovery: RecoveryPolicy;
   readonly admission: AdmissionPolicy;
@@ -23,92 +23,114 @@ export interface EnginePolicies {
   readonly rebalancing: RebalancingPolicy;
   readonly maintenance: MaintenancePolicy;
   readonly proactive: ProactivePolicy;
-  readonly store: Omit<ReplicatedStore, "name" | "kind" | "cluster" | "placeOfHost" | "places" | "witnessAt">;
+  readonly store: Omit<
+    ReplicatedDatastore,
+    "name" | "kind" | "cluster" | "placeOfHost" | "places" | "witnessAt"
+  >;
 }
 
-type Some<T> = { readonly [P in keyof EnginePolicies]?: { readonly [K in keyof EnginePolicies[P]]?: T } };
+type PartialPolicies<T> = {
+  readonly [P in keyof EnginePolicies]?: { readonly [K in keyof EnginePolicies[P]]?: T };
+};
 
-/** Some of the engine's policies, each with its source. */
-export type Policies = Some<Fact>;
+/** Defaults for a subset of the engine's policy parameters, each with its source. */
+export type Policies = PartialPolicies<SourcedDefault>;
 
-/** Something a person can set, by the name the product has for it. */
+/** A product option that a scenario can set, under the name that the product uses for it. */
 export interface Option {
   readonly meaning: string;
-  /** What the product ships, which also tells what can be written: a duration, a number, true or false. */
-  readonly otherwise: Fact;
-  /** All words it can be. */
+  /**
+   * The product's default. Its value also determines the option's type, such as a duration, number or
+   * boolean.
+   */
+  readonly fallback: SourcedDefault;
+  /** The allowed values, if the option is an enumeration. */
   readonly words?: readonly string[];
-  /** What follows for the engine. The value is SI, or the word; so are the platform's options, by name. */
-  readonly sets: (value: never, tuned: Readonly<Record<string, number>>) => Some<FactValue>;
+  /**
+   * Returns the policy parameters that the option's `value` implies. `tuned` holds the values of the
+   * platform's options by name. Quantities are in SI units.
+   */
+  readonly sets: (value: never, tuned: Readonly<Record<string, number>>) => PartialPolicies<DefaultValue>;
 }
 
 export type Options = Readonly<Record<string, Option>>;
 
-/** With the policies that follow from it. */
+/** A recovery or rebalancing method that a scenario can select, with the engine policies that it implies. */
 export interface Choice extends Policies {
-  /** What happens, in a sentence. */
+  /** A one-sentence description of the method's behavior. */
   readonly does: string;
   readonly settings?: Options;
 }
 
-/** By the name a scenario writes; the first is the default. */
+/** The available choices, keyed by their names in a scenario. The first is the default. */
 export type Choices = Readonly<Record<string, Choice>>;
 
-/** A store that is replicated on the hosts of a cluster, with the policies that follow from it. */
-export interface Store extends Policies {
+/** A datastore that is replicated on the hosts of a cluster, with the engine policies that it implies. */
+export interface PlatformDatastore extends Policies {
   readonly does: string;
-  /** Of the data, unless a scenario says how many. */
-  readonly copies: Fact;
-  /** How many pieces without data, which vote, a volume of so many copies has; not given where copies alone count. */
+  /** The default number of data replicas. */
+  readonly copies: SourcedDefault;
+  /**
+   * Returns the number of witnesses, which vote but hold no data, for `copies` replicas. It is absent if the
+   * datastore has no witnesses.
+   */
   readonly witnesses?: (copies: number) => number;
-  /** How many pieces of a volume must be reachable. */
+  /** Returns how many replicas and witnesses of a volume must be reachable. */
   readonly need: (copies: number, witnesses: number) => number;
 }
 
-/** More than half of all pieces. */
+/** Returns the smallest majority of a volume's replicas and witnesses. */
 export function majority(copies: number, witnesses: number): number {
   return Math.floor((copies + witnesses) / 2) + 1;
 }
 
-/** What a platform cannot do without. It is there unless a cluster names its own `management`. */
+/**
+ * A platform's built-in management plane. It is added to every cluster that does not specify `management`.
+ */
 export interface Management {
-  /** Clusters of this platform have one together. */
+  /** True if all clusters of this platform share one management plane. */
   readonly isShared?: true;
-  /** Some hosts of the cluster carry it, the set `CLUSTER/controllers`: "apart" from instances if it can spare them, or "among" them. */
+  /**
+   * Set if the plane runs on the hosts named `CLUSTER/controllers`. With "apart", they run no instances if
+   * the cluster can spare them. With "among", they run instances like any other host.
+   */
   readonly controllers?: "apart" | "among";
-  /** Groups of instances that belong to it. */
-  readonly instances?: Facts;
-  /** Of these the service needs one, and what for. */
-  readonly needs?: Fact;
-  /** Voters by name, which are on the controllers or else on all hosts, and what for. */
+  /** The instance groups that make up the management plane, such as the vCenter VM. */
+  readonly instances?: DefaultTree;
+  /** The name of the instance group that the management service depends on, with the reason as its source. */
+  readonly needs?: SourcedDefault;
+  /**
+   * The purpose of each of the plane's quorums, by name. Their members are the controllers, or else all
+   * hosts.
+   */
   readonly quorum?: Readonly<Record<string, string>>;
 }
 
 export interface Platform {
-  /** What a scenario writes. */
+  /** The name that selects the platform in a scenario. */
   readonly name: string;
   readonly title: string;
-  /** What there is unless a scenario says otherwise: facts under the keys of a cluster, of hosts and of instances. */
-  readonly cluster: Facts;
-  readonly hosts: Facts;
-  readonly instances: Facts;
+  /** The defaults for the keys of a cluster. `hosts` and `instances` hold the defaults for its groups. */
+  readonly cluster: DefaultTree;
+  readonly hosts: DefaultTree;
+  readonly instances: DefaultTree;
   readonly policies: Policies;
-  /** What differs on a network for migrations slower than 10 Gb/s. */
+  /** The policies that apply instead if any host's migration network is slower than 10 Gb/s. */
   readonly onSlowNetwork?: Policies;
   readonly recovery: Choices;
   readonly rebalancing: Choices;
-  readonly storage: Readonly<Record<string, Store>>;
-  /** What administrators tune besides, by the product's own names. */
+  readonly storage: Readonly<Record<string, PlatformDatastore>>;
+  /** The platform-wide options that administrators tune, under the names that the product uses. */
   readonly options: Options;
   readonly management?: Management;
 }
 
-/** A setting of a choice, or of a platform. */
+/** Returns an option of a platform or of one of its choices. */
 export function option<T extends number | string | boolean>(
-  otherwise: Fact,
+  fallback: SourcedDefault,
   meaning: string,
-  sets: (value: T, tuned: Readonly<Record<string, number>>) => Some<FactValue>,
+  sets: (value: T, tuned: Readonly<Record<string, number>>) => PartialPolicies<DefaultValue>,
   words?: readonly string[],
 ): Option {
-  return { meaning, otherwise, sets, ...(words && { words }) };
+  return { meaning, fallback, sets, ...(words && { words }) };
 }

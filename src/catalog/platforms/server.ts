@@ -1,10 +1,14 @@
-/** What servers, their guests and the people who look after them are like whatever runs; numbers nobody publishes. */
-import { assumed, type Facts, fact } from "../fact.ts";
+/**
+ * Defaults for servers, guests and operators that all platforms share. Most are assumptions, because no
+ * figures are published.
+ */
+
 import { hypervisorHostDefault } from "../field-data/hypervisor-host-default.ts";
+import { assumed, type DefaultTree, sourced } from "../sourced-default.ts";
 import { type Choice, type Choices, option, type Policies } from "./platform.ts";
 
-/** Facts of a group of hosts. */
-export const SERVER: Facts = {
+/** The defaults for a host group. */
+export const SERVER: DefaultTree = {
   cpu: assumed(32, "typical server size"),
   memory: assumed("512GiB", "typical server size"),
   network: assumed("10Gbps", "typical bandwidth of a migration network"),
@@ -23,8 +27,8 @@ export const SERVER: Facts = {
 
 const COMMON_GUEST = "typical general-purpose cloud VM with 4 vCPUs and 16 GB (AWS m5.xlarge, Azure D4s)";
 
-/** Facts of a group of instances. */
-export const GUEST: Facts = {
+/** The defaults for an instance group. */
+export const GUEST: DefaultTree = {
   cpu: assumed(4, COMMON_GUEST),
   memory: assumed("16GB", COMMON_GUEST),
   start: assumed("30s..100s", "Linux boots in 20 to 60 s, and the kubelet is Ready 10 to 40 s later"),
@@ -39,20 +43,23 @@ export const GUEST: Facts = {
   },
 };
 
-/** Virtual disks of QEMU. */
-export const NO_DISK_TIMEOUT = fact(
+/** The I/O timeout of QEMU's virtual disks, which never time out. */
+export const NO_DISK_TIMEOUT = sourced(
   "never",
   "linux drivers/block/virtio_blk.c and drivers/scsi/virtio_scsi.c: I/O requests never time out; if the host returns I/O errors (iSCSI or FC without queueing), set a limit such as `diskTimeout: 180s`",
 );
 
-/** CPU that guests ask for. */
+/** The default CPU utilization of guests, from night to day. */
 export const DEMAND = assumed("18%..42%", "typical CPU utilization of a right-sized VM, from night to day");
 
-/** What there is on every platform with a hypervisor. */
+/** The defaults that all platforms with a hypervisor share. */
 export const HYPERVISOR = { cluster: { demand: DEMAND }, hosts: SERVER, instances: GUEST };
 
-/** What people do when no platform does, or when it has given up. */
-export const PAGED = {
+/**
+ * The response and reset times of responders, who act if the platform does not recover an instance or has
+ * given up.
+ */
+export const RESPONDER_TIMES = {
   operator: assumed({ median: "1h", p95: "8h" }, "a responder is paged and starts the instance manually"),
   reset: assumed(
     "30s..90s",
@@ -62,18 +69,21 @@ export const PAGED = {
 
 export const PEOPLE: Choice = {
   does: "Responders are paged and restart the instances of a failed host on other hosts.",
-  recovery: { by: fact("operator", "recovery is manual"), ...PAGED },
+  recovery: { by: sourced("operator", "recovery is manual"), ...RESPONDER_TIMES },
 };
 
 export const NONE: Choice = { does: "Instances stay down until their host is back." };
 
-/** Without recovery, where a host starts by itself only what it was told to. */
-export function notStarted(source: string): Choice {
+/**
+ * Returns the `none` recovery choice for a platform whose hosts start their instances at boot only if
+ * `autostart` is set.
+ */
+export function noRecovery(source: string): Choice {
   return {
     does: "Instances stay down until their host is back and a responder starts them.",
     settings: {
       autostart: option(
-        fact(false, source),
+        sourced(false, source),
         "whether a host starts its instances automatically when it boots",
         (restartOnReturn: boolean) => ({ recovery: { restartOnReturn } }),
       ),
@@ -81,16 +91,16 @@ export function notStarted(source: string): Choice {
   };
 }
 
-/** A platform that does not balance by itself. */
+/** The rebalancing choices of a platform that has no automatic load balancing. */
 export const NO_BALANCING: Choices = { none: { does: "Instances are not rebalanced automatically." } };
 
-/** What moving costs while a controller weighs whether a move pays. */
+/** The CPU cores that a migration uses, for the rebalancer's cost-benefit check. */
 export const MOVE_COST = assumed(
   2,
   "a migration at 10 Gb/s uses one core on the source host and one on the target",
 );
 
-/** How operators patch. */
+/** The default maintenance policy for operators who patch hosts. */
 export const PATCHING: NonNullable<Policies["maintenance"]> = {
   work: assumed("13m..25m", "installing takes 3 min, and booting takes 10 min or more"),
   whenBlocked: assumed("wait", "an operator investigates when a drain is blocked"),
@@ -104,10 +114,13 @@ export const FROM_BACKUP = assumed(
   "typical time to restore a volume from backup",
 );
 
-/** A health check of guests, which is off by this source; it has a crashed one reset after so long. */
+/**
+ * Returns the option for a guest health check, which resets a crashed guest `after` a delay. `source`
+ * documents that it is off by default.
+ */
 export function guestCheck(source: string, after: string) {
   return option(
-    fact(false, source),
+    sourced(false, source),
     `whether a crashed guest is reset automatically after ${after} instead of by a responder`,
     (isOn: boolean) => ({
       recovery: { resetsAfter: isOn ? after : "never" },

@@ -1,12 +1,23 @@
 /**
- * VMware vSphere 7 and 8: HA restarts, DRS moves, vMotion carries, Lifecycle Manager patches. vCenter is needed for all but
- * HA. Timelines are those of the HA deep dive of Epping and Denneman (repository equelin/vsphere-ha-deepdive, written for
- * 6.0 U2; later posts of yellow-bricks.com keep them). "Terraform provider" is the repository
- * hashicorp/terraform-provider-vsphere, docs/resources/compute_cluster.md; "vSphere API" is vmware/govmomi, vim25/types.
+ * VMware vSphere 7 and 8. HA restarts VMs, DRS rebalances them with vMotion, and Lifecycle Manager patches
+ * hosts. Everything except HA needs vCenter.
+ *
+ * Timings come from the HA deep dive by Epping and Denneman (repository equelin/vsphere-ha-deepdive, written
+ * for 6.0 U2; later posts on yellow-bricks.com keep them). "Terraform provider" means
+ * docs/resources/compute_cluster.md in hashicorp/terraform-provider-vsphere, and "vSphere API" means
+ * vim25/types in vmware/govmomi.
  */
-import { assumed, fact } from "../fact.ts";
-import { type Choices, majority, option, type Platform, type Store } from "./platform.ts";
-import { FROM_BACKUP, HYPERVISOR, MOVE_COST, notStarted, PAGED, PATCHING, PEOPLE } from "./server.ts";
+import { assumed, sourced } from "../sourced-default.ts";
+import { type Choices, majority, option, type Platform, type PlatformDatastore } from "./platform.ts";
+import {
+  FROM_BACKUP,
+  HYPERVISOR,
+  MOVE_COST,
+  noRecovery,
+  PATCHING,
+  PEOPLE,
+  RESPONDER_TIMES,
+} from "./server.ts";
 
 const BOOK = "vSphere HA deep dive";
 const RESTARTING = `${BOOK}, restarting_virtual_machines.md`;
@@ -17,33 +28,33 @@ const TERRAFORM = "Terraform provider for vSphere";
 const AUTOSTART = "vSphere 8.0 GUID-E90B8A4A: VM autostart is disabled on hosts in an HA cluster";
 const LIMITS = "vCenter and host management 6.7, GUID-25EA5833 (limits on simultaneous migrations)";
 
-const WATCHING = fact("primary", CONCEPTS);
+const DETECTION = sourced("primary", CONCEPTS);
 
 const RECOVERY: Choices = {
   ha: {
     does: "vSphere HA restarts the VMs of a failed host on other hosts after about 30 s. It does not depend on vCenter.",
     recovery: {
-      detection: WATCHING,
-      by: fact("automatic", CONCEPTS),
-      restartOnReturn: fact(
+      detection: DETECTION,
+      by: sourced("automatic", CONCEPTS),
+      restartOnReturn: sourced(
         true,
         "yellow-bricks.com: after a power outage, HA restarts VMs that were not shut down gracefully",
       ),
-      restartsShutDown: fact(
+      restartsShutDown: sourced(
         false,
         "yellow-bricks.com: VMs that were shut down gracefully stay off; UPS software can start them (PowerChute, VM Startup)",
       ),
-      deadAfter: fact(
+      deadAfter: sourced(
         "18s",
         `${RESTARTING}: T18 (18 s after the failure) with heartbeat datastores, 15 s without`,
       ),
-      primaryLostAfter: fact(
+      primaryLostAfter: sourced(
         "35s",
         `${RESTARTING}: the election runs from 10 to 25 s after the failure, and restarts begin at 35 s`,
       ),
-      preparation: fact("10s..15s", "yellow-bricks.com/category/bcdr: 10 to 15 s, sometimes more"),
-      isolatedAfter: fact("30s", `${RESTARTING}: a secondary host declares itself isolated after 30 s`),
-      primaryIsolatedAfter: fact(
+      preparation: sourced("10s..15s", "yellow-bricks.com/category/bcdr: 10 to 15 s, sometimes more"),
+      isolatedAfter: sourced("30s", `${RESTARTING}: a secondary host declares itself isolated after 30 s`),
+      primaryIsolatedAfter: sourced(
         "5s",
         `${RESTARTING}: the primary host declares itself isolated after 5 s; KB 322784`,
       ),
@@ -51,20 +62,20 @@ const RECOVERY: Choices = {
         "30s..120s",
         "typical guest shutdown; HA forces a power-off after 300 s (das.isolationShutdownTimeout)",
       ),
-      storageLossAfter: fact(
+      storageLossAfter: sourced(
         "320s",
         "vSphere 6.0 availability guide, page 50: 140 s APD (all paths down) timeout plus a 180 s response delay",
       ),
     },
     settings: {
       isolation: option(
-        fact("leave", `${TERRAFORM}, ha_host_isolation_response none`),
+        sourced("leave", `${TERRAFORM}, ha_host_isolation_response none`),
         "what a host does with its VMs when it is isolated from the management network",
         (isolationResponse: string) => ({ recovery: { isolationResponse } }),
         ["leave", "power-off", "shut-down"],
       ),
       storageLoss: option(
-        fact(
+        sourced(
           "wait",
           "vSphere API, ClusterDasConfigInfo.vmComponentProtecting: responses are disabled by default",
         ),
@@ -73,47 +84,54 @@ const RECOVERY: Choices = {
         ["wait", "restart"],
       ),
       monitoring: option(
-        fact(false, "vSphere API, ClusterDasConfigInfo.vmMonitoring: vmMonitoringDisabled"),
+        sourced(false, "vSphere API, ClusterDasConfigInfo.vmMonitoring: vmMonitoringDisabled"),
         "VM Monitoring: whether HA resets a hung VM instead of a responder",
-        // No heartbeat, and no I/O for das.iostatsInterval, 120 s, which is looked at every 20 s (vSphere HA Deepdive 6.0).
+        // HA resets a VM that sends no heartbeat and does no I/O for 120 s (das.iostatsInterval), checked
+        // every 20 s (vSphere HA Deepdive 6.0).
         (monitorsGuests: boolean) => ({
           recovery: { monitorsGuests, resetsAfter: monitorsGuests ? "120s..140s" : "never" },
         }),
       ),
       keepApart: option(
-        fact(false, `${SETTINGS} das.respectVmVmAntiAffinityRules (6.0; unverified for 8), KB 309866`),
+        sourced(false, `${SETTINGS} das.respectVmVmAntiAffinityRules (6.0; unverified for 8), KB 309866`),
         "whether HA leaves a VM down if restarting it would violate an anti-affinity rule",
         (respectSeparation: boolean) => ({ recovery: { respectSeparation } }),
       ),
     },
   },
-  people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: WATCHING } },
-  none: notStarted(AUTOSTART),
+  people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: DETECTION } },
+  none: noRecovery(AUTOSTART),
 };
 
-/** One failure tolerated is two copies and a witness; n failures n + 1 copies and n witnesses (vSAN specifics). */
-const VSAN_STORE: Store = {
+/**
+ * The vSAN datastore. Tolerating n failures takes n + 1 replicas and n witnesses (HA deep dive, vSAN
+ * specifics).
+ */
+const VSAN_STORE: PlatformDatastore = {
   does: "vSAN mirrors each volume on a subset of the hosts.",
-  copies: fact(2, `${VSAN}: the default policy tolerates 1 failure`),
+  copies: sourced(2, `${VSAN}: the default policy tolerates 1 failure`),
   witnesses: (copies) => copies - 1,
-  // More than half of the votes and a full replica: vSAN 7.0 GUID-F4E7760E.
+  // An object needs more than half of the votes and one full replica (vSAN 7.0 GUID-F4E7760E).
   need: majority,
   recovery: {
-    deadAfter: fact(
+    deadAfter: sourced(
       "15s",
       `${RESTARTING}: 15 s without heartbeat datastores, which vSAN does not provide (${VSAN})`,
     ),
   },
   store: {
-    layout: fact("volumes", "vSAN places the components of each object on a subset of the hosts"),
-    pause: fact("5s..7s", "vSAN 7.0 GUID-CC944D93: I/O pauses for 5 to 7 s"),
-    rebuildAfter: fact("60m", "vSAN 7.0 GUID-CC944D93: object repair timer"),
-    rebuildAfterDiskLoss: fact("0s", "vSAN 7.0 GUID-9A2DCE0B: degraded components are rebuilt immediately"),
+    layout: sourced("volumes", "vSAN places the components of each object on a subset of the hosts"),
+    pause: sourced("5s..7s", "vSAN 7.0 GUID-CC944D93: I/O pauses for 5 to 7 s"),
+    rebuildAfter: sourced("60m", "vSAN 7.0 GUID-CC944D93: object repair timer"),
+    rebuildAfterDiskLoss: sourced(
+      "0s",
+      "vSAN 7.0 GUID-9A2DCE0B: degraded components are rebuilt immediately",
+    ),
     rebuildBandwidth: assumed("200MB/s", "bandwidth that a host devotes to resynchronization"),
     rebuildsPerHost: assumed(50, "number of components that a host resynchronizes concurrently"),
     resync: assumed("1m..10m", "only changed data is copied"),
     restore: FROM_BACKUP,
-    maintenance: fact(
+    maintenance: sourced(
       "while-available",
       "vSAN 6.5 GUID-73493C3C: the default mode is Ensure accessibility; no source confirms that the next host waits for the previous one to resynchronize",
     ),
@@ -126,57 +144,57 @@ export const vsphere: Platform = {
   ...HYPERVISOR,
   cluster: {
     ...HYPERVISOR.cluster,
-    storage: fact("shared", "HA and DRS require shared storage"),
-    spare: fact(1, `${TERRAFORM}, ha_admission_control_host_failure_tolerance`),
+    storage: sourced("shared", "HA and DRS require shared storage"),
+    spare: sourced(1, `${TERRAFORM}, ha_admission_control_host_failure_tolerance`),
   },
   policies: {
     recovery: {
-      concurrencyPerLostHost: fact(100_000, `${BOOK}: only the target hosts limit concurrent restarts`),
+      concurrencyPerLostHost: sourced(100_000, `${BOOK}: only the target hosts limit concurrent restarts`),
       handling: assumed("2s..5s", "duration of the power-on task of one VM; no published figure found"),
-      ...PAGED,
-      diskTimeout: fact(
+      ...RESPONDER_TIMES,
+      diskTimeout: sourced(
         "180s",
         "open-vm-tools, 99-vmware-scsi-udev.rules: SCSI timeout of Linux with VMware Tools; Windows times out after 60 s (Broadcom 440433, Red Hat 1273213)",
       ),
-      whenNoRoom: fact("wait", `${RESTARTING}: the restart stays pending until capacity is free`),
-      restartOnReturn: fact(false, AUTOSTART),
+      whenNoRoom: sourced("wait", `${RESTARTING}: the restart stays pending until capacity is free`),
+      restartOnReturn: sourced(false, AUTOSTART),
     },
     admission: {
-      slotCpu: fact(
+      slotCpu: sourced(
         0.0128,
         "vSphere 8.0 GUID-FAFEFEFF: a VM without a reservation counts as 32 MHz, here of a 2.5 GHz core",
       ),
-      slotMemory: fact("100MB", `${TERRAFORM}, ha_admission_control_slot_policy_explicit_memory`),
+      slotMemory: sourced("100MB", `${TERRAFORM}, ha_admission_control_slot_policy_explicit_memory`),
     },
     placement: {
-      strategy: fact("most-free", "vSphere 8.0 GUID-FA8B166D: VMs are placed by free capacity"),
+      strategy: sourced("most-free", "vSphere 8.0 GUID-FA8B166D: VMs are placed by free capacity"),
     },
     migration: {
-      enabled: fact(true, "vMotion"),
-      outboundPerHost: fact(8, `${LIMITS}: a host has a cost limit of 8, and each vMotion costs 1`),
-      perHost: fact(8, `${LIMITS}: a host has a cost limit of 8, and each vMotion costs 1`),
-      perNetwork: fact(8, `${LIMITS}: 8 on 10 Gb/s or faster`),
-      perCluster: fact(128, `${LIMITS}: 128 per datastore, and the model assumes one datastore`),
-      streamBandwidth: fact(
+      enabled: sourced(true, "vMotion"),
+      outboundPerHost: sourced(8, `${LIMITS}: a host has a cost limit of 8, and each vMotion costs 1`),
+      perHost: sourced(8, `${LIMITS}: a host has a cost limit of 8, and each vMotion costs 1`),
+      perNetwork: sourced(8, `${LIMITS}: 8 on 10 Gb/s or faster`),
+      perCluster: sourced(128, `${LIMITS}: 128 per datastore, and the model assumes one datastore`),
+      streamBandwidth: sourced(
         "unlimited",
         "nielshagoort.com 2021/03/09: since 7.0 U2, vMotion opens enough streams (15 Gb/s each) to saturate the NIC",
       ),
-      downtimeTarget: fact("1s", "core.vmware.com, vMotion enhancements in vSphere 7: under 1 s"),
+      downtimeTarget: sourced("1s", "core.vmware.com, vMotion enhancements in vSphere 7: under 1 s"),
       overhead: assumed("5s..10s", "migration setup and handover"),
-      whenNotConverging: fact(
+      whenNotConverging: sourced(
         "slow-guest",
         "houseofbrick.com: since 5.0, Stun During Page Send slows the guest instead of aborting",
       ),
     },
     maintenance: {
       ...PATCHING,
-      whenBlocked: fact(
+      whenBlocked: sourced(
         "wait",
         "vSphere 8.0 GUID-14265956: maintenance mode waits while a VM cannot be migrated",
       ),
       retryAfter: assumed("300s", "SDDC manager RemediationFailureAction: 300 to 3600 s"),
       retries: assumed(3, "SDDC manager RemediationFailureAction: 3 to 100 times"),
-      stopsWhenBlocked: fact(
+      stopsWhenBlocked: sourced(
         true,
         "vSphere 8.0 GUID-6A5198B5, 5.5 GUID-90AA4FDB: sequential remediation stops and leaves the remaining hosts unpatched; parallel remediation continues",
       ),
@@ -188,7 +206,7 @@ export const vsphere: Platform = {
       ),
     },
   },
-  onSlowNetwork: { migration: { perNetwork: fact(4, `${LIMITS}: 4 on 1 Gb/s`) } },
+  onSlowNetwork: { migration: { perNetwork: sourced(4, `${LIMITS}: 4 on 1 Gb/s`) } },
   recovery: RECOVERY,
   rebalancing: {
     drs: {
@@ -198,12 +216,12 @@ export const vsphere: Platform = {
           true,
           "fully automated DRS is believed to be the default in the vSphere Client (unverified)",
         ),
-        strategy: fact("drs", "vSphere Distributed Resource Scheduler"),
-        repairsRules: fact(
+        strategy: sourced("drs", "vSphere Distributed Resource Scheduler"),
+        repairsRules: sourced(
           true,
           "vSphere 6.7 resource management guide, page 101: DRS corrects rule violations first",
         ),
-        interval: fact("60s", "nielshagoort.com 2020/03/25 and KB 323462: every 60 s since 7.0"),
+        interval: sourced("60s", "nielshagoort.com 2020/03/25 and KB 323462: every 60 s since 7.0"),
         stability: assumed(
           "1h",
           "a migration must pay off within this period of stable load; the DRS formula is not public",
@@ -213,7 +231,7 @@ export const vsphere: Platform = {
       },
       settings: {
         threshold: option(
-          fact(3, `${TERRAFORM}, drs_migration_threshold`),
+          sourced(3, `${TERRAFORM}, drs_migration_threshold`),
           "DRS migration threshold, from 1 (only for rules and maintenance) to 5 (for any improvement)",
           (threshold: number) => ({ rebalancing: { threshold } }),
         ),
@@ -224,17 +242,17 @@ export const vsphere: Platform = {
   storage: { vsan: VSAN_STORE },
   options: {
     "das.perHostConcurrentFailoversLimit": option(
-      fact(32, SETTINGS),
+      sourced(32, SETTINGS),
       "maximum number of concurrent HA restarts on one host",
       (concurrencyPerHost: number) => ({ recovery: { concurrencyPerHost } }),
     ),
     "das.config.fdm.isolationPolicyDelaySec": option(
-      fact("30s", SETTINGS),
+      sourced("30s", SETTINGS),
       "delay between a host declaring itself isolated and its isolation response",
       (seconds: number) => ({ recovery: { isolationDelay: `${seconds}s` } }),
     ),
     "vmotion.maxSwitchoverSeconds": option(
-      fact("100s", "KB 314376"),
+      sourced("100s", "KB 314376"),
       "maximum switchover pause; above it, the migration fails and the VM stays on the source host",
       (seconds: number) => ({ migration: { switchoverLimit: `${seconds}s` } }),
     ),
@@ -243,16 +261,16 @@ export const vsphere: Platform = {
     isShared: true,
     instances: {
       vcenter: {
-        count: fact(1, "vCenter runs as a single VM"),
-        cpu: fact(4, "vCenter 8, small deployment: 4 vCPUs and 21 GB"),
-        memory: fact("21GB", "vCenter 8, small deployment: 4 vCPUs and 21 GB"),
+        count: sourced(1, "vCenter runs as a single VM"),
+        cpu: sourced(4, "vCenter 8, small deployment: 4 vCPUs and 21 GB"),
+        memory: sourced("21GB", "vCenter 8, small deployment: 4 vCPUs and 21 GB"),
         priority: assumed("highest", "administrators start vCenter first"),
-        start: fact(
+        start: sourced(
           "460s",
           "VMware performance blog, March 2015: vCenter is usable 7 min 40 s after its VM restarts",
         ),
       },
     },
-    needs: fact("vcenter", "migration, rebalancing and patching depend on vCenter"),
+    needs: sourced("vcenter", "migration, rebalancing and patching depend on vCenter"),
   },
 };

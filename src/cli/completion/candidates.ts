@@ -1,23 +1,23 @@
-/** What can stand at the end of a command line. */
+/** Computes the tab completions for a partly typed command line. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Argument, Command, Option } from "commander";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 
-export interface Candidate {
+export interface CompletionCandidate {
   readonly text: string;
   readonly description?: string;
 }
 
-/** Files and folders are left to the shell, which knows its user's ways with them. */
-export type Candidates = readonly Candidate[] | "files" | "folders";
+/** A list of completions, or an instruction to the shell to use its own file or folder completion. */
+export type CompletionResult = readonly CompletionCandidate[] | "files" | "folders";
 
 /**
- * Commands, options, or values for the last of the words after the program's name, which may be empty. They need not begin
- * with what is typed: a shell chooses among them as it does everywhere.
+ * Returns the commands, options or values that can complete the last word of `line`, which holds the words
+ * after the program name. The last word may be empty. The shell filters the result by what has been typed.
  */
-export async function candidatesFor(program: Command, line: readonly string[]): Promise<Candidates> {
-  // Bash breaks words at = and :, which are then words too.
+export async function candidatesFor(program: Command, line: readonly string[]): Promise<CompletionResult> {
+  // Bash splits words at = and : and passes those characters as separate words, so join them again.
   const whole = line
     .join("\0")
     .replaceAll(/\0([=:]+)(?:\0|$)/g, "$1")
@@ -28,18 +28,21 @@ export async function candidatesFor(program: Command, line: readonly string[]): 
   const commands = program.createHelp().visibleCommands(program);
   const command = name === undefined ? program : commands.find((known) => known.name() === name);
   if (command === undefined) return [];
-  const { option, position } = placeAfter(given, command);
+  const { option, position } = nextSlot(given, command);
   if (option !== undefined) return valuesOf(optionValue(option), option.argChoices, given);
   if (current.startsWith("-")) return optionsOf(command);
   if (command === program)
     return commands.map((known) => ({ text: known.name(), description: known.description() }));
-  const places = command.registeredArguments;
-  const argument = places[position] ?? places.findLast(({ variadic }) => variadic);
+  const positionals = command.registeredArguments;
+  const argument = positionals[position] ?? positionals.findLast(({ variadic }) => variadic);
   return argument === undefined ? [] : valuesOf(argumentValue(argument, command), argument.argChoices, given);
 }
 
-/** What comes after these words of a command: the value of an option, or else the argument of this number. */
-function placeAfter(words: readonly string[], command: Command): { option?: Option; position: number } {
+/**
+ * Returns what the next word after `words` is: the value of `option` if that is set, and otherwise the
+ * positional argument with the index `position`.
+ */
+function nextSlot(words: readonly string[], command: Command): { option?: Option; position: number } {
   let option: Option | undefined;
   let position = 0;
   for (const word of words) {
@@ -53,14 +56,17 @@ function placeAfter(words: readonly string[], command: Command): { option?: Opti
   return { option, position };
 }
 
-function optionsOf(command: Command): Candidate[] {
+function optionsOf(command: Command): CompletionCandidate[] {
   const options = command.createHelp().visibleOptions(command);
   return options.flatMap(({ short, long, description }) =>
     [short, long].flatMap((text) => (text === undefined ? [] : [{ text, description }])),
   );
 }
 
-/** What the usage calls it: <file>, <service>. Where that is only <name>, it is the name of what the option is for. */
+/**
+ * Returns the placeholder of an option's value, such as `file` for `<file>`. For the generic `<name>`, it
+ * returns the name of the option.
+ */
 function optionValue(option: Option): string {
   const [, name = ""] = /[<[]([^>\]]*)/.exec(option.flags) ?? [];
   return name === "name" ? option.attributeName() : name;
@@ -71,12 +77,12 @@ function argumentValue(argument: Argument, command: Command): string {
 }
 
 async function valuesOf(
-  what: string,
+  placeholder: string,
   choices: readonly string[] | undefined,
   given: readonly string[],
-): Promise<Candidates> {
+): Promise<CompletionResult> {
   if (choices !== undefined) return choices.map((text) => ({ text }));
-  switch (what) {
+  switch (placeholder) {
     case "file":
     case "log":
     case "run":
@@ -106,21 +112,24 @@ async function valuesOf(
   }
 }
 
-/** Names in a section of the scenario, or of the run, that was given; without those that a shell wants in quotes. */
-async function namesIn(section: string, given: readonly string[]): Promise<Candidate[]> {
+/**
+ * Returns the keys of `section` in the scenario file or results folder that `given` names. Keys that would
+ * need shell quoting are omitted.
+ */
+async function namesIn(section: string, given: readonly string[]): Promise<CompletionCandidate[]> {
   const isFile = (path: string) => existsSync(path) && statSync(path).isFile();
   const file = given.flatMap((word) => [word, join(word, SCENARIO_FILE)]).find(isFile);
   if (file === undefined) return [];
-  const { writtenWhole } = await import("../../scenario/load/files.ts");
-  const { parsed } = await import("../../scenario/load/yaml.ts");
-  const { scenarioText } = await import("../../scenario/readable.ts");
-  const halfTyped = (text: string) => parsed(text, file).document.toJS();
-  for (const read of [writtenWhole, halfTyped]) {
+  const { parseRawWithInclude } = await import("../../scenario/load/files.ts");
+  const { parseYaml } = await import("../../scenario/load/yaml.ts");
+  const { scenarioText } = await import("../../scenario/input-files.ts");
+  const halfTyped = (text: string) => parseYaml(text, file).document.toJS();
+  for (const read of [parseRawWithInclude, halfTyped]) {
     try {
       const names = Object.keys(read(scenarioText(file), file)[section] ?? {});
       return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
     } catch {
-      // What is wrong with it, the command will say.
+      // Completion stays silent about an invalid file. The command reports the error when it runs.
     }
   }
   return [];

@@ -1,9 +1,13 @@
 /**
- * What makes each shell ask `quorate complete` for candidates when Tab is pressed: a line for each, with a tab before its
- * description; or `:files` or `:folders`, which the shell completes itself. They need not be printed anew after an update.
+ * The shell scripts that call `quorate complete` when Tab is pressed. That command prints one candidate per
+ * line, with a tab before its description, or `:files` or `:folders`, which the shell completes itself. The
+ * scripts contain no candidates, so they stay valid after an upgrade.
  */
 
-/** For bash 3.2 (macOS) and later, without the package bash-completion. After --option= the current word is "=". */
+/**
+ * The script for bash 3.2 (macOS) and later. It does not need the bash-completion package. After `--option=`,
+ * bash sets the current word to "=", which the script strips.
+ */
 const bash = `_quorate() {
   local IFS=$'\\n' current=\${COMP_WORDS[COMP_CWORD]#=} found
   found=$(quorate complete -- "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null | cut -f 1)
@@ -14,7 +18,7 @@ const bash = `_quorate() {
 complete -o default -F _quorate quorate
 `;
 
-/** For a file in $fpath, or to be sourced. */
+/** The script for zsh. It can be sourced or saved as a file in $fpath. */
 const zsh = `#compdef quorate
 _quorate() {
   local -a found=(\${(f)"$(quorate complete -- "\${(@Q)words[2,CURRENT]}" 2>/dev/null)"})

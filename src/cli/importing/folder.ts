@@ -1,25 +1,33 @@
-/** The two files of an import: the estate, which is written anew, and the scenario beside it, which never is. */
+/**
+ * Manages the two files of an import: estate.yaml, which every import overwrites, and the user's scenario,
+ * which is written only once.
+ */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { State } from "../../import/changes.ts";
+import type { ImportSnapshot } from "../../import/changes.ts";
 import { ESTATE_FILE, ESTATE_MARK } from "../../import/write/estate.ts";
-import { compile, parseScenario, ScenarioError, writtenIn } from "../../scenario/index.ts";
-import { scenarioText } from "../../scenario/readable.ts";
+import { compile, parseRaw, parseScenario, ScenarioError } from "../../scenario/index.ts";
+import { scenarioText } from "../../scenario/input-files.ts";
 import { makeFolders } from "../../storage/folder/entries.ts";
 import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
 
-/** A scenario that adds nothing. */
-export const ALONE = `include: ${ESTATE_FILE}`;
+/** The text of a scenario that includes estate.yaml and adds nothing to it. */
+export const ESTATE_ONLY = `include: ${ESTATE_FILE}`;
 
-export class Folder {
+export class ImportFolder {
   readonly scenarioFile: string;
   readonly estateFile: string;
-  /** Their texts, if they are there. */
+  /**
+   * The current texts of the scenario file and the estate file. Each is undefined if its file does not exist.
+   */
   readonly scenario: string | undefined;
   readonly estate: string | undefined;
 
-  /** UsageError for files that are there and not those of an import. */
+  /**
+   * Reads the scenario file `out` and the estate file next to it, if they exist. Throws a UsageError if
+   * either does not belong to an import.
+   */
   constructor(out: string) {
     if (!/\.ya?ml$/.test(out) || basename(out).toLowerCase() === ESTATE_FILE)
       throw new UsageError(
@@ -36,12 +44,15 @@ export class Folder {
       );
     if (this.scenario !== undefined && this.#includedBy(this.scenario) === undefined)
       throw new UsageError(
-        `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ALONE}" to it, or choose another file with --out`,
+        `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ESTATE_ONLY}" to it, or choose another file with --out`,
       );
   }
 
-  /** A scenario as if it lay here with this estate, or what is wrong with it. */
-  stateOf(scenario: string, estate: string, name: string): State | ScenarioError {
+  /**
+   * Compiles the `scenario` text with the `estate` text as if both were in this folder. Returns the
+   * ScenarioError instead of throwing it.
+   */
+  tryCompile(scenario: string, estate: string, name: string): ImportSnapshot | ScenarioError {
     try {
       const resolved = parseScenario(
         scenario,
@@ -56,16 +67,19 @@ export class Folder {
     }
   }
 
-  /** The estate whole or not at all, and the scenario unless there is one. */
+  /** Replaces the estate file atomically, and writes the scenario file unless it already exists. */
   write(estate: string, scenario: string): void {
     makeFolders(dirname(this.estateFile));
     writeNamedFile(this.estateFile, estate);
     if (this.scenario === undefined) writeNamedFile(this.scenarioFile, scenario, false);
   }
 
-  /** The estate's name as a scenario spells it, if it includes that. */
+  /**
+   * Returns the path of the estate file as the scenario's `include` spells it, or undefined if it is not
+   * included.
+   */
   #includedBy(scenario: string): string | undefined {
-    const { include } = writtenIn(scenario, this.scenarioFile).data;
+    const { include } = parseRaw(scenario, this.scenarioFile).data;
     return typeof include === "string" && join(include) === ESTATE_FILE ? include : undefined;
   }
 }

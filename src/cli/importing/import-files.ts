@@ -1,6 +1,6 @@
-/** What `quorate import` does; it is loaded only then. */
+/** The implementation of `quorate import`. It is a separate module so that other commands do not load it. */
 
-import type { State } from "../../import/changes.ts";
+import type { ImportSnapshot } from "../../import/changes.ts";
 import { importEstate } from "../../import/import.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { firstScenario } from "../../import/write/scenario.ts";
@@ -10,37 +10,42 @@ import { appearanceOf } from "../../report/terminal/appearance.ts";
 import { importView } from "../../report/views/import.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { joined } from "../../text/format/joined.ts";
-import { singlePointWarnings } from "../../warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../warnings/single-point-warnings.ts";
 import { warningLine } from "../../warnings/warning.ts";
 import { warningsOn } from "../../warnings/warnings.ts";
 import { OBJECTIVE_MISSED } from "../options/run.ts";
-import type { CompareArguments } from "./compared.ts";
-import { ALONE, Folder } from "./folder.ts";
+import type { CompareArguments } from "./compare-imports.ts";
+import { ESTATE_ONLY, ImportFolder } from "./folder.ts";
 
 interface ImportArguments extends CompareArguments {
   readonly out: string;
   readonly anonymous?: boolean;
 }
 
-/** Nothing is written before all is read and compared: an import that fails, or is interrupted, can be repeated. */
+/**
+ * Imports `files` and compares the result with the previous import. Nothing is written until both steps have
+ * finished, so a failed or interrupted import can be repeated.
+ */
 export async function importFiles(files: readonly string[], options: ImportArguments): Promise<void> {
-  const folder = new Folder(options.out);
+  const folder = new ImportFolder(options.out);
   const estate = await importEstate(files, options.anonymous);
-  const alone = folder.stateOf(ALONE, estate.text, "now");
-  if (alone instanceof ScenarioError) throw alone;
-  const now = folder.scenario === undefined ? alone : folder.stateOf(folder.scenario, estate.text, "now");
-  const pair = pairToCompare(folder, now, alone);
-  const since = pair && (await (await import("./compared.ts")).compared(...pair.states, options));
-  if (pair !== undefined && since === undefined) {
+  const estateOnly = folder.tryCompile(ESTATE_ONLY, estate.text, "now");
+  if (estateOnly instanceof ScenarioError) throw estateOnly;
+  const now =
+    folder.scenario === undefined ? estateOnly : folder.tryCompile(folder.scenario, estate.text, "now");
+  const pair = pairToCompare(folder, now, estateOnly);
+  const comparison =
+    pair && (await (await import("./compare-imports.ts")).compareImports(...pair.states, options));
+  if (pair !== undefined && comparison === undefined) {
     process.stderr.write("Interrupted. No files were written.\n");
     return;
   }
   folder.write(estate.text, firstScenario(estate));
 
-  const { resolved, model } = now instanceof ScenarioError ? alone : now;
+  const { resolved, model } = now instanceof ScenarioError ? estateOnly : now;
   const remarks = [
     ...(folder.scenario === undefined ? [firstRemark(options.out, estate)] : []),
-    ...(since === undefined ? singlePointWarnings(model).slice(0, 1).map(warningLine) : []),
+    ...(comparison === undefined ? singlePointWarnings(model).slice(0, 1).map(warningLine) : []),
     ...(folder.estate !== undefined && pair === undefined
       ? [`The previous ${ESTATE_FILE} is not a valid scenario, so the comparison was skipped.`]
       : []),
@@ -60,26 +65,29 @@ export async function importFiles(files: readonly string[], options: ImportArgum
     estateFile: folder.estateFile,
     remarks,
     warnings,
-    comparison: since,
+    comparison: comparison,
     next,
   });
   process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
   if (now instanceof ScenarioError) throw now;
-  if (since !== undefined && since.failures.length > 0) process.exitCode = OBJECTIVE_MISSED;
+  if (comparison !== undefined && comparison.failures.length > 0) process.exitCode = OBJECTIVE_MISSED;
 }
 
-/** The scenario over the earlier estate and the new one; the estates alone if it names what only one of them has. */
+/**
+ * Returns the user's scenario compiled with the previous estate and with the new one. If it is invalid with
+ * either, the two estates are compared on their own. Returns undefined if there is no valid previous estate.
+ */
 function pairToCompare(
-  folder: Folder,
-  now: State | ScenarioError,
-  alone: State,
-): { states: [State, State]; isAlone: boolean } | undefined {
+  folder: ImportFolder,
+  now: ImportSnapshot | ScenarioError,
+  estateOnly: ImportSnapshot,
+): { states: [ImportSnapshot, ImportSnapshot]; isAlone: boolean } | undefined {
   if (folder.estate === undefined) return undefined;
-  const before = folder.stateOf(folder.scenario ?? ALONE, folder.estate, "before");
+  const before = folder.tryCompile(folder.scenario ?? ESTATE_ONLY, folder.estate, "before");
   if (!(before instanceof ScenarioError || now instanceof ScenarioError))
     return { states: [before, now], isAlone: false };
-  const bare = folder.stateOf(ALONE, folder.estate, "before");
-  return bare instanceof ScenarioError ? undefined : { states: [bare, alone], isAlone: true };
+  const bare = folder.tryCompile(ESTATE_ONLY, folder.estate, "before");
+  return bare instanceof ScenarioError ? undefined : { states: [bare, estateOnly], isAlone: true };
 }
 
 function firstRemark(out: string, { missing: { kinds } }: Estate): string {

@@ -2,7 +2,10 @@
 import { suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** Throws a UsageError that suggests a name if no entry matches. `noun` says what the entries are. */
+/**
+ * Returns the entry whose name is `wanted`, or throws a UsageError that suggests a similar name. `noun` names
+ * the kind of entry in that message.
+ */
 export function namedEntry<Entry extends { readonly name: string }>(
   noun: string,
   wanted: string,

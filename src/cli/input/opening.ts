@@ -1,36 +1,39 @@
-/** What the page of `quorate play` opens with, from a scenario file or a run's folder. */
+/** Determines the initial state of the `quorate play` page from a scenario file or a results folder. */
 import { basename } from "node:path";
 import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
 import { firstWithOutage } from "../../analysis/replay/first-with-outage.ts";
 import { overviewOf } from "../../analysis/replay/replay.ts";
 import { replaySource } from "../../analysis/replay/source.ts";
-import { type WorstHistory, watchedService, worstHistory } from "../../analysis/replay/worst-history.ts";
+import { featuredService, type WorstSamplePath, worstSamplePath } from "../../analysis/replay/worst-case.ts";
 import { readResult } from "../../metrics/estimates/read.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
-import type { Opening } from "../../playground/contents.ts";
-import { howSeldom } from "../../report/how-seldom.ts";
-import { LEAD } from "../../report/timeline/film.ts";
+import type { InitialView } from "../../playground/contents.ts";
+import { returnPeriodText } from "../../report/return-period.ts";
+import { LEAD } from "../../report/timeline/time-scale.ts";
 import type { StoredRun } from "../../runner/stored-run.ts";
-import { compile, ownNameOf } from "../../scenario/index.ts";
-import { parseVariant } from "../../scenario/load/one-variant.ts";
+import { compile, scenarioNameOf } from "../../scenario/index.ts";
+import { parseVariant } from "../../scenario/load/single-variant.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface OpeningOptions {
-  /** s */
+  /** The simulated time at which the page opens, in seconds. */
   readonly at?: number;
   readonly replication?: number;
   readonly seed?: string;
   readonly variant?: string;
 }
 
-/** Rejects as `replaySource` throws, and with a UsageError for options that do not fit what was read. */
+/**
+ * Returns the model at `path`, and the replication and time at which the playground opens. Rejects if `path`
+ * cannot be read, and with a UsageError if the options do not apply to it.
+ */
 export async function readOpening(
   path: string,
   options: OpeningOptions,
-): Promise<{ model: Model; opening: Opening }> {
+): Promise<{ model: Model; opening: InitialView }> {
   const { scenario, seed, run } = replaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
     throw new UsageError(
@@ -43,16 +46,16 @@ export async function readOpening(
       `--at is ${formatDuration(options.at)}, but a replication ends after ${formatDuration(model.horizon)}; specify an earlier time`,
     );
   }
-  const { worst, warning } = run === undefined ? {} : await historyInRun(run, options.replication);
-  const isFree = run === undefined && options.at === undefined;
+  const { worst, warning } = run === undefined ? {} : await selectFromRun(run, options.replication);
+  const mayChooseReplication = run === undefined && options.at === undefined;
   const replication =
-    options.replication ?? (isFree ? firstWithOutage(model, seed) : worst?.replication) ?? 0;
+    options.replication ?? (mayChooseReplication ? firstWithOutage(model, seed) : worst?.replication) ?? 0;
   const { overrides, files, variant } = resolved;
-  // The page is sent around: it does not say where the file was.
+  // People share the page, so it must not reveal the path of the scenario file.
   const fileName = run === undefined ? basename(path) : SCENARIO_FILE;
   const opening = {
     name: model.name,
-    written: { text: scenario.text, fileName, ownName: ownNameOf(fileName), overrides, files, variant },
+    written: { text: scenario.text, fileName, ownName: scenarioNameOf(fileName), overrides, files, variant },
     history: { seed, replication, branch: worst?.branch },
     at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - LEAD),
     why: worst && whyWorst(worst),
@@ -61,13 +64,16 @@ export async function readOpening(
   return { model, opening };
 }
 
-/** Finds the worst history unless a `replication` is asked for, and warns if the installed engine may simulate another one. */
-async function historyInRun(
+/**
+ * Finds the worst case of a stored run, unless `replication` is given. Also returns a warning if the
+ * installed engine may not reproduce the stored results.
+ */
+async function selectFromRun(
   run: StoredRun,
   replication: number | undefined,
-): Promise<{ readonly worst?: WorstHistory; readonly warning?: string }> {
+): Promise<{ readonly worst?: WorstSamplePath; readonly warning?: string }> {
   const service = replication === undefined ? await watchedIn(run.folder) : undefined;
-  const worst = service === undefined ? undefined : await worstHistory(run, service);
+  const worst = service === undefined ? undefined : await worstSamplePath(run, service);
   if (service !== undefined && worst === undefined) return { warning: fidelityWarning(run, false) };
   const history = worst ?? { seed: run.seed, replication: replication ?? 0 };
   const { outages } = worst?.overview ?? overviewOf(run.model, history);
@@ -77,12 +83,12 @@ async function historyInRun(
 async function watchedIn(folder: string): Promise<string | undefined> {
   const manifest = readManifest(folder);
   return manifest.kind === "run"
-    ? watchedService((await readResult(folder, manifest.run)).result)
+    ? featuredService((await readResult(folder, manifest.run)).result)
     : undefined;
 }
 
-function whyWorst({ service, longest, apart, of }: WorstHistory): string {
+function whyWorst({ service, longest, apart, of }: WorstSamplePath): string {
   return apart === undefined
     ? `Of ${formatCount(of)} replications, this one has the most downtime for ${service}.`
-    : howSeldom(service, longest.duration, apart);
+    : returnPeriodText(service, longest.duration, apart);
 }

@@ -1,9 +1,9 @@
-/** Copies of scenarios in the folders of runs: they go by the name that was run, not by that of their file. */
+/** Handles the copy of a scenario in a results folder, which is named after its run rather than its file. */
 import { basename, dirname, join } from "node:path";
 import { textOfFile } from "../../storage/folder/entries.ts";
 import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 
-/** `{name}` of such a copy, as a change of the scenario; nothing of any other file. */
+/** Returns the scenario override `{name}` if `file` is the copy in a results folder, and otherwise `{}`. */
 export function nameInRun(file: string): { readonly name?: string } {
   if (basename(file) !== SCENARIO_FILE) return {};
   try {

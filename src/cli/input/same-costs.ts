@@ -1,7 +1,7 @@
 import type { Model } from "../../model/model.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** Costs beside each other are in one currency and over one period; a UsageError names the first that is not. */
+/** Throws a UsageError unless all scenarios with costs use the same currency and cost period. */
 export function checkSameCosts(
   scenarios: readonly { readonly label: string; readonly model: Pick<Model, "cost"> }[],
 ): void {

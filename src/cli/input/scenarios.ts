@@ -1,4 +1,7 @@
-/** Scenario files read for a command that runs them: the problems of all files at once, before any of them runs. */
+/**
+ * Reads and compiles the scenario files of a command, and reports all their problems before any simulation
+ * starts.
+ */
 
 import type { Model } from "../../model/model.ts";
 import type { RunScenario } from "../../runner/scenario.ts";
@@ -7,39 +10,44 @@ import { fileName } from "../../storage/file-name.ts";
 import { UsageError } from "../../usage-error.ts";
 import { nameInRun } from "./run-copy.ts";
 
-/** A scenario that is right. */
+/** A scenario that has been read, validated and compiled. */
 export interface ReadScenario {
-  /** What a message calls it: its file, and the variant in it. */
+  /** The name of the scenario in messages: its file and, if applicable, its variant. */
   readonly label: string;
   readonly model: Model;
   readonly scenario: RunScenario;
-  /** Names of the variants in its file. */
+  /** The names of all variants that the scenario's file defines. */
   readonly variants: readonly string[];
 }
 
-/** What of a file is read: it as written and all its variants, or it alone, or one variant of it. */
-export type Choice = "all" | { readonly variant: string | undefined };
+/**
+ * The scenarios to read from a file: the baseline and all variants, or one variant (undefined is the
+ * baseline).
+ */
+export type VariantSelection = "all" | { readonly variant: string | undefined };
 
-/** UsageError with the problems of all files. */
+/**
+ * Reads and compiles the scenarios in `files`. Throws one UsageError that lists the problems of all files.
+ */
 export async function readScenarios(
   files: readonly string[],
   overrides: Readonly<Record<string, unknown>>,
-  choice: Choice,
+  choice: VariantSelection,
 ): Promise<ReadScenario[]> {
   const { parseVariants, problemsText, ScenarioError } = await import("../../scenario/index.ts");
-  const { scenarioText } = await import("../../scenario/readable.ts");
-  const { parseVariant } = await import("../../scenario/load/one-variant.ts");
+  const { scenarioText } = await import("../../scenario/input-files.ts");
+  const { parseVariant } = await import("../../scenario/load/single-variant.ts");
   const read: ReadScenario[] = [];
   const errors: InstanceType<typeof ScenarioError>[] = [];
   for (const file of files) {
     try {
       const text = scenarioText(file);
       const changes = { ...nameInRun(file), ...overrides };
-      const all =
+      const selected =
         choice === "all"
           ? parseVariants(text, file, changes)
           : [parseVariant(text, file, choice.variant, changes)];
-      for (const resolved of all) read.push(await compiled(file, resolved));
+      for (const resolved of selected) read.push(await compileForRun(file, resolved));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       errors.push(error);
@@ -49,8 +57,11 @@ export async function readScenarios(
   return read;
 }
 
-/** May throw a ScenarioError. `originalFile` is the file name under which a stored copy was first run. */
-export async function compiled(
+/**
+ * Compiles a parsed scenario, or throws a ScenarioError. For a copy in a results folder, `originalFile` is
+ * the file name under which the scenario was first run.
+ */
+export async function compileForRun(
   file: string,
   resolved: Resolved,
   originalFile?: string,
@@ -63,7 +74,7 @@ export async function compiled(
   return { label, model, scenario, variants: resolved.variants };
 }
 
-/** Scenarios beside each other go by their names, on screen and as folders; a UsageError names two that cannot. */
+/** Throws a UsageError if two scenarios have the same name, or names that map to the same results folder. */
 export function checkNames(scenarios: readonly ReadScenario[]): void {
   for (const [i, { model, label }] of scenarios.entries()) {
     const isSame = (name: string) => fileName(name) === fileName(model.name);

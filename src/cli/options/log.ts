@@ -1,4 +1,4 @@
-/** What can be said of a log, the same for `fit` and `backtest`. */
+/** The options for reading an outage log, which `fit` and `backtest` share. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { LogOptions, Period } from "../../text/logs/log.ts";
 import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../text/logs/times.ts";
@@ -10,10 +10,13 @@ export interface LogArguments extends Pick<LogOptions, "start" | "end" | "part" 
   readonly until?: LogTime;
 }
 
-/** `from` is what the beginning means to the command. */
-export function addLogOptions(command: Command, from: string): Command {
+/**
+ * Adds the log options to `command`. `fromHelp` is the help text of `--from`, whose meaning varies by
+ * command.
+ */
+export function addLogOptions(command: Command, fromHelp: string): Command {
   return command
-    .option("--from <time>", from, parseMoment)
+    .option("--from <time>", fromHelp, parseMoment)
     .option("--until <time>", "end of the observation period (default: last time in the log)", parseMoment)
     .option("--start <column>", "column with the start time of each outage")
     .option("--end <column>", "column with the end time; an empty cell means ongoing")
@@ -30,9 +33,9 @@ export function logOptionsOf({ start, end, part, zone, dates }: LogArguments): L
   return { namedBy: "command", start, end, part, zone, dates };
 }
 
-/** The ends that were told, s since 1970. */
-export function periodOf({ zone = UTC, ...told }: LogArguments): Partial<Period> {
-  const [from, until] = [told.from, told.until].map((time) => time && momentOf(time, zone));
+/** Returns the times of `--from` and `--until`, where they were given, in seconds since the Unix epoch. */
+export function periodOf({ zone = UTC, ...bounds }: LogArguments): Partial<Period> {
+  const [from, until] = [bounds.from, bounds.until].map((time) => time && momentOf(time, zone));
   if (from !== undefined && until !== undefined && until <= from)
     throw new UsageError("--until must be later than --from");
   return { from, until };
@@ -40,7 +43,7 @@ export function periodOf({ zone = UTC, ...told }: LogArguments): Partial<Period>
 
 function parseMoment(text: string): LogTime {
   const order = orderOf(text) ?? "us";
-  // A year alone would be so many seconds.
+  // Reject a bare year such as 2026, which would be read as a Unix timestamp.
   const time = order === "either" || /^\d{4}$/.test(text) ? undefined : parseTime(text, order);
   if (time === undefined)
     throw new InvalidArgumentError("Use a date or time such as 2026-03-01 or 2026-03-01T12:00Z.");

@@ -1,17 +1,17 @@
-/** What a person writes after --set: `PATH=V1,V2,...` or `PATH=LOW..HIGH`, made into a parameter of a sweep. */
+/** Parses the values of `--set`, `PATH=V1,V2,...` or `PATH=LOW..HIGH`, into the parameters of a sweep. */
 import { isScalar, parseDocument } from "yaml";
 import {
   type Parameter,
+  type ParameterRange,
   type Quantity,
   quantityOf,
-  type Range,
   type Scalar,
   type Value,
 } from "../../analysis/sweep/parameter.ts";
 import { parsePath, pathText } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** What is not a property of a design. */
+/** The top-level scenario keys that a sweep cannot vary, each with the advice for the error message. */
 const NOT_TO_SET: Readonly<Record<string, string>> = {
   name: "remove it, as designs are identified by number",
   title: "remove it, as designs are identified by number",
@@ -22,7 +22,7 @@ const NOT_TO_SET: Readonly<Record<string, string>> = {
 
 const VALUES_MAX = 1000;
 
-/** UsageError when one cannot be read, or when a path is set twice. */
+/** Parses the `--set` values. Throws a UsageError if one is malformed or a path is set twice. */
 export function parseParameters(texts: readonly string[]): Parameter[] {
   const parameters = texts.map(parseParameter);
   const seen = new Set<string>();
@@ -46,7 +46,7 @@ function parseParameter(text: string): Parameter {
   return { name, paths, values: parseValues(name, paths.length, text.slice(left.length + 1)) };
 }
 
-/** In the one form that a path has, however it was quoted. */
+/** Validates a scenario path and returns its canonical spelling, regardless of how it was quoted. */
 function parsePathText(text: string): string {
   let path: string[];
   try {
@@ -61,7 +61,7 @@ function parsePathText(text: string): string {
   return pathText(path);
 }
 
-function parseValues(name: string, paths: number, text: string): Value[] | Range {
+function parseValues(name: string, pathCount: number, text: string): Value[] | ParameterRange {
   const parts = splitOutsideQuotes(text, ",").map((part) => part.trim());
   const range = /^([^"'].*?)\.\.(.+)$/.exec(parts[0]);
   if (range !== null) {
@@ -74,7 +74,7 @@ function parseValues(name: string, paths: number, text: string): Value[] | Range
     throw new UsageError(
       `--set ${name}: the list has ${parts.length} values, but the limit is ${VALUES_MAX}; list fewer`,
     );
-  const values = parts.map((part) => parseValue(name, paths, part));
+  const values = parts.map((part) => parseValue(name, pathCount, part));
   const repeated = values.find(({ raw }, i) =>
     values.slice(0, i).some((other) => other.raw.every((scalar, at) => scalar === raw[at])),
   );
@@ -83,38 +83,41 @@ function parseValues(name: string, paths: number, text: string): Value[] | Range
   return values;
 }
 
-/** One for all paths, or as many as there are paths, joined as these are. */
-function parseValue(name: string, paths: number, text: string): Value {
-  const parts = paths === 1 ? [text] : splitOutsideQuotes(text, "+").map((part) => part.trim());
-  if (parts.length !== 1 && parts.length !== paths)
+/**
+ * Parses one value of a parameter that sets `pathCount` paths: a single scalar for all of them, or one scalar
+ * per path, joined by `+`.
+ */
+function parseValue(name: string, pathCount: number, text: string): Value {
+  const parts = pathCount === 1 ? [text] : splitOutsideQuotes(text, "+").map((part) => part.trim());
+  if (parts.length !== 1 && parts.length !== pathCount)
     throw new UsageError(
-      `--set ${name}: ${shown(text)} has ${parts.length} values for ${paths} paths; specify one value, or one per path`,
+      `--set ${name}: ${shown(text)} has ${parts.length} values for ${pathCount} paths; specify one value, or one per path`,
     );
   const scalars = parts.map((part) => parseScalar(name, part));
   return {
     text: scalars.map(String).join("+"),
-    raw: scalars.length === paths ? scalars : new Array<Scalar>(paths).fill(scalars[0]),
+    raw: scalars.length === pathCount ? scalars : new Array<Scalar>(pathCount).fill(scalars[0]),
     quantity: quantityOf(scalars[0]),
   };
 }
 
 function parseScalar(name: string, text: string): Scalar {
-  const wrong = (why: string) => new UsageError(`--set ${name}: ${shown(text)} ${why}`);
+  const invalid = (why: string) => new UsageError(`--set ${name}: ${shown(text)} ${why}`);
   if (text === "") throw new UsageError(`--set ${name}: a value is missing; list the values as in 8,12,16`);
   const document = parseDocument(text, { prettyErrors: false });
   if (document.errors.length + document.warnings.length > 0 || !isScalar(document.contents))
-    throw wrong("is not a single value; quote text that contains special characters");
+    throw invalid("is not a single value; quote text that contains special characters");
   const raw: unknown = document.contents.value;
   if (raw !== null && typeof raw !== "string" && typeof raw !== "number" && typeof raw !== "boolean")
-    throw wrong("is not a number, string or boolean; quote it to use it as text");
+    throw invalid("is not a number, string or boolean; quote it to use it as text");
   if (typeof raw === "string" && /\p{Cc}/u.test(raw))
-    throw wrong("contains a line break or control character; remove it");
-  if (typeof raw === "number" && !Number.isFinite(raw)) throw wrong("is not a finite number");
+    throw invalid("contains a line break or control character; remove it");
+  if (typeof raw === "number" && !Number.isFinite(raw)) throw invalid("is not a finite number");
   return raw;
 }
 
-/** `LOW..HIGH`, or `LOW..HIGH:log`. */
-function parseRange(name: string, lowText: string, rest: string): Range {
+/** Parses the range `LOW..HIGH` or `LOW..HIGH:log`. `rest` is the text after the two dots. */
+function parseRange(name: string, lowText: string, rest: string): ParameterRange {
   const isLogarithmic = /:\s*log$/.test(rest);
   const highText = rest.replace(/\s*:\s*log$/, "");
   const [low, high] = [lowText, highText].map((text) => parseEnd(name, text));
@@ -131,25 +134,25 @@ function parseRange(name: string, lowText: string, rest: string): Range {
     throw new UsageError(
       `--set ${name}: a logarithmic range must start above 0, but this one starts at ${lowText}`,
     );
-  // In the unit of the low end, so that a person finds it again.
-  const one = low.unit === "" ? 1 : (quantityOf(`1${low.unit}`)?.value ?? 1);
+  // Express both ends in the unit of the low end, so that the user recognizes the values in the output.
+  const unitSize = low.unit === "" ? 1 : (quantityOf(`1${low.unit}`)?.value ?? 1);
   return {
     low: low.number,
-    high: low.unit === high.unit ? high.number : high.quantity.value / one,
+    high: low.unit === high.unit ? high.number : high.quantity.value / unitSize,
     unit: low.unit,
     isWhole: low.unit === "" && Number.isInteger(low.number) && Number.isInteger(high.number),
     isLogarithmic,
   };
 }
 
-interface End {
+interface RangeEnd {
   readonly number: number;
-  /** Text after the number. */
+  /** The unit as it was written after the number, or an empty string. */
   readonly unit: string;
   readonly quantity: Quantity;
 }
 
-function parseEnd(name: string, text: string): End {
+function parseEnd(name: string, text: string): RangeEnd {
   const [, number, unit] = /^([+-]?[\d.]+(?:[eE][+-]?\d+)?)\s*(.*)$/.exec(text) ?? [];
   const quantity = number === undefined ? undefined : quantityOf(unit === "" ? Number(number) : text);
   if (quantity === undefined) {
@@ -160,7 +163,7 @@ function parseEnd(name: string, text: string): End {
   return { number: Number(number), unit, quantity };
 }
 
-/** Parts of a text between separators that are in no quotes. */
+/** Splits `text` at each `separator` that is outside single and double quotes. */
 function splitOutsideQuotes(text: string, separator: string): string[] {
   const parts = [""];
   let quote = "";

@@ -1,30 +1,33 @@
-/** Options of the commands that simulate histories. */
+/** The options shared by the commands that simulate replications. */
 import { availableParallelism } from "node:os";
 import { type Command, Option } from "commander";
 import { withLegacyDefaults } from "../../compat/cli/index.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import type { Share } from "../../runner/checkpoints/job.ts";
-import { HISTORIES } from "../../runner/default-replications.ts";
+import type { Shard } from "../../runner/checkpoints/job.ts";
+import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
 import type { Method } from "../../runner/method.ts";
-import type { RunOptions } from "../../runner/options.ts";
-import { KNOWN_WELL, type PrecisionGoal } from "../../runner/precision.ts";
+import type { RunnerOptions } from "../../runner/options.ts";
+import { DEFAULT_PRECISION_GOAL, type PrecisionGoal } from "../../runner/precision.ts";
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {
   parseDurationText,
-  parsePart,
   parsePercentage,
   parseReplications,
   parseSeed,
+  parseShard,
   parseTables,
   parseWorkers,
 } from "./values.ts";
 
-/** Exit code when an objective is not met, as k6 has it. */
+/** The exit code for a missed SLO or a failed check. The load tester k6 uses 99 for failed thresholds too. */
 export const OBJECTIVE_MISSED = 99;
 
-/** True when some objective is missed beyond doubt; or, if that is asked for, not met beyond doubt. */
+/**
+ * Returns true if an SLO is missed with confidence or, with `--fail-on undecided`, is not met with
+ * confidence.
+ */
 export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, "failOn">): boolean {
   return run.objectives.some(({ verdict }) => verdict === "missed" || verdict === failOn);
 }
@@ -38,8 +41,10 @@ function methodOption(note = ""): Option {
 
 export const METHOD = methodOption().default("forced");
 
-/** How much is simulated, by whom, and what is said of it: all that can change when a run goes on. */
-export interface AnswerArguments {
+/**
+ * The options that may change when a run is resumed: its size, the number of workers and the output format.
+ */
+export interface ResumableArguments {
   readonly replications?: number;
   readonly precision?: number;
   readonly maxReplications?: number;
@@ -52,34 +57,34 @@ export interface AnswerArguments {
   readonly quiet?: boolean;
 }
 
-export interface RunArguments extends AnswerArguments {
+export interface RunArguments extends ResumableArguments {
   readonly method?: Method;
   readonly confidence: number;
   readonly horizon?: string;
   readonly seed: string;
   readonly out?: string;
-  readonly part?: Share;
+  readonly part?: Shard;
   readonly tables?: readonly string[];
   readonly variant?: string;
-  /** No option: it is `quorate resume`. */
+  /** True if `quorate resume` is continuing the run. There is no command-line option for this field. */
   readonly resumes?: boolean;
 }
 
-/** Adds the options to a command; `out` says where its results go. */
-export function withRunOptions(command: Command, out: string): Command {
+/** Adds all options of `run` and `compare` to `command`. `outHelp` is the help text of `--out`. */
+export function withRunOptions(command: Command, outHelp: string): Command {
   const replicationsHelp =
     `number of replications, each one simulation of the horizon (default: until each service's downtime is within ` +
-    `±${100 * KNOWN_WELL.precision}% or a work limit is reached; ${HISTORIES} with --method plain)`;
-  withAnswerOptions(command, replicationsHelp).option(
+    `±${100 * DEFAULT_PRECISION_GOAL.precision}% or a work limit is reached; ${DEFAULT_REPLICATION_COUNT} with --method plain)`;
+  withResumableOptions(command, replicationsHelp).option(
     "--tables <names>",
     "write optional tables: migrations (also keeps routine incidents that had no impact)",
     parseTables,
   );
-  return withHistoryOptions(command, out);
+  return withSimulationOptions(command, outHelp);
 }
 
 /** Adds the options for the size and the output of a run. `replicationsHelp` describes `--replications`. */
-export function withAnswerOptions(command: Command, replicationsHelp: string): Command {
+export function withResumableOptions(command: Command, replicationsHelp: string): Command {
   return command
     .addOption(
       new Option("--full", "print all metrics instead of the summary").conflicts(["json", "markdown"]),
@@ -105,16 +110,16 @@ export function withAnswerOptions(command: Command, replicationsHelp: string): C
     )
     .option(
       "--max-replications <number>",
-      `maximum number of replications with --precision (default: ${KNOWN_WELL.maximum})`,
+      `maximum number of replications with --precision (default: ${DEFAULT_PRECISION_GOAL.maximum})`,
       parseReplications,
     )
     .option("--no-report", "do not write the HTML report (report.html)");
 }
 
-/** Adds the options of everything that simulates histories; `out` says where its results go. */
-export function withHistoryOptions(command: Command, out: string): Command {
+/** Adds the options that `run`, `compare` and `sweep` share. `outHelp` is the help text of `--out`. */
+export function withSimulationOptions(command: Command, outHelp: string): Command {
   command
-    // The default depends on the scenario, so the option has none.
+    // The default sampling method depends on the scenario, so `--method` declares no default value.
     .addOption(methodOption(" (default)"))
     .addOption(
       new Option("--confidence <percentage>", "confidence level of the intervals")
@@ -127,13 +132,13 @@ export function withHistoryOptions(command: Command, out: string): Command {
       parseDurationText,
     )
     .option("-s, --seed <text>", "random seed; the same seed reproduces the same results", parseSeed, "1")
-    .option("-o, --out <folder>", out)
+    .option("-o, --out <folder>", outHelp)
     .addOption(
       new Option(
         "--part <3/16>",
         "simulate one shard, here the 3rd of 16; merge the shards with quorate resume",
       )
-        .argParser(parsePart)
+        .argParser(parseShard)
         .conflicts(["precision", "select", "json", "markdown", "full"]),
     );
   return withWorkOptions(command);
@@ -146,25 +151,31 @@ export function withWorkOptions(command: Command): Command {
     .option("-q, --quiet", "do not show progress");
 }
 
-/** UsageError for options that exclude each other, or miss one that they go with. Each group is of models that run together. */
-export function checkRunOptions(options: AnswerArguments, groups: readonly (readonly Model[])[] = []): void {
+/**
+ * Throws a UsageError if options conflict or if one lacks another that it requires. Each element of `groups`
+ * holds models that run together, and so get the same version 0.1.0 defaults.
+ */
+export function checkRunOptions(
+  options: ResumableArguments,
+  groups: readonly (readonly Model[])[] = [],
+): void {
   const { replications, precision, maxReplications } = options;
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError("--replications and --precision are mutually exclusive; specify only one of them");
   }
-  const all = [options, ...groups.map((models) => withLegacyDefaults(options, models))];
-  if (maxReplications !== undefined && all.every((each) => each.precision === undefined)) {
+  const effectiveOptions = [options, ...groups.map((models) => withLegacyDefaults(options, models))];
+  if (maxReplications !== undefined && effectiveOptions.every((each) => each.precision === undefined)) {
     throw new UsageError(
       "--max-replications requires --precision; for a fixed number of replications, use --replications",
     );
   }
 }
 
-/** What the options say of the runs of these models, all of which get the same. */
+/** Converts the command-line options to the runner's options, which apply to all of `models`. */
 export function runOptionsOf(
   given: RunArguments,
   models: readonly Model[],
-): Omit<RunOptions, "folder" | "signal" | "onProgress"> {
+): Omit<RunnerOptions, "folder" | "signal" | "onProgress"> {
   const options = withLegacyDefaults(given, models);
   return {
     seed: options.seed,
@@ -181,12 +192,12 @@ export function runOptionsOf(
 function replicationsOf({
   replications,
   precision,
-  maxReplications: maximum = KNOWN_WELL.maximum,
+  maxReplications: maximum = DEFAULT_PRECISION_GOAL.maximum,
 }: RunArguments): number | PrecisionGoal | undefined {
   return precision === undefined ? replications : { precision, maximum };
 }
 
-/** What the options change in a scenario. */
+/** Returns the scenario keys that the command-line options override. */
 export function overridesOf({ horizon }: Pick<RunArguments, "horizon">): Record<string, unknown> {
   return horizon === undefined ? {} : { horizon };
 }

@@ -1,7 +1,7 @@
-/** Values of command-line options; what is wrong with one is said in a single line that commander prints. */
+/** Parsers for the values of command-line options. Each throws a one-line message that commander prints. */
 import { InvalidArgumentError } from "commander";
 import { POINTS_MAX } from "../../analysis/sweep/outcome.ts";
-import type { Share } from "../../runner/checkpoints/job.ts";
+import type { Shard } from "../../runner/checkpoints/job.ts";
 import { parseUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;
@@ -10,23 +10,23 @@ const OBSERVATIONS_MAX = 1_000_000;
 const SIMULATIONS_MIN = 19;
 const SIMULATIONS_MAX = 100_000;
 
-/** A whole number of replications from 1. */
+/** Parses a number of replications, which must be at least 1. */
 export function parseReplications(text: string): number {
   return parseWhole(text, " of replications", REPLICATIONS_MAX);
 }
 
-/** Designs of a sweep. */
+/** Parses the number of designs in a sweep. */
 export function parseDesigns(text: string): number {
   return parseWhole(text, "", POINTS_MAX);
 }
 
-/** Trajectories or samples of a sweep, which need others to be compared with. */
+/** Parses the number of Morris trajectories or Sobol samples. Measuring their spread takes at least 2. */
 export function parseSamples(text: string): number {
   return parseWhole(text, "", POINTS_MAX, 2);
 }
 
-/** `3/16`: the third of sixteen. */
-export function parsePart(text: string): Share {
+/** Parses a shard such as `3/16`, the third of sixteen. */
+export function parseShard(text: string): Shard {
   const [, number, of] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (!(number >= 1 && number <= of))
     throw new InvalidArgumentError(
@@ -39,27 +39,29 @@ export function parseWorkers(text: string): number {
   return parseWhole(text, " of threads", WORKERS_MAX);
 }
 
-/** The number of something that is counted from 0. */
-export function parseNumber(text: string): number {
+/** Parses a zero-based index, such as the number of a replication or an incident. */
+export function parseIndex(text: string): number {
   return parseWhole(text, "", REPLICATIONS_MAX, 0);
 }
 
-/** Parts under observation. */
+/** Parses the number of components that a log covers. */
 export function parsePopulation(text: string): number {
   return parseWhole(text, " of components", OBSERVATIONS_MAX);
 }
 
-/** Simulated samples behind a p-value: with fewer than 19 none can be below 5 %. */
+/** Parses the number of bootstrap samples for a p-value. With fewer than 19, no p-value can reach 5 %. */
 export function parseSimulations(text: string): number {
   return parseWhole(text, " of simulations", SIMULATIONS_MAX, SIMULATIONS_MIN);
 }
 
-/** Histories behind a backtest: with fewer than 100 hardly any log can be far enough off. */
-export function parseHistories(text: string): number {
+/**
+ * Parses the number of replications in a backtest. With fewer than 100, the test could hardly reject any log.
+ */
+export function parseBacktestReplications(text: string): number {
   return parseWhole(text, " of replications", SIMULATIONS_MAX, 100);
 }
 
-/** A unit of durations, kept as text. */
+/** Validates a unit of time, such as `h`, and returns it as text. */
 export function parseUnitOfTime(text: string): string {
   const parsed = parseUnit(`1${text}`, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError("It must be one of us, ms, s, min, h, d, w, y.");
@@ -75,12 +77,12 @@ function parseWhole(text: string, what: string, maximum: number, minimum = 1): n
   return value;
 }
 
-/** How many parts fail together. */
+/** Parses the number of components that fail together in a contingency analysis. */
 export function parseSetSize(text: string): number {
   return parseWhole(text, " of components", 3);
 }
 
-/** A percentage strictly between 0 and 100, as a share. */
+/** Parses a percentage strictly between 0 and 100, and returns it as a fraction. */
 export function parsePercentage(text: string): number {
   const parsed = parseUnit(text, "percentage");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
@@ -90,7 +92,7 @@ export function parsePercentage(text: string): number {
   return parsed.value;
 }
 
-/** A duration, s, of more than 0. */
+/** Parses a positive duration and returns it in seconds. */
 export function parseDuration(text: string): number {
   const parsed = parseUnit(text, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
@@ -98,7 +100,7 @@ export function parseDuration(text: string): number {
   return parsed.value;
 }
 
-/** A duration, checked and kept as text: the scenario reads it. */
+/** Validates a positive duration and returns it as text, for use as an override of a scenario key. */
 export function parseDurationText(text: string): string {
   const parsed = parseUnit(text, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
@@ -106,10 +108,10 @@ export function parseDurationText(text: string): string {
   return text;
 }
 
-/** Most characters of a seed. */
+/** The maximum length of a seed, in characters. */
 const SEED_MAX = 200;
 
-/** Any short text on one line. */
+/** Validates a random seed, which can be any short, non-empty text without control characters. */
 export function parseSeed(text: string): string {
   if (text === "" || text.length > SEED_MAX || /\p{Cc}/u.test(text)) {
     throw new InvalidArgumentError(`It must be a string of 1 to ${SEED_MAX} characters on one line.`);
@@ -117,7 +119,7 @@ export function parseSeed(text: string): string {
   return text;
 }
 
-/** Tables that are written only when asked for. */
+/** The result tables that are written only if `--tables` names them. */
 const OPTIONAL_TABLES = ["migrations"];
 
 export function parseTables(text: string): string[] {
@@ -133,7 +135,10 @@ function sentence(text: string): string {
   return text.endsWith(".") ? text : `${text}.`;
 }
 
-/** A moment as it is printed, `day 34`, `day 34 07:12`, `day 34 07:12:05.3`, or as a duration: `34d`; s. */
+/**
+ * Parses a simulated time and returns it in seconds. Accepts the printed forms `day 34`, `day 34 07:12` and
+ * `day 34 07:12:05.3`, and durations such as `34d`.
+ */
 export function parseDayTime(text: string): number {
   const written = /^\s*day (\d+)(?: (\d{1,2}):(\d{2})(?::(\d{2}(?:\.\d+)?))?)?\s*$/.exec(text);
   if (written !== null) {
@@ -141,7 +146,7 @@ export function parseDayTime(text: string): number {
     if (hours < 24 && minutes < 60 && seconds < 60) return ((day * 24 + hours) * 60 + minutes) * 60 + seconds;
   }
   const parsed = parseUnit(text, "duration");
-  // "day" alone is a duration, and no moment.
+  // Require a digit, because "day" alone parses as a duration but is not a point in time.
   if ("problem" in parsed || !(parsed.value >= 0) || !/\d/.test(text)) {
     throw new InvalidArgumentError(
       'It must be a point in time, such as "day 34 07:12:05.3", "day 34" or 34d.',

@@ -3,7 +3,9 @@ import { pathToFileURL } from "node:url";
 
 const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: "open", win32: "explorer" };
 
-/** Shows a file in the program that $BROWSER names, or in that of the desktop, without waiting for it; says so if there is none. */
+/**
+ * Opens `file` in $BROWSER or the desktop's default program, without waiting. Prints a notice if that fails.
+ */
 export function openInBrowser(file: string): void {
   const opener = process.env.BROWSER || (OPENERS[process.platform] ?? "xdg-open");
   spawn(opener, [pathToFileURL(file).href], { detached: true, stdio: "ignore" })

@@ -1,9 +1,12 @@
-/** The one way to the terminal: whoever writes to stdout or stderr, a command or a library, writes through this. */
-import { forTerminal } from "../../report/terminal/own-codes.ts";
+/** Sanitizes everything that commands and libraries write to stdout and stderr. */
+import { forTerminal } from "../../report/terminal/trusted-codes.ts";
 
 const guards = new WeakSet<object>();
 
-/** From now on no control character or change of direction leaves by these streams, other than our colours and repainting. */
+/**
+ * Patches `streams` so that they escape control characters and bidirectional overrides. The program's own
+ * codes for color and for redrawing a line pass through.
+ */
 export function guardOutput(...streams: NodeJS.WriteStream[]): void {
   for (const stream of streams) {
     if (guards.has(stream.write)) continue;

@@ -1,35 +1,45 @@
-/** Ctrl-C, a closed terminal, a scheduler's notice: work stops soon, and what is finished is kept. Ctrl-C again quits at once. */
+/**
+ * Handles Ctrl-C, a closed terminal and SIGTERM: work stops soon, and finished results are kept. A second
+ * Ctrl-C quits immediately.
+ */
 import { join } from "node:path";
 import { shellWord } from "../../report/shell-word.ts";
 import { CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
-import { isThere } from "../../storage/folder/entries.ts";
+import { entryExists } from "../../storage/folder/entries.ts";
 import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
 
-/** What the shell sees of a program ended by a signal: 128 and its number. */
+/** The exit code for each signal, which by shell convention is 128 plus the signal's number. */
 const EXIT_CODES = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 };
 
-/** One Ctrl-C arrives twice within so many ms where npm or a shell hands it on. */
-const ECHO = 500;
+/**
+ * The time within which a second SIGINT counts as the same Ctrl-C, in milliseconds. When npm or a shell
+ * forwards the signal, it arrives twice.
+ */
+const DUPLICATE_SIGNAL_MS = 500;
 
 export interface Interrupt {
   readonly signal: AbortSignal;
-  /** What to exit with; undefined unless interrupted. */
+  /** The exit code for the signal that was received, or undefined if there was none. */
   readonly exitCode: number | undefined;
 }
 
-/** Listens until the program ends. `tell` says to the person that it was heard. */
-export function onInterrupt(tell: () => void = sayStopping): Interrupt {
+/**
+ * Handles termination signals until the program ends. `notify` is called once, to acknowledge the first
+ * signal.
+ */
+export function onInterrupt(notify: () => void = printStopping): Interrupt {
   const controller = new AbortController();
   let exitCode: number | undefined;
-  let isEchoOver = false;
+  let mayForceQuit = false;
   for (const [signal, code] of Object.entries(EXIT_CODES)) {
     process.on(signal, () => {
-      if (signal === "SIGINT" && isEchoOver) process.exit(code);
+      if (signal === "SIGINT" && mayForceQuit) process.exit(code);
       if (exitCode !== undefined) return;
       exitCode = code;
-      // Timers come before signals that have waited, and stopping can take long.
-      setTimeout(() => setImmediate(() => (isEchoOver = true)), ECHO).unref();
-      tell();
+      // Node runs timers before pending signals. If stopping blocks the event loop for long, setImmediate
+      // lets a waiting duplicate signal be handled first.
+      setTimeout(() => setImmediate(() => (mayForceQuit = true)), DUPLICATE_SIGNAL_MS).unref();
+      notify();
       controller.abort();
     });
   }
@@ -41,19 +51,22 @@ export function onInterrupt(tell: () => void = sayStopping): Interrupt {
   };
 }
 
-/** What was resumed and stopped again has no new result. */
-export function isTold({ signal }: Interrupt, { resumes }: { readonly resumes?: boolean }): boolean {
+/** Returns false if a resumed run was interrupted again, because it then has no new result to print. */
+export function shouldPrintResult(
+  { signal }: Interrupt,
+  { resumes }: { readonly resumes?: boolean },
+): boolean {
   return !(signal.aborted && resumes);
 }
 
-/** Last words of a command that may have been stopped with work left in a folder. */
-export function sayHowToGoOn({ signal }: Interrupt, folder: string): void {
-  if (signal.aborted && isThere(join(folder, UNFINISHED, REQUEST_FILE)))
+/** Prints the command for resuming, if the run was interrupted and left unfinished work in `folder`. */
+export function printResumeHint({ signal }: Interrupt, folder: string): void {
+  if (signal.aborted && entryExists(join(folder, UNFINISHED, REQUEST_FILE)))
     process.stderr.write(`To resume: quorate resume ${shellWord(folder)}\n`);
 }
 
-/** In the place of the progress, if there is any. */
-function sayStopping(): void {
+/** Prints the notice that the command is stopping, in place of the progress line if there is one. */
+function printStopping(): void {
   const clear = canRepaint(process.stderr) ? CLEAR_LINE : "";
   process.stderr.write(`${clear}Stopping. Completed work is kept. Press Ctrl-C again to quit immediately.\n`);
 }

@@ -1,16 +1,22 @@
 import { wrap } from "../../report/terminal/wrap.ts";
 import { bytesOf, visible } from "../../text/visible.ts";
 
-/** Bytes of a message, whatever a file has made it say; with the breaks of a narrow terminal it stays below 4 kB. */
+/**
+ * The maximum size of an error message in bytes, however much of an input file it quotes. With the line
+ * breaks that a narrow terminal adds, the output stays below 4 kB.
+ */
 const MESSAGE_MAX = 3400;
-/** Characters that are kept of each end of a longer one, of up to three bytes each. */
-const END = 500;
+/** The number of characters kept at each end of an oversized message. A character takes up to three bytes. */
+const KEPT_AT_EACH_END = 500;
 
-/** Says what is wrong with the input. On a terminal long lines are broken between words; editors and scripts get each error on one. */
+/**
+ * Prints an error message on stderr. On a terminal, long lines are wrapped between words. Otherwise each
+ * error stays on one line, for editors and scripts.
+ */
 export function printError({ message }: Pick<Error, "message">): void {
   const width = process.stderr.columns || Infinity;
-  // What is indented quotes a file.
-  const lines = withinBounds(visible(message))
+  // Indented lines quote an input file, so they are not wrapped.
+  const lines = truncateMiddle(visible(message))
     .split("\n")
     .map((line) =>
       line.length <= width || line.startsWith(" ") ? line : wrap(line, width - 2).join("\n  "),
@@ -18,7 +24,11 @@ export function printError({ message }: Pick<Error, "message">): void {
   process.stderr.write(`${lines.join("\n")}\n`);
 }
 
-/** The beginning says where, the end what to do. */
-function withinBounds(message: string): string {
-  return bytesOf(message) <= MESSAGE_MAX ? message : `${message.slice(0, END)} … ${message.slice(-END)}`;
+/**
+ * Cuts the middle out of an oversized message. The start locates the error, and the end says how to fix it.
+ */
+function truncateMiddle(message: string): string {
+  return bytesOf(message) <= MESSAGE_MAX
+    ? message
+    : `${message.slice(0, KEPT_AT_EACH_END)} … ${message.slice(-KEPT_AT_EACH_END)}`;
 }

@@ -1,37 +1,45 @@
 /**
- * Progress on stderr: on a terminal one line that is painted over, elsewhere a plain line now and then. Nothing is left
- * behind on a terminal when the run is over.
+ * Shows progress on stderr. A terminal gets one line that is redrawn in place and erased at the end. Other
+ * streams get an occasional plain line.
  */
 
 import { CLEAR_LINE, canRepaint, colorsOf, widthOf } from "../../report/terminal/appearance.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { formatAvailability, formatCount, formatWait } from "../../text/format/format.ts";
 
-/** Least time between two paintings, ms. */
-const REPAINT = 100;
-/** Least time between two looks at the interval so far, which costs time itself, ms. */
-const LOOK = 1000;
-/** Plain lines: after this long, ms, or after this share of the work and at least that long. */
-const LINE_AFTER = 10_000;
+/** The minimum time between two redraws of the progress line, in milliseconds. */
+const REPAINT_MS = 100;
+/**
+ * The minimum time between two updates of the running estimate, which is costly to compute, in milliseconds.
+ */
+const POLL_MS = 1000;
+/**
+ * Without a terminal, a line is printed every `LINE_AFTER_MS` milliseconds, or sooner once the fraction
+ * `LINE_SHARE` of the work has been added and `LINE_SHARE_AFTER_MS` milliseconds have passed.
+ */
+const LINE_AFTER_MS = 10_000;
 const LINE_SHARE = 0.1;
-const LINE_SHARE_AFTER = 2000;
+const LINE_SHARE_AFTER_MS = 2000;
 
-/** Columns of the bar, which takes what the text leaves; a shorter one shows nothing. */
+/**
+ * The limits on the width of the progress bar, in columns. The bar takes the space that the text leaves, and
+ * is omitted if that is less than the minimum.
+ */
 const BAR_MIN = 5;
 const BAR_MAX = 20;
-/** Between the bar and the text. */
+/** The space between the progress bar and the text. */
 const GAP = "  ";
 
-interface Output {
+interface ProgressStream {
   write(text: string): unknown;
   readonly isTTY: boolean;
   readonly columns: number;
 }
 
-/** Takes note of progress; `label` says of what, if there is more than one thing to do. */
+/** A callback that receives progress updates. `label` identifies the current task if there are several. */
 export type ShowProgress = (progress: Progress, label?: string) => void;
 
-/** Does work with its progress on stderr, unless it is to be quiet. */
+/** Runs `work` and shows its progress on stderr, unless `isQuiet` is set. */
 export async function withProgress<T>(
   isQuiet: boolean | undefined,
   work: (show: ShowProgress) => Promise<T>,
@@ -46,57 +54,60 @@ export async function withProgress<T>(
 }
 
 export class ProgressPrinter {
-  readonly #out: Output;
+  readonly #out: ProgressStream;
   readonly #isPainting: boolean;
   readonly #now: () => number;
   #label = "";
   #last = Number.NEGATIVE_INFINITY;
   #lastDone = 0;
-  #lastLook = Number.NEGATIVE_INFINITY;
-  #current: Current | undefined;
-  #isLineUp = false;
+  #lastPoll = Number.NEGATIVE_INFINITY;
+  #current: RunningEstimate | undefined;
+  #isLineVisible = false;
 
-  /** `now` is the time in ms. */
-  constructor(out: Output, now: () => number = () => performance.now()) {
+  /** Creates a printer for the stream `out`. `now` returns the current time in milliseconds. */
+  constructor(out: ProgressStream, now: () => number = () => performance.now()) {
     this.#out = out;
     this.#now = now;
     this.#isPainting = canRepaint(out);
     if (!this.#isPainting) this.#last = now();
   }
 
-  /** `label` goes before everything; with another one, something else has begun. */
+  /**
+   * Prints `progress` if an update is due. `label` precedes the text, and a new label marks the start of a
+   * new task.
+   */
   update(progress: Progress, label = ""): void {
     const now = this.#now();
     if (label !== this.#label) {
       this.#label = label;
       this.#current = undefined;
-      this.#lastLook = Number.NEGATIVE_INFINITY;
+      this.#lastPoll = Number.NEGATIVE_INFINITY;
     }
     if (progress.done < this.#lastDone) this.#lastDone = 0;
     if (!this.#isDue(progress, now)) return;
     this.#last = now;
     this.#lastDone = progress.done;
-    this.#look(progress, now);
+    this.#pollEstimate(progress, now);
     if (this.#isPainting) this.#paint(progress);
     else this.#out.write(`${plainLine(progress, this.#label, this.#current)}\n`);
   }
 
-  /** Takes the painted line away. */
+  /** Erases the progress line from the terminal. */
   clear(): void {
-    if (this.#isLineUp) this.#out.write(CLEAR_LINE);
-    this.#isLineUp = false;
+    if (this.#isLineVisible) this.#out.write(CLEAR_LINE);
+    this.#isLineVisible = false;
   }
 
   #isDue({ done, of }: Progress, now: number): boolean {
     const passed = now - this.#last;
-    if (this.#isPainting) return passed >= REPAINT;
-    const isStep = done - this.#lastDone >= LINE_SHARE * of && passed >= LINE_SHARE_AFTER;
-    return passed >= LINE_AFTER || isStep;
+    if (this.#isPainting) return passed >= REPAINT_MS;
+    const isStep = done - this.#lastDone >= LINE_SHARE * of && passed >= LINE_SHARE_AFTER_MS;
+    return passed >= LINE_AFTER_MS || isStep;
   }
 
-  #look({ current }: Progress, now: number): void {
-    if (now - this.#lastLook < LOOK && this.#isPainting) return;
-    this.#lastLook = now;
+  #pollEstimate({ current }: Progress, now: number): void {
+    if (now - this.#lastPoll < POLL_MS && this.#isPainting) return;
+    this.#lastPoll = now;
     const found = current?.();
     if (found === undefined) return;
     const { estimate, interval } = formatAvailability(found.availability);
@@ -104,28 +115,28 @@ export class ProgressPrinter {
   }
 
   #paint(progress: Progress): void {
-    const room = Math.max(0, widthOf(this.#out) - 1);
-    const text = fittingText(progress, this.#label, this.#current, room);
-    const bar = this.#bar(progress, room - text.length - GAP.length);
+    const columns = Math.max(0, widthOf(this.#out) - 1);
+    const text = fittingText(progress, this.#label, this.#current, columns);
+    const bar = this.#bar(progress, columns - text.length - GAP.length);
     this.#out.write(`${CLEAR_LINE}${bar}${text}`);
-    this.#isLineUp = true;
+    this.#isLineVisible = true;
   }
 
-  #bar({ done, of }: Progress, room: number): string {
-    if (room < BAR_MIN) return "";
-    const width = Math.min(room, BAR_MAX);
+  #bar({ done, of }: Progress, columns: number): string {
+    if (columns < BAR_MIN) return "";
+    const width = Math.min(columns, BAR_MAX);
     const filled = Math.round((width * done) / of);
     return `${"━".repeat(filled)}${colorsOf(this.#out).dim("━".repeat(width - filled))}${GAP}`;
   }
 }
 
-/** The availability so far, in words. */
-interface Current {
+/** The running estimate of a service's availability, formatted for display. */
+interface RunningEstimate {
   readonly service: string;
   readonly availability: string;
 }
 
-/** What is counted, and as short as it can be told. */
+/** The text after the progress count in each phase, in a full and a short form. */
 const COUNTED = {
   learn: { full: " replications to tune importance sampling", short: " (tuning)" },
   pilot: { full: " pilot replications", short: " (pilot)" },
@@ -133,19 +144,28 @@ const COUNTED = {
   sets: { full: " failure combinations", short: " combinations" },
 };
 
-/** `412 of 1,000 replications, 83/s, 7 s left; api 99.987 % (99.981 … 99.991 %)` */
-function plainLine(progress: Progress, label: string, current: Current | undefined): string {
+/**
+ * Formats the full progress line: `412 of 1,000 replications, 83/s, 7 s left; api 99.987 % (99.981 … 99.991
+ * %)`.
+ */
+function plainLine(progress: Progress, label: string, current: RunningEstimate | undefined): string {
   const tail = current === undefined ? "" : `; ${current.service} ${current.availability}`;
   return `${label}${workText(progress, COUNTED[progress.phase].full)}${tail}`;
 }
 
 /**
- * As much of that as there is room for. What is counted is cut first, then the label, the name of the service, and the
- * availability: rate and time left come first.
+ * Returns as much of the progress line as fits in `columns`. It first shortens the name of what is counted,
+ * and then drops the label, the service name and the availability, in that order. The rate and the remaining
+ * time are kept longest.
  */
-function fittingText(progress: Progress, label: string, current: Current | undefined, room: number): string {
+function fittingText(
+  progress: Progress,
+  label: string,
+  current: RunningEstimate | undefined,
+  columns: number,
+): string {
   const full = plainLine(progress, label, current);
-  if (full.length + GAP.length + BAR_MAX <= room) return full;
+  if (full.length + GAP.length + BAR_MAX <= columns) return full;
   const work = workText(progress, COUNTED[progress.phase].short);
   const texts =
     current === undefined
@@ -155,11 +175,11 @@ function fittingText(progress: Progress, label: string, current: Current | undef
           `${work}; ${current.service} ${current.availability}`,
           `${work}; ${current.availability}`,
         ];
-  const fitting = [...texts, `${label}${work}`].find(({ length }) => length <= room) ?? work;
-  return fitting.length > room ? `${fitting.slice(0, Math.max(0, room - 1))}…` : fitting;
+  const fitting = [...texts, `${label}${work}`].find(({ length }) => length <= columns) ?? work;
+  return fitting.length > columns ? `${fitting.slice(0, Math.max(0, columns - 1))}…` : fitting;
 }
 
-/** `412 of 1,000 replications, 83/s, 7 s left` */
+/** Formats the count, the rate and the remaining time: `412 of 1,000 replications, 83/s, 7 s left`. */
 function workText({ phase, done, of, elapsed }: Progress, counted: string): string {
   const rate = done / Math.max(elapsed, 1e-3);
   const left = phase === "pilot" || phase === "learn" ? "" : `, ${formatWait((of - done) / rate)} left`;

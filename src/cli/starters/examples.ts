@@ -13,10 +13,12 @@ export interface Example {
   readonly inputs: readonly string[];
 }
 
-/** The scenarios that the documentation walks through, which are not in scenarios/. */
+/**
+ * The example scenarios that the documentation walks through. Unlike the others, they are not in scenarios/.
+ */
 const DOCUMENTED = { gate: "examples/gate/site.yaml", tutorial: "examples/tutorial/rooms.yaml" };
 
-/** All examples, sorted by name. */
+/** Returns all bundled examples, sorted by name. */
 export function examples(): Example[] {
   const scenarios = readdirSync(packagePath("scenarios"))
     .filter((file) => file.endsWith(".yaml"))
@@ -28,7 +30,8 @@ export function examples(): Example[] {
 
 function readExample(name: string, path: string): Example | undefined {
   const text = readFileSync(path, "utf8");
-  // A top-level `name` marks a file in the language of 0.1.0, which ships only so that old paths keep working.
+  // A top-level `name` marks a file in the version 0.1.0 format, which ships only so that old paths keep
+  // working.
   if (/^name:/m.test(text)) return undefined;
   const { title = name, script, variants } = parse(text);
   const inputs = script?.file === undefined ? [] : [join(dirname(path), script.file)];

@@ -1,4 +1,7 @@
-/** The files that `quorate init --sample` copies, by the command that reads them. Paths are relative to examples/. */
+/**
+ * The files that `quorate init --sample` copies, keyed by the command that reads them. Paths are relative to
+ * examples/.
+ */
 export const SAMPLES = {
   import: [
     "importing/rvtools.xlsx",

@@ -1,15 +1,15 @@
 /** The starter scenarios that `quorate init --platform` writes. Each one runs without changes. */
 import type { Platform } from "../../catalog/platforms/index.ts";
 
-interface Site {
-  /** Racks, each with a switch; false for a machine that stands alone. */
+interface StarterSite {
+  /** False for a standalone machine. By default, the site has racks with one switch each. */
   readonly hasRacks?: false;
-  /** What the hosts hang on besides their racks. */
+  /** The name of the shared storage that the hosts depend on, if there is any. */
   readonly storage?: string;
   readonly hosts: string;
   readonly instances: readonly string[];
   readonly services: readonly string[];
-  /** A design to compare with this one. */
+  /** The YAML of a variant, which gives `quorate compare` an alternative to the starter design. */
   readonly variant: string;
 }
 
@@ -18,7 +18,7 @@ const KUBERNETES = [
   "capacity: {needs: 80% of worker}",
 ];
 
-const VIRTUAL: Site = {
+const VIRTUAL: StarterSite = {
   storage: "array",
   hosts: "host: {count: 12, cpu: 32, memory: 512GiB, network: 25Gbps, in: rack}",
   instances: [
@@ -29,8 +29,11 @@ const VIRTUAL: Site = {
   variant: "two-hosts-less: {clusters.prod.hosts.host.count: 10}",
 };
 
-/** Where disks are on the hosts there is no array; where there is no hypervisor, no VMs. */
-const OTHERS: Readonly<Record<string, Site>> = {
+/**
+ * The starters of the platforms that differ from `VIRTUAL`. Those with disks on the hosts have no storage
+ * array, and those without a hypervisor have no VMs.
+ */
+const OTHERS: Readonly<Record<string, StarterSite>> = {
   harvester: { ...VIRTUAL, storage: undefined },
   nutanix: { ...VIRTUAL, storage: undefined },
   "bare-metal": {
@@ -57,7 +60,7 @@ const OTHERS: Readonly<Record<string, Site>> = {
   },
 };
 
-/** Hosts that take no instances, where the platform has some. */
+/** The YAML of a host group for dedicated controllers, on platforms that keep instances off them. */
 const CONTROLLERS = "controllers: {count: 3, in: rack}, ";
 
 const RACKS = `# Failure domains and shared components.

@@ -1,11 +1,11 @@
 /**
- * Adds the fields of 0.1.0 to what `run` and `compare` return.
+ * Adds the fields of release 0.1.0 to what `run` and `compare` return.
  *
- * They are enumerable only if the scenario is written in the language of 0.1.0, as the scenarios of every program of that
- * release are. Such a program finds them in a spread and in `JSON.stringify`, and a later program sees no additional keys.
+ * The fields are enumerable only if the scenario is written in the 0.1.0 language. Programs written for that
+ * release thus find them in spreads and in `JSON.stringify`, while newer programs see no extra keys.
  */
 import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
-import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
+import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { costsPerSecond } from "../../metrics/definitions/cost.ts";
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result as CurrentResult } from "../../metrics/estimates/result.ts";
@@ -25,7 +25,7 @@ export function compatibleResult(result: CurrentResult, { legacy }: Model): Resu
   return addFields(result, resultFields(result), enumerable) as Result;
 }
 
-/** `models` are in the order of the runs. */
+/** Adds the 0.1.0 fields to the runs and differences of a comparison. `models` parallels `runs`. */
 export function compatibleComparison(
   runs: readonly CurrentResult[],
   rows: readonly DifferenceRow[],
@@ -49,13 +49,13 @@ export function compatibleComparison(
   return { runs: runs.map((result, i) => compatibleResult(result, models[i])), differences };
 }
 
-/** The values of one variant that a difference compares, by replication. */
+/** Returns one variant's value, in each replication, of the metric that a difference compares. */
 function comparedValues(
   { metric, service }: DifferenceRow,
   { services }: CurrentResult,
   { cost }: Model,
 ): Float64Array {
-  const records: ServiceRecord[] = services.map(recordOf);
+  const records: ServiceAccumulator[] = services.map(recordOf);
   if (metric === "cost_in_all") return costsPerSecond(records, cost?.downtime ?? []);
   const { downtimeShares, outageCounts, observed } =
     records[services.findIndex(({ name }) => name === service)];
@@ -83,7 +83,7 @@ function finiteOrNull(value: number): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-/** Changes the target, so that a service stays the same object in `services` and in `sets`. */
+/** Adds `fields` to `target` in place, so that a service stays one object in `services` and `sets`. */
 function addFields<Target extends object, Fields extends object>(
   target: Target,
   fields: Fields,

@@ -1,4 +1,4 @@
-/** How scenario files of 0.1.0 are run by default, and what a precision means for them. */
+/** The default method, run size and precision rules for scenario files of release 0.1.0. */
 
 import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
@@ -6,25 +6,25 @@ import type { PrecisionGoal } from "../../runner/precision.ts";
 
 type Settings = Pick<Model, "legacy">;
 
-/** The `replications` of a scenario that does not state them. */
+/** The number of replications of a 0.1.0 scenario that does not set `replications`. */
 export const DEFAULT_REPLICATIONS = 200;
 
 /**
- * The common precision of a run in which each service has the precision that the file states. Any estimate meets it. It is
- * a number so that request.json stores it like any other precision, and `resume` repeats the run.
+ * A sentinel precision that means "use the precision that the file states for each service". Any estimate
+ * meets it. It is a number so that request.json can store it and `resume` can repeat the run.
  */
 export const AS_STATED = Number.MAX_VALUE;
 
 /**
- * The defaults for scenarios that are run together. There are none unless all are files of 0.1.0: a comparison has one
- * method and one size, and the current defaults suit any scenario.
+ * Returns the 0.1.0 defaults for scenarios that run together, but only if all are 0.1.0 files: a comparison
+ * has one method and one size, and the current defaults suit any scenario.
  */
 export function legacyDefaults(models: readonly Settings[]): { method?: Method; replications?: number } {
   const sizes = models.flatMap(({ legacy }) => legacy?.replications ?? []);
   return sizes.length === models.length ? { method: "plain", replications: Math.max(...sizes) } : {};
 }
 
-/** Whether the precision that services state decides the size of these runs, on the command line. */
+/** Returns whether all scenarios are 0.1.0 files and at least one sets a precision on a service. */
 export function statesPrecision(models: readonly Settings[]): boolean {
   return (
     models.every(({ legacy }) => legacy !== undefined) &&
@@ -32,7 +32,7 @@ export function statesPrecision(models: readonly Settings[]): boolean {
   );
 }
 
-/** In 0.1.0 a requested precision applies to the services that have an objective, or to all if none has one. */
+/** Adapts `goal` to 0.1.0, where a precision applies to services with an SLO, or to all if none has one. */
 export function legacyGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
   if (legacy === undefined || goal.events !== undefined) return goal;
   if (goal.precision === AS_STATED) {

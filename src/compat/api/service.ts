@@ -1,7 +1,7 @@
-/** The fields that 0.1.0 gave for a service and its objective, from the current metrics. */
+/** Derives the 0.1.0 API fields of a service and its objective from the current metrics. */
 
-import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
-import type { ValueFor } from "../../metrics/definitions/metric.ts";
+import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
+import type { FamilyValue } from "../../metrics/definitions/metric.ts";
 import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
@@ -19,7 +19,7 @@ type Metrics = ServiceResult["metrics"];
 
 export function serviceFields(
   { metrics, shares }: ServiceResult,
-  record: ServiceRecord,
+  record: ServiceAccumulator,
 ): LegacyServiceFields {
   const { availability, nines, downtime_per_year: downtime } = metrics;
   return {
@@ -39,15 +39,15 @@ export function serviceFields(
   };
 }
 
-function shareOf({ of, value }: ValueFor): DowntimeShare {
+function shareOf({ of, value }: FamilyValue): DowntimeShare {
   return { name: of, share: value };
 }
 
-function outagesOf(metrics: Metrics, record: ServiceRecord): OutageDurations | undefined {
+function outagesOf(metrics: Metrics, record: ServiceAccumulator): OutageDurations | undefined {
   const { outage_duration_mean: mean, outage_duration_median: median, outage_duration_p95: p95 } = metrics;
   if (mean === undefined || median === undefined || p95 === undefined) return undefined;
   const { length: count, replications } = record.outages;
-  // 0.1.0 counted the observations that enter each estimate, where the current metrics count all replications.
+  // Release 0.1.0 counted the observations behind each estimate; current metrics count all replications.
   return {
     count,
     replications,
@@ -61,22 +61,25 @@ function outagesOf(metrics: Metrics, record: ServiceRecord): OutageDurations | u
 
 const PICKED_YEARS = ["median_year", "worst_year_in_10", "worst_year_in_100"] as const;
 
-function yearsOf(metrics: Metrics, { yearly }: ServiceRecord): YearlyEstimates | undefined {
+function yearsOf(metrics: Metrics, { yearly }: ServiceAccumulator): YearlyEstimates | undefined {
   const withoutOutage = metrics.share_of_years_without_outage;
   if (withoutOutage === undefined) return undefined;
   const picked = PICKED_YEARS.flatMap((name) => {
     const availability = metrics[`availability_${name}`];
     if (availability === undefined) return [];
     const downtime = scaleInterval(complementInterval(availability), YEAR);
-    // A metric without a finite bound has no confidence.
+    // A metric without a finite bound has no confidence level, so use that of the availability.
     return { name, downtime: { ...downtime, confidence: metrics.availability.confidence } };
   });
   const { years, replications } = yearly;
   return { years: years * replications, replications, picked, withoutOutage };
 }
 
-/** The service must have an objective. */
-export function objectiveFields({ metrics }: ServiceResult, record: ServiceRecord): LegacyObjectiveFields {
+/** Returns the 0.1.0 fields of a service's objective. The service must have an objective. */
+export function objectiveFields(
+  { metrics }: ServiceResult,
+  record: ServiceAccumulator,
+): LegacyObjectiveFields {
   const {
     chance_of_meeting_objective: chance = unknownShare(metrics.availability),
     error_budget_left_share: leftShare,
@@ -92,7 +95,7 @@ export function objectiveFields({ metrics }: ServiceResult, record: ServiceRecor
       left: metrics.error_budget_left!,
       ...(leftShare && { leftShare }),
     },
-    // The metric is NaN both when one replication is too few to tell and when no number would decide.
+    // The metric is NaN both for a single replication and when no number of replications would decide.
     ...(toDecide && {
       replicationsToDecide:
         Number.isNaN(toDecide.estimate) && record.replications > 1

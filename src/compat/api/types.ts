@@ -1,4 +1,4 @@
-/** The types of the programming interface of 0.1.0, and the exported types that offer its fields beside the current ones. */
+/** The API types of release 0.1.0, and the exported types that combine its fields with the current ones. */
 import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
 import type { Objective as CurrentObjective } from "../../metrics/definitions/service/objective.ts";
 import type {
@@ -23,7 +23,7 @@ export interface ServiceResult extends CurrentService, LegacyServiceFields {
   readonly objective: Objective | undefined;
 }
 
-/** A service's metric in `variant` minus the same metric in `than`: a row of differences.arrow. */
+/** A service's metric in the scenario `variant` minus that in `than`: a row of differences.arrow. */
 export type Difference = DifferenceRow & LegacyDifferenceFields;
 
 interface Objective extends CurrentObjective, LegacyObjectiveFields {}
@@ -90,7 +90,10 @@ export interface LegacyServiceFields {
   readonly outagesPerYear: Interval;
   /** @deprecated Use `metrics.outage_duration_mean`, `_median`, `_p95` and `_longest`. */
   readonly outages?: OutageDurations;
-  /** @deprecated Use `metrics.availability_median_year`, `_worst_year_in_10`, `_worst_year_in_100` and `metrics.share_of_years_without_outage`. */
+  /**
+   * @deprecated Use `metrics.availability_median_year`, `_worst_year_in_10`, `_worst_year_in_100` and
+   * `metrics.share_of_years_without_outage`.
+   */
   readonly years?: YearlyEstimates;
   /** @deprecated Use `shares.downtime_share`. */
   readonly causes: readonly DowntimeShare[];
@@ -103,7 +106,7 @@ export interface LegacyServiceFields {
 export interface LegacyObjectiveFields {
   /** @deprecated Use `metrics.chance_of_meeting_objective` of the service. */
   readonly chance: { readonly of: "year" | "history"; readonly value: Interval };
-  /** @deprecated Use `metrics.error_budget`, `error_budget_left` and `error_budget_left_share` of the service. */
+  /** @deprecated Use `metrics.error_budget`, `_left` and `_left_share` of the service. */
   readonly budget: { readonly allowed: number; readonly left: Interval; readonly leftShare?: Interval };
   /** @deprecated Use `metrics.replications_to_decide` of the service. */
   readonly replicationsToDecide?: number;
@@ -116,11 +119,11 @@ export interface LegacyDifferenceFields {
   readonly varianceSaved: number;
   /** @deprecated Use `replications_needed`, which is NaN where this is undefined. */
   readonly replicationsNeeded: number | undefined;
-  /** @deprecated The number of replications in which the two differ. `verdict` is "alike" if there is none. */
+  /** @deprecated The number of replications in which the variants differ; 0 if `verdict` is "alike". */
   readonly differing: number;
 }
 
-/** Durations are in seconds. */
+/** Statistics of a service's outage durations, in seconds. */
 export interface OutageDurations {
   /** The number of outages from which the quantiles are estimated. */
   readonly count: number;
@@ -139,7 +142,7 @@ export interface YearlyEstimates {
   readonly replications: number;
   readonly picked: readonly {
     readonly name: "median_year" | "worst_year_in_10" | "worst_year_in_100";
-    /** In seconds. */
+    /** The downtime in that year, in seconds. */
     readonly downtime: Interval;
   }[];
   readonly withoutOutage: Interval;

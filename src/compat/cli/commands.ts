@@ -1,17 +1,17 @@
-/** The command and the flags of 0.1.0, hidden from the help and from completion, and the note on its scenario files. */
+/** Adds the hidden command and flags of release 0.1.0 to the CLI, and the notice about 0.1.0 files. */
 import { type Command, Option } from "commander";
 import { registerDraw } from "./draw/command.ts";
 
-/** By command, the flag of 0.1.0 that `--part` replaced. */
+/** For each command, the 0.1.0 flag that `--part` replaced. */
 const PART_ALIASES: Readonly<Record<string, string>> = {
   replay: "--entity <name>",
   fit: "--component <column>",
 };
 
-/** `convert` is the remedy that the note names, and completion must print nothing but candidates. */
+/** The commands that print no notice: it recommends `convert`, and completion may print only candidates. */
 const WITHOUT_NOTE = ["convert", "complete"];
 
-/** Extends a program that has all its current commands, and calls `parse`, which runs one of them. */
+/** Extends `program`, which must have all its current commands, and then calls `parse` to run one. */
 export async function withLegacyCommands(program: Command, parse: () => Promise<unknown>): Promise<void> {
   registerDraw(program);
   for (const command of program.commands) {

@@ -1,12 +1,12 @@
-/** The note that a command prints for each scenario file of 0.1.0 that it reads. */
+/** The notice that a command prints for each scenario file in the 0.1.0 language that it reads. */
 import { resolve } from "node:path";
 import { shellWord } from "../../report/shell-word.ts";
-import { writtenIn } from "../../scenario/load/load.ts";
+import { onScenarioText } from "../../scenario/input-files.ts";
+import { parseRaw } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { onScenarioText } from "../../scenario/readable.ts";
 import { isLegacy } from "../scenario/detect.ts";
 
-/** Prints the note once for each file, on standard error, until the returned function is called. */
+/** Prints a notice on standard error once for each 0.1.0 file, until the returned function is called. */
 export function noteLegacyFiles(): () => void {
   const seen = new Set<string>();
   return onScenarioText((file, text) => {
@@ -21,12 +21,12 @@ export function noteLegacyFiles(): () => void {
 }
 
 function isLegacyText(text: string, file: string): boolean {
-  // Every file of 0.1.0 has this key. Most other files need not be parsed a second time.
+  // Every 0.1.0 file has a `name` key, so this check avoids parsing most other files a second time.
   if (!/\bname["']?\s*:/.test(text)) return false;
   try {
-    return isLegacy(writtenIn(text, file).data);
+    return isLegacy(parseRaw(text, file).data);
   } catch (error) {
-    // The command reports the error.
+    // The command itself reports an invalid file.
     if (error instanceof ScenarioError) return false;
     throw error;
   }

@@ -4,14 +4,17 @@ import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
 import { AS_STATED, legacyDefaults, statesPrecision } from "../api/run-defaults.ts";
 
-interface Given {
+interface SizeOptions {
   readonly method?: Method;
   readonly replications?: number;
   readonly precision?: number;
 }
 
-/** The options of scenarios that are run together. Their size is what the options say, else the precision that services state, else the largest `replications`. */
-export function withLegacyDefaults<Options extends Given>(
+/**
+ * Fills in the 0.1.0 defaults for scenarios that run together. The run size comes from `options`, or else
+ * from the precision that services state, or else from the largest `replications` in the files.
+ */
+export function withLegacyDefaults<Options extends SizeOptions>(
   options: Options,
   models: readonly Model[],
 ): Options {
@@ -21,8 +24,8 @@ export function withLegacyDefaults<Options extends Given>(
   return { ...options, method: options.method ?? method, ...(!hasSize && size) };
 }
 
-/** A sweep ignores the precision of services, and a selection has its own limit. */
-export function withLegacySweepDefaults<Options extends Given & { readonly select?: boolean }>(
+/** Fills in a sweep's 0.1.0 defaults. It ignores service precisions, and `--select` keeps its limit. */
+export function withLegacySweepDefaults<Options extends SizeOptions & { readonly select?: boolean }>(
   options: Options,
   model: Model,
 ): Options {

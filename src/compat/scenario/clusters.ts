@@ -1,28 +1,28 @@
-/** Clusters of 0.1.0: hosts, instances with the rules that held for them, and what was chosen of the platform. */
+/** Translates a 0.1.0 cluster: its hosts, its instances with their placement rules, and platform options. */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { clockOf } from "./defaults.ts";
-import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
+import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
 import {
   amountOf,
   compact,
   entriesOf,
-  few,
   hertzOf,
   hostGroupsOf,
   isMap,
   mapOf,
   type Old,
+  oneOrList,
   percent,
   rounded,
 } from "./old.ts";
-import type { Places } from "./places.ts";
+import type { DomainTranslator } from "./places.ts";
 import { type Disks, disksOf } from "./stores.ts";
 
-export interface Context extends Omit<Owner, "kind"> {
-  readonly places: Places;
+export interface TranslationContext extends Omit<FailureOwner, "kind"> {
+  readonly places: DomainTranslator;
 }
 
-export function clusterOf(cluster: Old, context: Context): Old {
+export function clusterOf(cluster: Old, context: TranslationContext): Old {
   const { platform, evc, pools, management, rebalancing, admission, placement, proactive, migration } =
     cluster;
   const { hosts, array } = hostsOf(cluster, context);
@@ -49,27 +49,27 @@ export function clusterOf(cluster: Old, context: Context): Old {
   });
 }
 
-/** Their disks are on the hosts unless a scenario says otherwise. */
+/** The platforms that keep the disks of instances on the hosts by default. */
 const ON_HOSTS = ["harvester", "bare-metal", "kind", "plain"];
 
-/** Hosts always have a name now; those without were called `host`. */
+/** Translates a cluster's host groups, naming an unnamed one `host`, and finds their shared array. */
 function hostsOf(
   { hosts: written, maintenance, platform, storage, instances }: Old,
-  context: Context,
+  context: TranslationContext,
 ): { hosts: Old; array: unknown } {
   const { places } = context;
-  // What only a change sets off is said at the change.
+  // A failure that only a bad patch triggers moves from the hosts to the change.
   const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
-  const all = hostGroupsOf(mapOf(written));
-  const hanging = all.map(([, given]) => places.of(given.in));
-  // All are on one array: so is the cluster, unless its disks are elsewhere.
-  const [first] = hanging;
+  const groups = hostGroupsOf(mapOf(written));
+  const dependencies = groups.map(([, given]) => places.of(given.in));
+  // If all hosts use the same array, it becomes the cluster's storage, unless the disks are elsewhere.
+  const [first] = dependencies;
   const isElsewhere = storage !== undefined || ON_HOSTS.includes(String(platform)) || instances === undefined;
-  const isOne =
+  const isShared =
     !isElsewhere &&
     first.arrays.length === 1 &&
-    hanging.every(({ arrays }) => String(arrays) === String(first.arrays));
-  const hosts = all.map(([name, given], i): [string, Old] => {
+    dependencies.every(({ arrays }) => String(arrays) === String(first.arrays));
+  const hosts = groups.map(([name, given], i): [string, Old] => {
     const {
       count,
       cores,
@@ -85,7 +85,7 @@ function hostsOf(
       hugePages,
       cpuClass: generation,
     } = given;
-    const needs = [...hanging[i].needs, ...(isOne ? [] : hanging[i].arrays)];
+    const needs = [...dependencies[i].needs, ...(isShared ? [] : dependencies[i].arrays)];
     const { cores: kept, memory: held } = mapOf(reserved);
     const of = (value: unknown) => (value === "instance" && instances !== undefined ? undefined : value);
     return [
@@ -95,10 +95,10 @@ function hostsOf(
         instances,
         cpu: of(cores),
         memory: of(memory),
-        network: withoutOthers(network, otherTraffic, platform),
+        network: netBandwidth(network, otherTraffic, platform),
         reserved: reserved === undefined ? undefined : compact({ cpu: kept, memory: held }),
-        in: few(hanging[i].in),
-        needs: few(needs),
+        in: oneOrList(dependencies[i].in),
+        needs: oneOrList(needs),
         start: of(timeOf(boot)),
         joins,
         age: dependOnAge(given.failures) ? age : undefined,
@@ -109,17 +109,17 @@ function hostsOf(
       }),
     ];
   });
-  return { hosts: Object.fromEntries(hosts), array: isOne ? first.arrays[0] : undefined };
+  return { hosts: Object.fromEntries(hosts), array: isShared ? first.arrays[0] : undefined };
 }
 
-/** What other traffic leaves of a network. */
-function withoutOthers(network: unknown, share: unknown, platform: unknown): unknown {
+/** Returns the bandwidth of `network` that remains after other traffic takes its `share`. */
+function netBandwidth(network: unknown, share: unknown, platform: unknown): unknown {
   if (share === undefined) return network;
   const whole = amountOf(network ?? (platform === "kind" ? "1Gbps" : "10Gbps"), "bandwidth");
   return `${rounded((whole * (1 - amountOf(share, "percentage"))) / 1.25e8)}Gbps`;
 }
 
-/** Without the failure of this name, unless it also happens by itself. */
+/** Removes the failure mode `name` from `failures`, unless it also occurs spontaneously. */
 function without(failures: unknown, name: string): unknown {
   return isMap(failures)
     ? Object.fromEntries(
@@ -130,7 +130,7 @@ function without(failures: unknown, name: string): unknown {
     : failures;
 }
 
-/** `24GHz` were so many cores of this clock, Hz. */
+/** Translates a reservation, converting a CPU amount such as `24GHz` to cores of `clock` hertz. */
 function resourcesOf(given: unknown, clock: number): Old | undefined {
   if (!isMap(given)) return undefined;
   const { cpu, memory } = given;
@@ -149,7 +149,7 @@ function instancesOf(
   { instances, rules, platform }: Old,
   clock: number,
   disks: Disks,
-  { places }: Context,
+  { places }: TranslationContext,
 ): Record<string, Record<string, unknown>> {
   const result = Object.fromEntries(
     entriesOf(instances).map(([name, given]) => [name, groupOf(given, platform, clock, disks)]),
@@ -158,12 +158,12 @@ function instancesOf(
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
     const over = places.called(rule.over ?? "host");
     const members = [separate ?? spread ?? pin ?? []].flat().map(String);
-    // The current language has rules for one whole group only, and its pins are never broken.
+    // Current rules cover exactly one whole group, and current pins are always hard.
     const hasKey = pin === undefined ? members.length === 1 : strength === "must";
     if (!hasKey || members.some((member) => !Object.hasOwn(result, member))) continue;
     for (const member of members) {
       const group = result[member];
-      if (pin !== undefined) group.in = few([to].flat());
+      if (pin !== undefined) group.in = oneOrList([to].flat());
       else if (spread !== undefined)
         group.spread = compact({ over, skew: maxSkew ?? 1, strict: strength === "must" ? true : undefined });
       else if (strength === "must") group.apart = over;
@@ -219,7 +219,7 @@ function demandOf(demand: unknown, platform: unknown): unknown {
   return swing === 0 ? percent(mean) : `${percent(mean - swing)}..${percent(Math.min(1, mean + swing))}`;
 }
 
-/** What vSphere HA was told; other platforms have no words for it. */
+/** The current names of the 0.1.0 recovery settings for vSphere HA. Other platforms have no such keys. */
 const HA: Old = {
   isolationResponse: "isolation",
   storageLoss: "storageLoss",
@@ -229,7 +229,7 @@ const HA: Old = {
 function recoveryOf({ platform, recovery }: Old): unknown {
   const { method, by, ...settings } = mapOf(recovery);
   const choices = CURRENT.find(({ name }) => name === platform)?.recovery ?? {};
-  // Pods that are made anew elsewhere.
+  // Automatic recovery without a method means that pods are rescheduled on other hosts.
   if (method === undefined && by === "automatic" && Object.hasOwn(choices, "reschedule")) return "reschedule";
   const ha = Object.entries(settings).flatMap(([key, value]) =>
     Object.hasOwn(HA, key) ? [[HA[key], value]] : [],
@@ -238,7 +238,7 @@ function recoveryOf({ platform, recovery }: Old): unknown {
   return method === "operator" ? "people" : method;
 }
 
-/** What rebalances on each platform; on others it is the descheduler. */
+/** The current name of each platform's rebalancer. Platforms that are not listed use the descheduler. */
 const REBALANCING: Old = {
   vsphere: "drs",
   openstack: "watcher",
@@ -251,14 +251,14 @@ const REBALANCING: Old = {
 
 function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: Old): unknown {
   if (enabled === false) return "none";
-  // Other platforms did not use it.
+  // Only vSphere used the threshold in 0.1.0.
   if (threshold !== undefined && platform === "vsphere") return { drs: { threshold } };
   if (enabled === undefined) return undefined;
   const name = String(REBALANCING[platform] ?? "descheduler");
   return repairsRules === true && name === "descheduler" ? { [name]: { topologySpread: true } } : name;
 }
 
-/** Only vSphere had admission control by default; it and Nutanix tolerated one lost host. */
+/** Translates admission control. By default only vSphere had it, and it and Nutanix spared one host. */
 function spareOf(platform: string, admission: Old): unknown {
   if (admission.policy === undefined && admission.hosts === undefined) return undefined;
   const { policy = platform === "vsphere" ? "percentage" : "none" } = admission;
@@ -267,7 +267,7 @@ function spareOf(platform: string, admission: Old): unknown {
   return policy === "percentage" ? hosts : { [String(policy)]: hosts };
 }
 
-/** Lines of the script; disks that a host loses are an effect. */
+/** Translates a line of the script. `losesDisks` becomes part of the effect. */
 export function scriptLine({ slow, effect, losesDisks, ...line }: Old): Old {
   return compact({
     ...line,

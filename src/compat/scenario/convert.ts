@@ -1,6 +1,6 @@
-/** Rewrites a scenario of 0.1.0 in the current language. */
+/** Rewrites a scenario of release 0.1.0 in the current language. */
 import type { Model } from "../../model/model.ts";
-import { type Path, pathText, valueAt } from "../../scenario/paths.ts";
+import { type KeyPath, pathText, valueAt } from "../../scenario/paths.ts";
 import { isLegacy } from "./detect.ts";
 import { leavesOf } from "./explained.ts";
 import { layOut } from "./layout.ts";
@@ -13,13 +13,13 @@ import { changesOf } from "./variants.ts";
 
 /** What the conversion needs from the loader and the compiler. */
 export interface Language {
-  /** The name that a scenario gets from its file. */
+  /** The name that the current language derives from the scenario's file name. */
   readonly ownName: string;
-  /** Reads and compiles a file of 0.1.0, whose model has its random faults in any case. Throws a ScenarioError if it is wrong. */
+  /** Compiles a 0.1.0 file, always with its random faults. Throws a ScenarioError if it is invalid. */
   readonly open: (text: string, variant?: string) => { legacy: Legacy; model: Model };
-  /** The model of a scenario in the current language, or undefined if it is wrong. */
+  /** Compiles a scenario in the current language. Returns undefined if it is invalid. */
   readonly modelOf: (scenario: object) => Model | undefined;
-  /** The same as text, which is equal for scenarios that mean the same. */
+  /** Returns a text that is equal for equivalent scenarios, or undefined if the scenario is invalid. */
   readonly meaningOf: (scenario: object) => string | undefined;
 }
 
@@ -31,8 +31,9 @@ interface Converted {
 }
 
 /**
- * The text in the current language, with its comments and without values that equal their defaults. A comment at the top names
- * every key that was not carried over. `written` is what the text holds; a text in the current language is returned unchanged.
+ * Returns `text` in the current language, keeping its comments and dropping values that equal their defaults.
+ * A comment at the top names every key that was not carried over. `written` is the parsed `text`. A text that
+ * is already in the current language is returned unchanged.
  */
 export function convert(text: string, written: Old, language: Language): string {
   if (!isLegacy(written)) return text;
@@ -57,9 +58,9 @@ export function convert(text: string, written: Old, language: Language): string 
     ...(lost.length === 0 ? [] : [` Not carried over: ${lost.join(", ")}`]),
     ...(invalid.length === 0 ? [] : [` Needs editing, see "quorate validate": ${invalid.join(", ")}`]),
   ];
-  const all =
+  const complete =
     written.variants === undefined ? scenario : { ...scenario, variants: Object.fromEntries(variants) };
-  return layOut(all, text.replaceAll("\r\n", "\n"), notes.join("\n"));
+  return layOut(complete, text.replaceAll("\r\n", "\n"), notes.join("\n"));
 }
 
 function converted(
@@ -69,7 +70,7 @@ function converted(
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
   const scenario = translate(written, { base, recordings });
-  // With `only: script` neither model would have the failures that are to be compared.
+  // Drop `only: script`, which would remove the random failures that the comparison must cover.
   const whole = language.modelOf({ ...scenario, only: undefined });
   const comparable =
     whole ??
@@ -80,7 +81,7 @@ function converted(
     comparable === undefined
       ? legacy.applied.flatMap((path) => leavesOf(valueAt(expansion.expanded, path), path))
       : lossesOf(settings, model, comparable);
-  const paths: Path[] = [
+  const paths: KeyPath[] = [
     ...legacy.applied.filter((path) => path[0] === "replications" || path.at(-1) === "precision"),
     ...legacy.warnings.map(({ path }) => path.slice(1)),
     ...legacy.refused.map(({ path }) => path),

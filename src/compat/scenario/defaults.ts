@@ -1,6 +1,6 @@
 /**
- * The defaults of 0.1.0 that decide what a file describes: which parts exist and how they are connected. All other defaults, such
- * as failure rates and timeouts, are the current ones.
+ * The 0.1.0 defaults that determine which components a file describes and how they are connected. All other
+ * defaults, such as failure rates and timeouts, are the current ones.
  */
 import type { Effect } from "../../model/effects.ts";
 import { entriesOf, hertzOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
@@ -8,9 +8,9 @@ import { entriesOf, hertzOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
 interface OldPlatform {
   /** The values of `recovery.method`. */
   readonly methods: readonly string[];
-  /** Where the disks of instances are by default. */
+  /** The default storage for the disks of instances. */
   readonly storage: string;
-  /** The default number of replicas of a store; without one, a store must state it. */
+  /** The default number of replicas in a datastore. If absent, each datastore must specify it. */
   readonly replicas?: number;
   /** The platform had no storage product, so one reachable replica was enough by default. */
   readonly hasPlainStores?: true;
@@ -35,7 +35,7 @@ export const PLATFORMS: Readonly<Record<string, OldPlatform>> = {
   plain: { methods: ["none"], storage: "local", hasPlainStores: true },
 };
 
-/** The stores of a cluster. Harvester always had Longhorn. */
+/** Returns the datastores of a cluster, adding the Longhorn datastore that Harvester always had. */
 export function storesOf<T extends object>(
   platform: unknown,
   written: Readonly<Record<string, T>> = {},
@@ -44,8 +44,8 @@ export function storesOf<T extends object>(
 }
 
 /**
- * The defaults of a rebalancing strategy that the platform itself does not use. The current platforms have none for it, so the
- * strategy would never move an instance.
+ * Returns the 0.1.0 defaults of a rebalancing strategy that is not the platform's native one. Current
+ * platforms define none for it, so without them the strategy would never move an instance.
  */
 export function strategyDefaults(
   platform: string,
@@ -62,21 +62,21 @@ export function strategyDefaults(
 
 const CUT_OFF = ["switch", "router", "network", "load-balancer"];
 
-/** The usual levels of domains. */
+/** The domain levels that release 0.1.0 knew by name. */
 export const LEVELS: readonly string[] = [
   ...["region", "zone", "site", "room", "row", "power-feed", "cooling", "rack", "hardware-batch"],
   ...CUT_OFF,
   ...["management", "storage-backend"],
 ];
 
-/** What the loss of a domain does to the hosts in it. */
+/** Returns the effect that the loss of a 0.1.0 domain has on the hosts in it. */
 export function effectOfDomain({ level, effect }: Old): Effect {
   if (effect !== undefined) return effect as Effect;
   if (CUT_OFF.includes(String(level))) return "cut-off";
   return level === "management" ? "isolate" : level === "storage-backend" ? "stall" : "down";
 }
 
-/** The lowest clock rate of a cluster's hosts, Hz, which turns GHz into cores. `hosts` is as written, or in SI units. */
+/** Returns the lowest clock rate of `hosts` in hertz. They may be as written or already in SI units. */
 export function clockOf(hosts: Old): number {
   const clocks = hostGroupsOf(hosts).map(([, { clock = "2.5GHz" }]) =>
     typeof clock === "number" ? clock : (hertzOf(clock) ?? Number.NaN),
@@ -84,7 +84,7 @@ export function clockOf(hosts: Old): number {
   return clocks.reduce((lowest, clock) => Math.min(lowest, clock), Infinity);
 }
 
-/** The names of the domains of a level. */
+/** Returns the names of the `domains` that have the given `level`. */
 export function domainsOfLevel(domains: unknown, level: unknown): string[] {
   return entriesOf(mapOf(domains)).flatMap(([name, domain]) => (domain.level === level ? [name] : []));
 }

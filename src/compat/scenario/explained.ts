@@ -1,8 +1,8 @@
-/** The values in force in a scenario of 0.1.0: those of its translation, corrected for the settings that are applied. */
+/** Lists the effective values of a 0.1.0 scenario: its translation, plus the settings applied directly. */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { Options } from "../../catalog/platforms/platform.ts";
-import { type Path, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
-import type { ExplainedValue } from "../../scenario/schema/given.ts";
+import { type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { ExplainedValue } from "../../scenario/schema/config-node.ts";
 import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
 import type { Scenario } from "../../scenario/schema/scenario.ts";
 import { type Settings, shortText } from "../../scenario/schema/type.ts";
@@ -26,8 +26,8 @@ const FAMILIES = [
   "mixture",
 ];
 
-/** `translated` are the values of the translation. Applied settings keep their old paths, except for policies of the engine. */
-export function valuesInForce(
+/** Merges the applied settings into the `translated` values. All but policies keep their 0.1.0 paths. */
+export function effectiveValues(
   legacy: Legacy,
   scenario: Scenario,
   translated: readonly ExplainedValue[],
@@ -36,11 +36,11 @@ export function valuesInForce(
   const rows = new Map(
     translated.filter(({ path }) => !isPlaceholder(parsePath(path))).map((row) => [row.path, row]),
   );
-  const put = (path: Path, row: Omit<ExplainedValue, "path" | "section">) => {
+  const put = (path: KeyPath, row: Omit<ExplainedValue, "path" | "section">) => {
     const depth = Math.min(path[0] === "clusters" && path.length > 4 ? 4 : 2, path.length - 1);
     rows.set(pathText(path), { ...row, section: pathText(path.slice(0, depth)), path: pathText(path) });
   };
-  const putDefaults = (path: Path, { explained }: Defaults<unknown>) => {
+  const putDefaults = (path: KeyPath, { explained }: Defaults<unknown>) => {
     for (const [key, row] of explained) put([...path, key], row);
   };
   const policies = new Set<string>();
@@ -64,9 +64,9 @@ export function valuesInForce(
     for (const [group, { storage }] of Object.entries(given.instances ?? {}))
       if (storage !== undefined)
         put([...path, "instances", group, "storage"], { value: storage, origin: "set by you" });
-    for (const [store, own] of Object.entries(storesOf(given.platform, given.storage))) {
-      if (own.domain !== undefined) continue;
-      const defaults = storeDefaults(given.platform, store, own);
+    for (const [store, storeSettings] of Object.entries(storesOf(given.platform, given.storage))) {
+      if (storeSettings.domain !== undefined) continue;
+      const defaults = storeDefaults(given.platform, store, storeSettings);
       putDefaults([...path, "storage", store], defaults);
       const value = maintenanceOf(defaults.values.maintenance, given.maintenance?.keepsVolumes);
       if (value !== defaults.values.maintenance)
@@ -93,7 +93,7 @@ export function valuesInForce(
   return [...rows.values()].filter(({ path }) => !isRepeated(parsePath(path)));
 }
 
-/** Whether a value of the translation is replaced when the scenario is compiled. */
+/** Returns whether a path of the translation holds a placeholder that is replaced during compilation. */
 function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
   if (section === "clusters") return key === "storage" || (key === "instances" && inside === "storage");
   return section === "services"
@@ -101,11 +101,11 @@ function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
     : section === "domains" && (key === "lasts" || key === "recharge");
 }
 
-/** The paths in a cluster of the product options, such as `recovery.ha.isolation`, whose policy the file sets directly. */
+/** Returns the paths of product options, such as `recovery.ha.isolation`, whose policy is in `set`. */
 function optionsFor(
   cluster: Scenario["clusters"][string],
   set: readonly { policy: string; key: string }[],
-): Path[] {
+): KeyPath[] {
   const platform = CURRENT.find(({ name }) => name === cluster.on.name);
   const options: Readonly<Record<"platform" | "recovery" | "rebalancing", Options | undefined>> = {
     platform: platform?.options,
@@ -123,8 +123,8 @@ function optionsFor(
   );
 }
 
-/** The paths of the single values, lists and distributions in a value. */
-export function leavesOf(value: unknown, path: Path): Path[] {
+/** Returns the paths of all scalars, lists and distributions within `value`, which is at `path`. */
+export function leavesOf(value: unknown, path: KeyPath): KeyPath[] {
   const keys = Object.keys(mapOf(value));
   if (!isMap(value) || (keys.length === 1 && FAMILIES.includes(keys[0]))) return [path];
   return keys.flatMap((key) => leavesOf(value[key], [...path, key]));
@@ -140,13 +140,13 @@ const SECTIONS = [
   "proactive",
 ];
 
-/** The scenario under its old paths, with defaults filled in: what `--set` can refer to. */
-export function inForceByOldPath(
+/** Returns the scenario under its 0.1.0 paths with defaults filled in, so `--set` can refer to them. */
+export function effectiveByOldPath(
   { written, expansion, translation }: Legacy,
   values: readonly ExplainedValue[],
 ): RawMap {
   const tree = structuredClone(written) as RawMap;
-  const fill = (path: Path, value: unknown) => {
+  const fill = (path: KeyPath, value: unknown) => {
     let parent: unknown = tree;
     for (const key of path.slice(0, -1)) {
       if (!isMap(parent)) return;
@@ -169,7 +169,7 @@ export function inForceByOldPath(
     const keys = parsePath(path);
     const isOld = keys[0] === "quorums" || keys[2] === "storage";
     const old = isOld ? keys : oldPathOf(keys, expansion.expanded, translation);
-    // Ranges and maps are written differently in 0.1.0, and the names of choices may be.
+    // Skip ranges, maps and recovery methods, which 0.1.0 may write differently.
     if (
       origin === "set by you" ||
       /\.\.|[{[]/.test(value) ||

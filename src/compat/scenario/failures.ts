@@ -1,4 +1,4 @@
-/** Failures and times of 0.1.0 in the words of the language. */
+/** Translates the failure modes and time distributions of release 0.1.0 into the current language. */
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
 import { exp, log1p } from "../../statistics/numerics/elementary.ts";
 import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } from "./old.ts";
@@ -6,7 +6,7 @@ import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } f
 /** The 95th percentile of the standard normal distribution. */
 const Z_95 = 1.6448536269514722;
 
-/** `{uniform: {min: 1h, max: 6h}}` was what is `1h..6h`. */
+/** Translates a time distribution: for example, `{uniform: {min: 1h, max: 6h}}` becomes `1h..6h`. */
 export function timeOf(value: unknown): unknown {
   if (!isMap(value)) return value;
   const [[family, parameters]] = Object.entries(withoutRepetition(value));
@@ -20,13 +20,13 @@ export function timeOf(value: unknown): unknown {
   return value;
 }
 
-/** `fit --json` prints a lognormal distribution in both languages at once. This keeps the half that 0.1.0 printed. */
+/** Keeps only the 0.1.0 form of a lognormal distribution that `fit --json` printed in both notations. */
 export function withoutRepetition(distribution: Old): Old {
   const { lognormal, ...parameters } = distribution;
   return isSame(lognormal, parameters) ? { lognormal } : distribution;
 }
 
-/** A mean with a coefficient of variation becomes the median and 95th percentile of the same distribution. */
+/** Converts a lognormal's mean and coefficient of variation to its median and 95th percentile. */
 function lognormalOf(parameters: Old): Old {
   if (parameters.cv === undefined) return parameters;
   const cv = amountOf(parameters.cv, "percentage");
@@ -37,7 +37,7 @@ function lognormalOf(parameters: Old): Old {
   };
 }
 
-/** A step has an `mtbf` now, which can be a rate, but not zero. */
+/** Translates a piecewise hazard. Each step now has an `mtbf`, which may be a rate but not a zero rate. */
 function hazardOf(steps: unknown, units = 1): Old {
   const hazard = [steps]
     .flat()
@@ -55,7 +55,7 @@ function mixtureOf(parts: readonly Old[]): Old {
   return byShare(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
 }
 
-/** Shares are keys, so equal ones are told apart by trailing zeros: `50%` and `50.0%`. */
+/** Builds a map keyed by percentage. Equal shares get trailing zeros to stay distinct: `50%`, `50.0%`. */
 export function byShare(parts: readonly (readonly [number, unknown])[]): Old {
   const result: Record<string, unknown> = {};
   for (const [share, value] of parts) {
@@ -80,37 +80,37 @@ export function effectOf({ effect, slow, diskLoss }: Old): unknown {
   ]);
 }
 
-export interface Owner {
-  /** "host", or the kind of a domain. */
+export interface FailureOwner {
+  /** The kind of component that fails: "host", or the kind of a domain. */
   readonly kind: string;
-  /** The names of all crews. The first one now repairs hosts unless a failure says otherwise. */
+  /** The names of all repair teams. In the current language, the first one repairs hosts by default. */
   readonly crews: readonly string[];
-  /** What a level of domains is called now. */
+  /** Returns the current name of a 0.1.0 domain level. */
   readonly levelCalled: (level: unknown) => unknown;
-  /** The effect of a domain, if its kind has another one. Each of its failures has to state it. */
+  /** A domain's effect, if it differs from the default for its kind. Each failure must then state it. */
   readonly effect?: unknown;
 }
 
-export function failuresOf(failures: unknown, owner: Owner): unknown {
+export function failuresOf(failures: unknown, owner: FailureOwner): unknown {
   if (failures === undefined && owner.kind === "host") return undefined;
-  const { from, ...own } = typeof failures === "string" ? { from: failures } : mapOf(failures);
+  const { from, ...modes } = typeof failures === "string" ? { from: failures } : mapOf(failures);
   const inherited = FIELD_DATA.find(({ name }) => name === from)?.kinds[owner.kind] ?? {};
-  const translated = Object.keys({ ...inherited, ...own })
-    .map((name) => [name, failureOf(mapOf(mapOf(own)[name]), owner)] as const)
+  const translated = Object.keys({ ...inherited, ...modes })
+    .map((name) => [name, failureOf(mapOf(mapOf(modes)[name]), owner)] as const)
     .filter(([, failure]) => Object.keys(failure).length > 0);
   if (translated.length > 0) return { from: from ?? "none", ...Object.fromEntries(translated) };
   if (from !== undefined || owner.effect === undefined) return from ?? "none";
   return { from: "none", scripted: { lifetime: "never", repair: "never", effect: owner.effect } };
 }
 
-/** Whether the age of their owner matters to the translation of these failures. */
+/** Returns whether any of `failures` has a rate that varies by year, so the component's age matters. */
 export function dependOnAge(failures: unknown): boolean {
   return Object.values(mapOf(failures)).some(
     (failure) => [mapOf(mapOf(failure).ageing).afr].flat().length > 1,
   );
 }
 
-function failureOf(failure: Old, { kind, crews, levelCalled, effect }: Owner): Old {
+function failureOf(failure: Old, { kind, crews, levelCalled, effect }: FailureOwner): Old {
   const { mtbf, afr, fit, lifetime, units, mttr, repair, crew, commonCause, warning } = failure;
   const { afr: byYear, steps } = mapOf(failure.ageing);
   const first = kind === "host" ? crews[0] : undefined;
@@ -131,7 +131,7 @@ function failureOf(failure: Old, { kind, crews, levelCalled, effect }: Owner): O
   });
 }
 
-function hitsOf({ shocks, among, ...model }: Old, levelCalled: Owner["levelCalled"]): Old {
+function hitsOf({ shocks, among, ...model }: Old, levelCalled: FailureOwner["levelCalled"]): Old {
   const { mtbf, probability: chance, lethal } = mapOf(shocks);
   return compact({
     shocks: shocks && compact({ mtbf, chance, lethal: mapOf(lethal).mtbf }),

@@ -1,30 +1,30 @@
-/** Expands the hosted control planes of 0.1.0 into the instances, rules, quorums and services that they stand for. */
+/** Expands the hosted control planes of 0.1.0 into instances, rules, quorums and services. */
 
-import { type Path, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
-import type { Finding } from "../../scenario/schema/given.ts";
+import { type KeyPath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { compact, entriesOf, mapOf, type Old } from "./old.ts";
 
 export interface Expansion {
   readonly expanded: Old;
-  readonly errors: readonly Finding[];
-  /** The path in the file for a path of the expanded scenario. */
-  readonly writtenAt: (path: Path) => Path;
+  readonly errors: readonly Diagnostic[];
+  /** Maps a path in the expanded scenario to the corresponding path in the file. */
+  readonly writtenAt: (path: KeyPath) => KeyPath;
   /** Whether a path belongs to the second or a later tenant, which repeats the first. */
-  readonly isRepeated: (path: Path) => boolean;
-  /** By service of a tenant: the name under which the tenants are written. */
+  readonly isRepeated: (path: KeyPath) => boolean;
+  /** Maps the service of each tenant to the name of the hosted control plane that defines it. */
   readonly tenants: ReadonlyMap<string, string>;
 }
 
-/** `old` has passed the grammar. */
+/** Expands the `hostedControlPlanes` of `old`, which must have passed the grammar check. */
 export function expandHosted(old: Old): Expansion {
   const { hostedControlPlanes, ...rest } = old;
   const expanded: RawMap = hostedControlPlanes === undefined ? rest : structuredClone(rest);
-  const errors: Finding[] = [];
+  const errors: Diagnostic[] = [];
   const tenants = new Map<string, string>();
-  const added = new Map<string, { from: Path; depth: number; isRepeated: boolean }>();
+  const added = new Map<string, { from: KeyPath; depth: number; isRepeated: boolean }>();
 
-  function add(path: readonly string[], value: Old, from: Path, isRepeated = false): void {
+  function add(path: readonly string[], value: Old, from: KeyPath, isRepeated = false): void {
     if (valueAt(expanded, path) !== undefined)
       errors.push({
         path: from.slice(0, 2),
@@ -75,7 +75,7 @@ export function expandHosted(old: Old): Expansion {
     add(["services", `${name}-most`], { requires: [{ services: names, atLeast }] }, from);
   }
 
-  const partAt = (path: Path) =>
+  const partAt = (path: KeyPath) =>
     added.get(pathText(path.slice(0, 4))) ?? added.get(pathText(path.slice(0, 2)));
   return {
     expanded,

@@ -1,11 +1,11 @@
-/** The current defaults of stores and quorums, for what a file of 0.1.0 leaves out. */
+/** Looks up the current defaults for the datastore and quorum settings that a 0.1.0 file omits. */
 
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { storageOn } from "../../scenario/schema/choices.ts";
-import { type ExplainedValue, Given, Reading } from "../../scenario/schema/given.ts";
+import { ConfigNode, type ExplainedValue, ReadContext } from "../../scenario/schema/config-node.ts";
 import { service } from "../../scenario/schema/services.ts";
 import { PLATFORMS } from "./defaults.ts";
 import type { OldStore } from "./grammar/clusters.ts";
@@ -14,11 +14,11 @@ import { storeKindOf } from "./stores.ts";
 
 export interface Defaults<T> {
   readonly values: T;
-  /** By key: what `explain` says of the default. */
+  /** The row that `quorate explain` prints for each default, by key. */
   readonly explained: ReadonlyMap<string, ExplainedValue>;
 }
 
-/** Of a store on the hosts. How many pieces must be reachable depends on the pieces that `given` asks for. */
+/** Returns the defaults of a replicated datastore. `need` depends on the replicas that `given` asks for. */
 export function storeDefaults(
   platform: string,
   name: string,
@@ -30,11 +30,17 @@ export function storeDefaults(
     copies: given.replicas ?? replicas,
     witness: hasWitnesses ? given.witnesses : undefined,
   });
-  const reading = new Reading();
-  const stores = CURRENT.find((one) => one.name === platform)?.storage ?? {};
-  const { store } = new Given(reading, [], { [kind]: written }).read(storageOn(stores));
+  const reading = new ReadContext();
+  const stores = CURRENT.find((entry) => entry.name === platform)?.storage ?? {};
+  const { store } = new ConfigNode(reading, [], { [kind]: written }).read(storageOn(stores));
   if (store === undefined) throw new Error(`the store ${kind} has no policies`);
-  const { apart: _apart, witness: _witness, isTold: _isTold, policies: _policies, ...values } = store;
+  const {
+    apart: _apart,
+    witness: _witness,
+    hasExplicitCopies: _isTold,
+    policies: _policies,
+    ...values
+  } = store;
   const explained = byKey(
     reading.values.filter(({ path }) => path.startsWith("policies.")),
     1,
@@ -52,16 +58,16 @@ export function storeDefaults(
   return { values: { ...values, ...plain }, explained };
 }
 
-/** The name of a quorum decides its defaults, as in a current file. One that is now an error gets those of etcd. */
+/** Returns a quorum's defaults, which depend on its name. A name that is now invalid gets those of etcd. */
 export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "members">> {
-  const reading = new Reading();
-  const { quorum = {} } = new Given(reading, [], { quorum: { [name]: "voters" } }).read(service);
-  if (reading.findings.length > 0 && name !== "etcd") return quorumDefaults("etcd");
+  const reading = new ReadContext();
+  const { quorum = {} } = new ConfigNode(reading, [], { quorum: { [name]: "voters" } }).read(service);
+  if (reading.diagnostics.length > 0 && name !== "etcd") return quorumDefaults("etcd");
   const rows = reading.values.filter(({ path }) => parsePath(path).length === 3);
   return { values: quorum[name].times, explained: byKey(rows, 2) };
 }
 
-/** By the key at this depth of their paths. */
+/** Indexes `rows` by the key at position `depth` of their paths. */
 function byKey(rows: readonly ExplainedValue[], depth: number): Map<string, ExplainedValue> {
   return new Map(rows.map((row) => [parsePath(row.path)[depth], row]));
 }

@@ -1,4 +1,4 @@
-/** The new text: a thing on a line if it fits, with the comments that were written beside it. */
+/** Formats a converted scenario as YAML, with short entries on one line and the original comments. */
 import {
   Document,
   isCollection,
@@ -13,7 +13,7 @@ import {
 
 const WIDTH = 110;
 
-/** Where what was under these keys is now. */
+/** The current section for each 0.1.0 key that has moved. */
 const MOVED: Readonly<Record<string, string>> = {
   crews: "people",
   quorums: "services",
@@ -22,7 +22,7 @@ const MOVED: Readonly<Record<string, string>> = {
   maintenance: "changes",
 };
 
-/** Lays out a scenario, with the comments of the text that it was made from. */
+/** Returns `scenario` as YAML, with the comments of the original text `from` and `note` at the top. */
 export function layOut(scenario: object, from: string, note: string): string {
   const document = new Document(scenario, { aliasDuplicateObjects: false });
   const old = parseDocument(from);
@@ -34,19 +34,19 @@ export function layOut(scenario: object, from: string, note: string): string {
     Pair(_, pair, ancestors) {
       const { key } = pair;
       if (!isScalar(key)) return;
-      const path = [...ancestors.filter(isPair), pair].map((one) =>
-        String((one.key as { value: unknown }).value),
+      const path = [...ancestors.filter(isPair), pair].map((ancestor) =>
+        String((ancestor.key as { value: unknown }).value),
       );
       const { value } = pair;
       const beside = isScalar(value) ? [value.commentBefore, value.comment] : [];
       for (const comment of [key.commentBefore, ...beside])
-        if (comment) put(document.contents as YAMLMap, path, comment);
-      if (isCollection(value) && value.comment) put(document.contents as YAMLMap, path, value.comment);
-      // What stands before the first thing of a map is said of that.
+        if (comment) attach(document.contents as YAMLMap, path, comment);
+      if (isCollection(value) && value.comment) attach(document.contents as YAMLMap, path, value.comment);
+      // A comment before the first entry of a map belongs to that entry.
       if (!isCollection(value) || !value.commentBefore) return;
       const [first] = value.items;
       const inside = isPair(first) && isScalar(first.key) ? [String(first.key.value)] : [];
-      put(document.contents as YAMLMap, [...path, ...inside], value.commentBefore);
+      attach(document.contents as YAMLMap, [...path, ...inside], value.commentBefore);
     },
   });
   if (isMap(document.contents)) for (const pair of document.contents.items) shorten(pair as Pair, 0);
@@ -61,8 +61,8 @@ export function layOut(scenario: object, from: string, note: string): string {
   return `${comment}${text}`;
 }
 
-/** Beside what it was written beside, or the nearest thing around that is still there. */
-function put(root: YAMLMap, path: readonly string[], comment: string): void {
+/** Attaches `comment` to the key at `path`, or to the nearest enclosing key that still exists. */
+function attach(root: YAMLMap, path: readonly string[], comment: string): void {
   let place: YAMLMap | undefined = root;
   let found: Pair | undefined;
   for (const key of path) {
@@ -77,16 +77,16 @@ function put(root: YAMLMap, path: readonly string[], comment: string): void {
   if (isScalar(target)) target.commentBefore = [target.commentBefore, comment].filter(Boolean).join("\n");
 }
 
-/** Small things on one line, as long as no comment stands inside. */
+/** Puts each collection within `pair` on one line if it fits and contains no comment. */
 function shorten(pair: Pair, depth: number): void {
   const { value } = pair;
   if (!isCollection(value)) return;
-  const isThing = depth >= 1 && !["clusters"].includes(String(pair.key));
+  const isEntry = depth >= 1 && !["clusters"].includes(String(pair.key));
   const line =
     JSON.stringify(value.toJSON()).replaceAll('"', "").length + String(pair.key).length + 2 * depth;
-  // The spaces after commas and colons.
+  // Count the spaces that YAML adds after commas and colons.
   const spaces = (JSON.stringify(value.toJSON()).match(/[,:]/g) ?? []).length;
-  if ((isThing || value.items.length === 0) && line + spaces <= WIDTH && !hasComment(value))
+  if ((isEntry || value.items.length === 0) && line + spaces <= WIDTH && !hasComment(value))
     value.flow = true;
   else {
     for (const item of value.items) {

@@ -1,16 +1,16 @@
 /**
- * What a conversion loses. The model of the unconverted file is compared with the model of its conversion, setting by setting,
- * so a key is named whenever the translation omits it or only approximates it.
+ * Finds the settings that a conversion loses. It compares the models of the original file and its conversion,
+ * setting by setting, and so reports every key that the translation omits or only approximates.
  */
 import { mean } from "../../kernel/distributions.ts";
-import type { Flaw } from "../../model/changes.ts";
+import type { BadChange } from "../../model/changes.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import type { Part } from "../../model/services.ts";
-import { allAround } from "../../scenario/compile/domains.ts";
-import { type Path, valueAt } from "../../scenario/paths.ts";
+import { ancestorsOf } from "../../scenario/compile/domains.ts";
+import { type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { setsOf } from "./apply/context.ts";
 import { policyValuesOf } from "./apply/policies.ts";
 import { storesOf } from "./defaults.ts";
@@ -18,11 +18,11 @@ import type { OldCluster } from "./grammar/clusters.ts";
 import type { OldScenario } from "./grammar/scenario.ts";
 import { hostGroupsOf, mapOf } from "./old.ts";
 
-/** What a setting decides in a model. Both models have the same domains, hosts, instances and services in the same order. */
-type Aspect = readonly [path: Path, of: (model: Model) => unknown];
+/** A setting's path, and a function that extracts its effect from either model. Indexes match in both. */
+type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
 
-/** The paths of the settings by which `converted` differs from `original`, the model of `old`. */
-export function lossesOf(old: OldScenario, original: Model, converted: Model): Path[] {
+/** Returns the paths of the settings in which `converted` differs from `original`, the model of `old`. */
+export function lossesOf(old: OldScenario, original: Model, converted: Model): KeyPath[] {
   const aspects = [
     ...domainAspects(old, original),
     ...Object.entries(old.clusters).flatMap(([name, given], i) =>
@@ -34,7 +34,7 @@ export function lossesOf(old: OldScenario, original: Model, converted: Model): P
   return aspects.filter(([, of]) => textOf(of(original)) !== textOf(of(converted))).map(([path]) => path);
 }
 
-/** Equal for values that differ only in the order of keys, or by rounding. */
+/** Returns a canonical text for `value` that ignores the order of keys and rounding errors. */
 function textOf(value: unknown): string {
   return JSON.stringify(value ?? null, (_, inner) => {
     if (ArrayBuffer.isView(inner)) return Array.from(inner as Float64Array);
@@ -48,13 +48,13 @@ function setOf(values: readonly unknown[]): string[] {
   return [...new Set(values.map(textOf))].sort();
 }
 
-/** Everything that a part needs, directly and through the domains that it is in. */
-function needsOf({ domains }: Model, own: readonly Requirement[]): string[] {
-  const outer = own
-    .flatMap((one) => one.domains)
-    .flatMap((domain) => [domain, ...allAround(domains, domain)]);
+/** Returns the `direct` requirements of a component and those of its enclosing domains, as a set. */
+function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
+  const outer = direct
+    .flatMap((requirement) => requirement.domains)
+    .flatMap((domain) => [domain, ...ancestorsOf(domains, domain)]);
   return setOf(
-    [...own, ...outer.flatMap((domain) => domains[domain].requirements)].map(
+    [...direct, ...outer.flatMap((domain) => domains[domain].requirements)].map(
       ({ effect, need, domains: of, after, slow, recharge }) => {
         const isDelayed = after !== undefined && mean(after) > 0;
         return [effect, need, of.toSorted(), slow, isDelayed && [after, recharge ?? 0]];
@@ -63,23 +63,23 @@ function needsOf({ domains }: Model, own: readonly Requirement[]): string[] {
   );
 }
 
-/** What a failure does once something has set it off. */
-function strikeOf({ processes }: Model, process: number): unknown {
+/** Returns what a failure process does once triggered: its target, its repair and its effect. */
+function impactOf({ processes }: Model, process: number): unknown {
   const { owner, subject, repair, crew, effect = "down", slow, diskLoss } = processes[process];
   return [owner, subject, repair, crew, effect, slow, diskLoss];
 }
 
 function agesOf({ processes }: Model, owner: string, subject: number): number[] {
-  return processes.flatMap((one) =>
-    one.owner === owner && one.subject === subject && one.age ? [one.age] : [],
+  return processes.flatMap((process) =>
+    process.owner === owner && process.subject === subject && process.age ? [process.age] : [],
   );
 }
 
-/** The failures of a host or domain. One that never happens by itself may become part of what sets it off. */
-function failureAspects(path: Path, owner: string, failures: object = {}): Aspect[] {
+/** Compares a component's failure modes, except those that only occur when something triggers them. */
+function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {
     const process = ({ processes }: Model) =>
-      processes.find((one) => one.name === `${owner} ${name}` && mean(one.lifetime) < Infinity);
+      processes.find((entry) => entry.name === `${owner} ${name}` && mean(entry.lifetime) < Infinity);
     const at = [...path, "failures", name];
     const ageing: Aspect = [[...at, "ageing"], (model) => [process(model)?.lifetime, process(model)?.age]];
     const diskLoss: Aspect = [[...at, "diskLoss"], (model) => process(model)?.diskLoss];
@@ -91,7 +91,7 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
   const members = setsOf(
     Object.entries(domains).flatMap(([name, { count = 1 }]) => new Array(count).fill([name])),
   );
-  // What a domain itself needs matters only to what refers to the domain; what it passes on to hosts is compared there.
+  // Compare a domain's dependencies only if something refers to it. Inherited ones are compared on hosts.
   const referred = new Set([
     ...original.services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
@@ -100,19 +100,19 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
     ...original.stores.flatMap((store) => (store.kind === "external" ? [store.domain] : [])),
   ]);
   return Object.entries(domains).flatMap(([name, given]): Aspect[] => {
-    const own = members.get(name) ?? [];
+    const indexes = members.get(name) ?? [];
     const path = ["domains", name];
     return [
-      [[...path, "effect"], (model) => model.domains[own[0]].effect],
+      [[...path, "effect"], (model) => model.domains[indexes[0]].effect],
       [
         [...path, "in"],
         (model) =>
-          own
-            .filter((one) => referred.has(one))
-            .map((one) => needsOf(model, model.domains[one].requirements)),
+          indexes
+            .filter((domain) => referred.has(domain))
+            .map((domain) => needsOf(model, model.domains[domain].requirements)),
       ],
-      [[...path, "age"], (model) => agesOf(model, "domain", own[0])],
-      ...failureAspects(path, original.domains[own[0]].name, given.failures),
+      [[...path, "age"], (model) => agesOf(model, "domain", indexes[0])],
+      ...failureAspects(path, original.domains[indexes[0]].name, given.failures),
     ];
   });
 }
@@ -128,27 +128,27 @@ function clusterAspects(
   const { maintenance = {}, admission = {} } = given;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
-  // Rounds of maintenance have their own keys for these two policies, which also apply to scripts and to announced failures.
-  const isOnlyInRounds =
+  // Rollouts have their own keys for `work` and `whenBlocked`, but scripts and proactive HA use the policy.
+  const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
   const policies = policyValuesOf(given).map(
     ({ policy, key }): Aspect => [
       [...path, policy, key],
       (model) => {
-        const inRounds =
-          policy === "maintenance" && isOnlyInRounds ? model.changes[changeOf(model)] : undefined;
-        const own =
-          key === "work" ? inRounds?.takes : key === "whenBlocked" ? inRounds?.whenBlocked : undefined;
-        return own ?? valueAt(model.clusters[index], [policy, key]);
+        const rollout =
+          policy === "maintenance" && isOnlyInRollouts ? model.changes[changeOf(model)] : undefined;
+        const override =
+          key === "work" ? rollout?.takes : key === "whenBlocked" ? rollout?.whenBlocked : undefined;
+        return override ?? valueAt(model.clusters[index], [policy, key]);
       },
     ],
   );
-  const flawOf = (model: Model, { probability, after, noticed, processes }: Flaw) => [
+  const badChangeOf = (model: Model, { probability, after, noticed, processes }: BadChange) => [
     probability,
     after,
     noticed,
-    processes.map((process) => strikeOf(model, process)),
+    processes.map((process) => impactOf(model, process)),
   ];
   const slot = admission.slotCpu === undefined ? ["hosts", "clock"] : ["admission", "slotCpu"];
   return [
@@ -159,7 +159,9 @@ function clusterAspects(
       (model) =>
         changeOf(model) < 0
           ? model === original && maintenance.badPatch !== undefined
-          : model.flaws.filter(({ change }) => change === changeOf(model)).map((flaw) => flawOf(model, flaw)),
+          : model.badChanges
+              .filter(({ change }) => change === changeOf(model))
+              .map((bad) => badChangeOf(model, bad)),
     ],
     [
       [...path, "maintenance", "mistake"],
@@ -167,13 +169,13 @@ function clusterAspects(
         changeOf(model) < 0
           ? model === original && maintenance.mistake !== undefined
           : setOf(
-              model.mistakes
+              model.operatorErrors
                 .filter(({ change }) => change === changeOf(model))
                 .map(({ subject, probability, of, processes }) => [
                   subject,
                   probability,
                   of,
-                  processes.map((process) => strikeOf(model, process)),
+                  processes.map((process) => impactOf(model, process)),
                 ]),
             ),
     ],
@@ -186,7 +188,7 @@ function clusterAspects(
 function hostAspects(cluster: string, { hosts }: OldCluster, original: Model): Aspect[] {
   const members = setsOf(original.hosts.map(({ name }) => [name.replace(/-\d+$/, "")]));
   return hostGroupsOf(hosts).flatMap(([group, { failures }]): Aspect[] => {
-    const own = members.get(`${cluster}/${group}`) ?? [];
+    const indexes = members.get(`${cluster}/${group}`) ?? [];
     const at = (key: "in" | "age" | "failures") => [
       "clusters",
       cluster,
@@ -194,9 +196,9 @@ function hostAspects(cluster: string, { hosts }: OldCluster, original: Model): A
       ...(hosts.groups?.[group][key] === undefined ? [] : ["groups", group]),
     ];
     return [
-      [[...at("in"), "in"], (model) => own.map((host) => needsOf(model, model.hosts[host].requirements))],
-      [[...at("age"), "age"], (model) => agesOf(model, "host", own[0])],
-      ...failureAspects(at("failures"), original.hosts[own[0]].name, failures),
+      [[...at("in"), "in"], (model) => indexes.map((host) => needsOf(model, model.hosts[host].requirements))],
+      [[...at("age"), "age"], (model) => agesOf(model, "host", indexes[0])],
+      ...failureAspects(at("failures"), original.hosts[indexes[0]].name, failures),
     ];
   });
 }
@@ -221,7 +223,7 @@ function instanceAspects(
     ];
   });
   const placement = Object.keys(rules).flatMap((name): Aspect[] => {
-    const rule = original.rules.find((one) => one.name === `${cluster}/${name}`);
+    const rule = original.rules.find((other) => other.name === `${cluster}/${name}`);
     return rule === undefined
       ? []
       : [[["clusters", cluster, "rules", name], (model) => isKept(rule, model.rules)]];
@@ -229,23 +231,24 @@ function instanceAspects(
   return [...groups, ...placement];
 }
 
-/** Whether these rules ask for the same as `rule`. */
+/** Returns whether `rules` contain a placement constraint that is equivalent to `rule`. */
 function isKept(rule: Rule, rules: readonly Rule[]): boolean {
-  const alike = rules.filter(
-    ({ must, instances }) => must === rule.must && instances.some((one) => rule.instances.includes(one)),
+  const related = rules.filter(
+    ({ must, instances }) =>
+      must === rule.must && instances.some((instance) => rule.instances.includes(instance)),
   );
   if (rule.kind === "pin") {
     const pinned = new Set(
-      alike
+      related
         .filter(({ allowed }) => textOf(allowed) === textOf(rule.allowed))
         .flatMap(({ instances }) => instances),
     );
     return rule.instances.every((instance) => pinned.has(instance));
   }
-  // A wish to separate more instances than there are places is now written as an even spread.
+  // A soft rule that separates more instances than there are places is now written as an even spread.
   const meaning = ({ kind, must, instances, placeOfHost, maxSkew }: Rule) =>
     textOf([kind === "pin", instances, placeOfHost, maxSkew ?? (must ? 0 : 1)]);
-  return alike.some((other) => meaning(other) === meaning(rule));
+  return related.some((other) => meaning(other) === meaning(rule));
 }
 
 function storeAspects(
@@ -258,7 +261,7 @@ function storeAspects(
     const index = original.stores.findIndex((store) => store.name === `${cluster}/${name}`);
     const user = original.groups.findIndex(({ store }) => store === index);
     const users = ({ groups }: Model) => groups.map(({ store }) => store === groups[user].store);
-    // The current language has no way to describe a store that no instance uses.
+    // The current language cannot describe a datastore that no instance uses.
     if (user < 0) return storage?.[name] === undefined ? [] : [[path, (model) => model === original]];
     const fields = Object.keys(original.stores[index])
       .filter((key) => key !== "name")
@@ -279,14 +282,17 @@ function storeAspects(
 }
 
 function causeAspects({ commonCauses = {}, traces = {} }: OldScenario, original: Model): Aspect[] {
-  const meaning = (model: Model, { interval, probability, spread, trigger, asOne, processes }: CommonCause) =>
+  const meaning = (
+    model: Model,
+    { interval, probability, spread, trigger, jointFailure, processes }: CommonCause,
+  ) =>
     textOf([
       interval,
       probability,
       spread,
       trigger,
-      asOne,
-      processes.map((process) => strikeOf(model, process)),
+      jointFailure,
+      processes.map((process) => impactOf(model, process)),
     ]);
   const causes = original.commonCauses.map(
     (cause): Aspect => [
@@ -299,7 +305,7 @@ function causeAspects({ commonCauses = {}, traces = {} }: OldScenario, original:
   const outagesOf = (model: Model) =>
     model.traces.map(({ length, block, starts, durations, processes }) => {
       const outages = Array.from(processes, (process, i) => [
-        strikeOf(model, process),
+        impactOf(model, process),
         starts[i],
         durations[i],
       ]);
@@ -312,14 +318,14 @@ function causeAspects({ commonCauses = {}, traces = {} }: OldScenario, original:
   return [...causes, ...recorded];
 }
 
-/** The `commonCause` key from which a cause was made. */
-function sharedFailureAt({ processes, hosts, clusters, domains }: Model, cause: CommonCause): Path {
+/** Returns the path of the `commonCause` key from which `cause` was compiled. */
+function sharedFailureAt({ processes, hosts, clusters, domains }: Model, cause: CommonCause): KeyPath {
   const { owner, subject } = processes[cause.processes[0]];
   const { name } = owner === "host" ? hosts[subject] : domains[subject];
   const [failure] = processes
-    .filter((one) => one.owner === owner && one.subject === subject)
-    .map((one) => one.name.slice(name.length + 1))
-    .filter((one) => processes[cause.processes[0]].name.startsWith(`${name} ${one}`));
+    .filter((process) => process.owner === owner && process.subject === subject)
+    .map((process) => process.name.slice(name.length + 1))
+    .filter((mode) => processes[cause.processes[0]].name.startsWith(`${name} ${mode}`));
   const at =
     owner === "host"
       ? ["clusters", clusters[hosts[subject].cluster].name, "hosts"]
@@ -328,11 +334,11 @@ function sharedFailureAt({ processes, hosts, clusters, domains }: Model, cause: 
 }
 
 function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, original: Model): Aspect[] {
-  const voters = Object.entries(quorums).flatMap(([name, given], i): Aspect[] => {
+  const quorumAspects = Object.entries(quorums).flatMap(([name, given], i): Aspect[] => {
     const { name: _, members, ...times } = original.quorums[i];
-    const same = ({ quorums: all }: Model) => {
-      const alike = all.filter((one) => textOf(one.members) === textOf(members));
-      return alike.find((one) => one.name === name) ?? alike[0];
+    const same = ({ quorums: candidates }: Model) => {
+      const matches = candidates.filter((quorum) => textOf(quorum.members) === textOf(members));
+      return matches.find((quorum) => quorum.name === name) ?? matches[0];
     };
     return Object.keys(times).map((key) => [
       ["quorums", name, ...(key in given ? [key] : [])],
@@ -342,28 +348,28 @@ function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, orig
   const required = Object.keys(services).map(
     (name, i): Aspect => [["services", name, "requires"], (model) => termsOf(model, i)],
   );
-  if (cost === undefined) return [...voters, ...required];
+  if (cost === undefined) return [...quorumAspects, ...required];
   const downtime = Object.keys(mapOf(cost.downtime)).map(
     (name): Aspect => [
       ["cost", "downtime", name],
       (model) => model.cost?.downtime.find(({ service }) => model.services[service].name === name)?.perSecond,
     ],
   );
-  return [...voters, ...required, ...downtime, [["cost", "period"], (model) => model.cost?.period]];
+  return [...quorumAspects, ...required, ...downtime, [["cost", "period"], (model) => model.cost?.period]];
 }
 
-/** What a service requires, however that is divided into terms. */
+/** Returns the requirements of a service in a canonical form that ignores how they are split into terms. */
 function termsOf({ services, quorums }: Model, service: number): string[] {
   const { terms } = services[service];
-  const votersOf = ({ kind, index }: Part) => (kind === "quorum" ? quorums[index].members : undefined);
-  const voters = new Set(
-    terms.flatMap(({ parts }) => parts.flatMap((part) => votersOf(part) ?? [])).map(textOf),
+  const membersOf = ({ kind, index }: Part) => (kind === "quorum" ? quorums[index].members : undefined);
+  const members = new Set(
+    terms.flatMap(({ parts }) => parts.flatMap((part) => membersOf(part) ?? [])).map(textOf),
   );
   return setOf(
     terms.flatMap(({ need, parts }) => {
-      // A quorum implies that one of its voters is up.
-      if (need === 1 && parts.every((part) => voters.has(textOf(part)))) return [];
-      const meant = parts.map((part) => votersOf(part) ?? part);
+      // A quorum already implies that one of its members is up.
+      if (need === 1 && parts.every((part) => members.has(textOf(part)))) return [];
+      const meant = parts.map((part) => membersOf(part) ?? part);
       return need === parts.length ? meant.map((part) => [1, [part]]) : [[need, meant]];
     }),
   );

@@ -1,8 +1,8 @@
-/** Names of 0.1.0, which said what kind of thing they were of; now a name that several things have is written in full. */
+/** Translates references. In 0.1.0 they stated their kind; now an ambiguous name must be qualified. */
 import { entriesOf, mapOf, type Old } from "./old.ts";
 
-export class Names {
-  /** By name: how many groups, clusters and domains have it. */
+export class NameTranslator {
+  /** The number of groups, clusters and domains that have each name. */
   readonly #uses = new Map<string, number>();
   readonly #services: Old;
   readonly #clusters: readonly [string, Old][];
@@ -10,7 +10,7 @@ export class Names {
   constructor({ clusters, services, domains }: Old) {
     this.#clusters = entriesOf(clusters);
     this.#services = mapOf(services);
-    const all = [
+    const names = [
       ...Object.keys(mapOf(domains)),
       ...this.#clusters.flatMap(([name, cluster]) => [
         name,
@@ -18,27 +18,27 @@ export class Names {
         ...Object.keys(mapOf(mapOf(cluster.hosts).groups)),
       ]),
     ];
-    for (const name of all) this.#uses.set(name, (this.#uses.get(name) ?? 0) + 1);
+    for (const name of names) this.#uses.set(name, (this.#uses.get(name) ?? 0) + 1);
   }
 
-  /** A group of instances: `group`, or `cluster/group`. `isSome`: so many of them are wanted, which is never a service. */
-  instances(name: string, isSome: boolean): string {
+  /** Translates an instance group's name. `isCounted` means "N of name", which cannot be a service. */
+  instances(name: string, isCounted: boolean): string {
     const short = name.slice(name.indexOf("/") + 1);
-    if (this.#isClear(short, isSome)) return short;
+    if (this.#isUnique(short, isCounted)) return short;
     const owner = this.#clusters.find(([, cluster]) => mapOf(cluster.instances)[name] !== undefined);
     return owner === undefined ? name : `${owner[0]}/${name}`;
   }
 
-  /** A cluster, or `cluster/group`: of a cluster that shares its name the groups that it has. */
-  hosts(name: string, isSome: boolean): string[] {
+  /** Translates a cluster or `cluster/group`. An ambiguous cluster name becomes the list of its groups. */
+  hosts(name: string, isCounted: boolean): string[] {
     const [cluster, group] = name.split("/");
-    if (this.#isClear(group ?? cluster, isSome)) return [group ?? cluster];
+    if (this.#isUnique(group ?? cluster, isCounted)) return [group ?? cluster];
     if (group !== undefined) return [name];
-    const [, { hosts }] = this.#clusters.find(([one]) => one === cluster) ?? [cluster, {}];
-    return Object.keys(mapOf(mapOf(hosts).groups ?? { host: {} })).map((one) => `${cluster}/${one}`);
+    const [, { hosts }] = this.#clusters.find(([key]) => key === cluster) ?? [cluster, {}];
+    return Object.keys(mapOf(mapOf(hosts).groups ?? { host: {} })).map((key) => `${cluster}/${key}`);
   }
 
-  #isClear(name: string, isSome: boolean): boolean {
-    return (this.#uses.get(name) ?? 0) <= 1 && (isSome || this.#services[name] === undefined);
+  #isUnique(name: string, isCounted: boolean): boolean {
+    return (this.#uses.get(name) ?? 0) <= 1 && (isCounted || this.#services[name] === undefined);
   }
 }

@@ -1,4 +1,4 @@
-/** Keys of 0.1.0 that are written otherwise now: what to write instead. */
+/** Suggests the current replacement for each scenario key of release 0.1.0 that has changed. */
 import { isMap } from "./old.ts";
 import { kindOf } from "./places.ts";
 
@@ -55,8 +55,8 @@ const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
   losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : "write `effect: destroyed`"),
   crew: (name) => `write \`by: ${typeof name === "string" ? name : "nobody"}\``,
   crews: (crews) => {
-    const all = Object.entries(isMap(crews) ? crews : { engineers: {} });
-    const people = all.map(([name, crew]) => `${name}: {count: ${(isMap(crew) && crew.size) || 1}}`);
+    const teams = Object.entries(isMap(crews) ? crews : { engineers: {} });
+    const people = teams.map(([name, crew]) => `${name}: {count: ${(isMap(crew) && crew.size) || 1}}`);
     return `write \`people: {${people.join(", ")}}\``;
   },
   diskLoss: (share) =>
@@ -64,13 +64,13 @@ const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
   method: (name) => `write \`recovery: ${name}\``,
 };
 
-/** What to write for a key that 0.1.0 had; undefined for any other. Examples refer to `cluster`. */
+/** Suggests what to write instead of a 0.1.0 `key`, or undefined for other keys. Examples use `cluster`. */
 export function insteadOf(key: string, value: unknown, cluster = "prod"): string | undefined {
   if (Object.hasOwn(BY_VALUE, key)) return BY_VALUE[key](value);
   return Object.hasOwn(KEYS, key) ? KEYS[key].replace("to: prod", () => `to: ${cluster}`) : undefined;
 }
 
-/** `[{instances: worker, atLeast: 80%}]` as `80% of worker`. */
+/** Converts 0.1.0 terms such as `[{instances: worker, atLeast: 80%}]` to `80% of worker`. */
 function needsOf(terms: unknown): string {
   const needs = [terms].flat().flatMap((term) => {
     if (!isMap(term)) return [String(term)];

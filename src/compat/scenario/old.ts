@@ -1,4 +1,4 @@
-/** The parts of a 0.1.0 scenario that translation looks at, as YAML gives them. */
+/** Helpers for reading a 0.1.0 scenario as untyped YAML data. */
 import { type Dimension, parseUnit } from "../../text/units.ts";
 
 export type Old = { readonly [key: string]: unknown };
@@ -7,7 +7,7 @@ export function isMap(value: unknown): value is Old {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** A map, empty if there is none. */
+/** Returns `value` if it is a map, and otherwise an empty map. */
 export function mapOf(value: unknown): Old {
   return isMap(value) ? value : {};
 }
@@ -16,56 +16,56 @@ export function entriesOf(value: unknown): [string, Old][] {
   return Object.entries(mapOf(value)).map(([name, child]) => [name, mapOf(child)]);
 }
 
-/** Without what is undefined. */
+/** Returns a copy of `value` without its undefined properties. */
 export function compact(value: Record<string, unknown>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(value).filter(([, child]) => child !== undefined));
 }
 
-/** One alone, several in a list, nothing where there are none. */
-export function few<T>(values: readonly T[]): T | readonly T[] | undefined {
+/** Returns undefined for no values, the value itself for one, and the list for several. */
+export function oneOrList<T>(values: readonly T[]): T | readonly T[] | undefined {
   return values.length === 0 ? undefined : values.length === 1 ? values[0] : values;
 }
 
-/** The keys of two maps, each once. */
-export function keysOf(one: unknown, other: unknown): string[] {
-  return Object.keys({ ...mapOf(one), ...mapOf(other) });
+/** Returns the union of the keys of two maps. */
+export function keysOf(first: unknown, second: unknown): string[] {
+  return Object.keys({ ...mapOf(first), ...mapOf(second) });
 }
 
-export function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+export function isSame(first: unknown, second: unknown): boolean {
+  return JSON.stringify(first) === JSON.stringify(second);
 }
 
 const HERTZ: Readonly<Record<string, number>> = { "": 1, k: 1e3, M: 1e6, G: 1e9 };
 
-/** A clock rate such as `2.5GHz` in Hz, or undefined for anything else. The current language has no such unit. */
+/** Parses a clock rate such as `2.5GHz` into hertz, or returns undefined. Only 0.1.0 has this unit. */
 export function hertzOf(written: unknown): number | undefined {
   const [, number, prefix] = /^([\d.]+(?:[eE][+-]?\d+)?)\s*([kMG]?)Hz$/.exec(String(written).trim()) ?? [];
   const hertz = Number(number) * HERTZ[prefix];
   return Number.isFinite(hertz) ? hertz : undefined;
 }
 
-/** The SI value of a number with a unit that the grammar has accepted. */
+/** Returns the SI value of a quantity that the grammar has already accepted. */
 export function amountOf(written: unknown, dimension: Dimension): number {
   const parsed = parseUnit(String(written), dimension);
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 
-/** Without the noise of floating-point arithmetic. */
+/** Rounds `value` to 12 significant digits to remove floating-point noise. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(12));
 }
 
-/** A fraction as a scenario writes it. */
+/** Formats a fraction as a percentage in scenario syntax, such as `12.5%`. */
 export function percent(share: number): string {
   return `${rounded(100 * share)}%`;
 }
 
-/** The groups of a cluster's hosts, each with the common keys. Hosts without groups are called `host`. */
+/** Returns a cluster's host groups, each merged with the common keys. Ungrouped hosts are named `host`. */
 export function hostGroupsOf<T extends { readonly groups?: unknown }>(
   hosts: T,
 ): [string, Omit<T, "groups">][] {
   const { groups, ...common } = hosts;
   return isMap(groups)
-    ? entriesOf(groups).map(([name, own]) => [name, { ...common, ...own }])
+    ? entriesOf(groups).map(([name, group]) => [name, { ...common, ...group }])
     : [["host", common]];
 }

@@ -1,11 +1,11 @@
 /**
- * Opens a scenario of 0.1.0 to run it. The file is checked against the old grammar. Its parts are translated into the current
- * language, and the settings that the grammar marks as applied are set while that translation is compiled (apply/apply.ts).
+ * Loads a 0.1.0 scenario for running. It checks the file against the old grammar and translates it into the
+ * current language. Settings that the grammar marks as applied are set during compilation (apply/apply.ts).
  */
 
 import { ScenarioError, type Source, scenarioError } from "../../scenario/load/problems.ts";
-import { mapValues, type Path, type RawMap, valueAt } from "../../scenario/paths.ts";
-import type { Finding } from "../../scenario/schema/given.ts";
+import { type KeyPath, mapValues, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { Checked } from "./grammar/rules.ts";
@@ -18,45 +18,45 @@ import { refusalsOf, supersededIn } from "./refusals.ts";
 import { type Recording, readTrace, type TextAt, withObservations } from "./tables.ts";
 import { translate } from "./translate.ts";
 
-/** What is known of a scenario of 0.1.0 besides its translation. Paths are those of the expanded scenario unless stated. */
+/** A loaded 0.1.0 scenario. Paths refer to the scenario with its hosted control planes expanded. */
 export interface Legacy {
-  /** As written, with the changes of its variant and from outside, and with the values of the files of observed times. */
+  /** The scenario as written, with its variant, its overrides and the values from empirical data files. */
   readonly written: Old;
   readonly expansion: Expansion;
   readonly settings: OldScenario;
-  readonly applied: readonly Path[];
-  /** Settings whose mechanism is gone. There are none unless the scenario is read for conversion. */
-  readonly refused: readonly Finding[];
-  /** Their paths are for `Opened.source`. */
-  readonly warnings: readonly Finding[];
+  readonly applied: readonly KeyPath[];
+  /** The settings that are no longer simulated. Empty unless the scenario is loaded for conversion. */
+  readonly refused: readonly Diagnostic[];
+  /** The warnings about the file, with paths that `Opened.source` resolves. */
+  readonly warnings: readonly Diagnostic[];
   readonly recordings: ReadonlyMap<string, Recording>;
-  /** The part of the scenario that the current loader reads. */
+  /** The translated part of the scenario, which the current loader reads. */
   readonly translation: RawMap;
 }
 
 export interface Opened {
   readonly legacy: Legacy;
-  /** Points into the old file for paths of the translation. */
+  /** Maps paths of the translation to positions in the 0.1.0 file. */
   readonly source: Source;
 }
 
 export interface OpenOptions {
-  readonly textOf: (name: string, source: Source, path: Path) => string;
-  /** Settings whose mechanism is gone, and traces whose file cannot be read, are no errors. */
+  readonly textOf: (name: string, source: Source, path: KeyPath) => string;
+  /** Whether to tolerate settings that are no longer simulated, and trace files that cannot be read. */
   readonly forConversion: boolean;
 }
 
-/** `source` points into the file for paths of `data`. Throws a ScenarioError with everything that is wrong or refused. */
+/** Checks and translates `data`, whose paths `source` locates. Throws a ScenarioError if it is rejected. */
 export function openLegacy(data: Old, source: Source, { textOf, forConversion }: OpenOptions): Opened {
-  const stopAt = (errors: readonly Finding[], at = source) => {
+  const stopAt = (errors: readonly Diagnostic[], at = source) => {
     if (errors.length > 0) throw scenarioError(at, errors);
   };
-  const inFile = (toWritten: (path: Path) => Path): Source => ({
+  const inFile = (toWritten: (path: KeyPath) => KeyPath): Source => ({
     ...source,
     writtenAt: (path) => source.writtenAt?.(toWritten(path)) ?? toWritten(path),
   });
   const textAt: TextAt = (name, path) => textOf(name, source, path);
-  const errors: Finding[] = [];
+  const errors: Diagnostic[] = [];
   const written = withObservations(data, textAt, errors);
   stopAt(errors);
   let checked = new Checked();
@@ -80,7 +80,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   }
   stopAt(errors);
   const { applied } = checked;
-  const translation = partsOf(expansion, applied);
+  const translation = translateForRun(expansion, applied);
   const warnings = supersededIn(settings).map((warning) => ({ ...warning, path: asOld(warning.path) }));
   return {
     legacy: { written, expansion, settings, applied, refused, warnings, recordings, translation },
@@ -88,7 +88,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   };
 }
 
-function wrongMethods({ clusters }: OldScenario): Finding[] {
+function wrongMethods({ clusters }: OldScenario): Diagnostic[] {
   return Object.entries(clusters).flatMap(([name, { platform, recovery: { method } = {} }]) => {
     const { methods } = PLATFORMS[platform];
     if (method === undefined || methods.includes(method)) return [];
@@ -98,15 +98,15 @@ function wrongMethods({ clusters }: OldScenario): Finding[] {
 }
 
 /**
- * The translation of everything but the applied settings. Where the current language requires something in their place, it has
- * a placeholder that passes every check and that apply/ replaces.
+ * Translates everything except the applied settings. Where the current language requires a value in their
+ * place, it inserts a valid placeholder, which the code in apply/ replaces.
  */
-function partsOf({ expanded: old, tenants }: Expansion, applied: readonly Path[]): RawMap {
+function translateForRun({ expanded: old, tenants }: Expansion, applied: readonly KeyPath[]): RawMap {
   const rest = structuredClone(old);
   for (const path of applied)
     delete (valueAt(rest, path.slice(0, -1)) as RawMap | undefined)?.[path[path.length - 1]];
   const clusters = entriesOf(old.clusters);
-  // The kind of store decides some policies of its cluster.
+  // Keep a placeholder for each datastore, because its kind determines some policies of the cluster.
   for (const [name, { platform, storage }] of clusters)
     (valueAt(rest, ["clusters", name]) as RawMap).storage = mapValues(
       storesOf(platform, mapOf(storage) as Readonly<Record<string, Old>>),
@@ -118,13 +118,14 @@ function partsOf({ expanded: old, tenants }: Expansion, applied: readonly Path[]
   const [anyHosts] = clusters.flatMap(([name, { hosts }]) =>
     hostGroupsOf(mapOf(hosts)).map(([group]) => `${name}/${group}`),
   );
-  // Tenants are one service with a count, which is compiled to the same names in the same order.
+  // Fold tenants into one service with a count, which compiles to the same names in the same order.
   const services: RawMap = {};
   for (const [name, service] of entriesOf(scenario.services)) {
-    const all = tenants.get(name);
-    if (all === undefined || valueAt(old, ["services", all]) !== undefined)
+    const plane = tenants.get(name);
+    if (plane === undefined || valueAt(old, ["services", plane]) !== undefined)
       services[name] = { ...service, needs: anyHosts };
-    else services[all] = { ...service, count: Number(mapOf(services[all]).count ?? 0) + 1, needs: anyHosts };
+    else
+      services[plane] = { ...service, count: Number(mapOf(services[plane]).count ?? 0) + 1, needs: anyHosts };
   }
   if (scenario.services !== undefined) scenario.services = services;
   return scenario;

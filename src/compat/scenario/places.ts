@@ -1,13 +1,13 @@
 /**
- * Where things are and what they need. In 0.1.0 a host named all it hung on; now it names its place, a place what hosts in it
- * need, and a cluster the array its disks are on.
+ * Translates locations and dependencies. In 0.1.0, a host listed every domain that it depended on. Now a host
+ * names its location, a location lists what its hosts need, and a cluster names its storage array.
  */
 import { KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
 import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
-import { dependOnAge, effectOf, failuresOf, type Owner, timeOf } from "./failures.ts";
-import { compact, entriesOf, few, mapOf, type Old } from "./old.ts";
+import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
+import { compact, entriesOf, mapOf, type Old, oneOrList } from "./old.ts";
 
-/** Kinds that levels had other names for; a level that is no kind is told by what its loss does. */
+/** The current kinds of renamed 0.1.0 levels. Unknown levels are mapped by their effect (`OTHERWISE`). */
 const KINDS: Old = {
   region: "site",
   hall: "room",
@@ -31,35 +31,35 @@ const KNOWN = [
 ];
 const PLACES = ["site", "zone", "room", "row", "rack"];
 
-/** What a domain of 0.1.0 is called now; its name may say so, too. */
+/** Returns the current kind of a 0.1.0 domain, based on its level or else on its effect. */
 export function kindOf({ level, effect }: Old): string {
   if (KINDS[String(level)] !== undefined) return String(KINDS[String(level)]);
   if (KNOWN.includes(String(level))) return String(level);
   return String(OTHERWISE[String(effect)] ?? "room");
 }
 
-/** What hosts of one group hang on, sorted by how it is said now. */
-export interface Hanging {
-  /** Places, and whatever they are dealt out over. */
+/** The dependencies of a host group, split by the current key that expresses them. */
+export interface HostDependencies {
+  /** The locations of the hosts, and other domains over which the hosts are distributed. */
   readonly in: readonly string[];
   readonly needs: readonly string[];
   readonly arrays: readonly string[];
-  /** The innermost place: what every host in it needs is said there. */
+  /** The innermost location, on which the dependencies that all of its hosts share are declared. */
   readonly place: string;
 }
 
-export class Places {
+export class DomainTranslator {
   readonly #domains: Old;
-  /** By place: what every host in it needs. */
+  /** For each location, the dependencies that all of its hosts share. */
   readonly #needs = new Map<string, readonly string[]>();
 
-  /** `all`: what each group of hosts was in. */
-  constructor(domains: unknown, all: readonly unknown[]) {
+  /** `memberships` holds the 0.1.0 `in` list of each host group. */
+  constructor(domains: unknown, memberships: readonly unknown[]) {
     this.#domains = mapOf(domains);
-    const hanging = all.map((membership) => this.#sorted(membership));
-    for (const place of new Set(hanging.map((one) => one.place))) {
+    const dependencies = memberships.map((membership) => this.#classify(membership));
+    for (const place of new Set(dependencies.map((group) => group.place))) {
       if (this.#domains[place] === undefined) continue;
-      const lists = hanging.filter((one) => one.place === place).map(({ needs }) => needs);
+      const lists = dependencies.filter((group) => group.place === place).map(({ needs }) => needs);
       if (lists.every((needs) => String(needs) === String(lists[0]))) this.#needs.set(place, lists[0]);
     }
   }
@@ -70,31 +70,31 @@ export class Places {
     return domain === undefined ? undefined : mapOf(domain);
   }
 
-  #sorted(membership: unknown): Hanging {
+  #classify(membership: unknown): HostDependencies {
     const entries = Array.isArray(membership) ? membership : [];
     const inside = entries.filter((entry) => typeof entry === "string");
     const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
-    // One of several that is in the place itself is found there; others are dealt out as the hosts are.
+    // A counted domain inside the hosts' location is resolved there; hosts are distributed over others.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
       [mapOf(this.#declared(name)).in]
         .flat()
         .some((outer) => places.some((place) => place.replace(/-\d+$/, "") === outer));
-    const dealt = inside.filter((name) => places.includes(name) || !isNear(name));
+    const distributed = inside.filter((name) => places.includes(name) || !isNear(name));
     const needs = entries.flatMap((entry) => {
       if (typeof entry !== "string") return [redundancyOf(mapOf(entry))];
-      return dealt.includes(entry) || kinds.get(entry) === "array" ? [] : [entry];
+      return distributed.includes(entry) || kinds.get(entry) === "array" ? [] : [entry];
     });
     return {
-      in: dealt,
+      in: distributed,
       needs,
       place: places.at(-1) ?? "",
-      arrays: inside.filter((name) => kinds.get(name) === "array" && !dealt.includes(name)),
+      arrays: inside.filter((name) => kinds.get(name) === "array" && !distributed.includes(name)),
     };
   }
 
-  /** The current word for the domains of a level: their kind, or their name if other domains have that kind too. */
+  /** Returns the current name for a `level`: its kind, or its only domain's name if others share the kind. */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
     if (names.length === 0) return level;
@@ -105,13 +105,13 @@ export class Places {
     return isShared && names.length === 1 ? names[0] : kind;
   }
 
-  /** Without what is said at the place. */
-  of(membership: unknown): Hanging {
-    const hanging = this.#sorted(membership);
-    return this.#needs.has(hanging.place) ? { ...hanging, needs: [] } : hanging;
+  /** Returns the dependencies of a host group, without those that are declared on its location. */
+  of(membership: unknown): HostDependencies {
+    const dependencies = this.#classify(membership);
+    return this.#needs.has(dependencies.place) ? { ...dependencies, needs: [] } : dependencies;
   }
 
-  translated(owner: Omit<Owner, "kind">, isForRun: boolean): Old {
+  translated(owner: Omit<FailureOwner, "kind">, isForRun: boolean): Old {
     return Object.fromEntries(
       entriesOf(this.#domains).map(([name, domain]) => {
         const { in: membership, after, age, count, slow, failures } = domain;
@@ -124,7 +124,7 @@ export class Places {
         const loss = effectOfDomain(domain);
         const effect =
           isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
-        // In 0.1.0 a loss was felt at once by default, and a delay was as long every time.
+        // In 0.1.0, a loss took effect at once by default, and a delay needed no time to recharge.
         const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,
@@ -135,7 +135,7 @@ export class Places {
               entries.filter((entry) => typeof entry === "string"),
               count,
             ),
-            needs: few(needs),
+            needs: oneOrList(needs),
             lasts,
             recharge: after === undefined ? undefined : 0,
             age: dependOnAge(failures) ? age : undefined,
@@ -146,10 +146,10 @@ export class Places {
     );
   }
 
-  /** Fewer domains than the places that they are in now have to say where each of them is. */
+  /** Translates a domain's `in`. With fewer domains than locations, each location must now be listed. */
   #placesOf(places: readonly string[], count: unknown): unknown {
     const available = places.length === 1 ? Number(mapOf(this.#domains[places[0]]).count) : 0;
-    if (typeof count !== "number" || !(available > count)) return few(places);
+    if (typeof count !== "number" || !(available > count)) return oneOrList(places);
     const numbers = Array.from({ length: count }, (_, i) => Math.floor((i * available) / count) + 1);
     return Object.fromEntries(numbers.map((number) => [`${places[0]}-${number}`, 1]));
   }

@@ -1,15 +1,15 @@
-/** Finds the key of a file of 0.1.0 that a path of its translation comes from, so that messages point into the file. */
-import { type Path, valueAt } from "../../scenario/paths.ts";
+/** Maps paths of the translation back to keys of the 0.1.0 file, so that messages point into the file. */
+import { type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { entriesOf, mapOf, type Old } from "./old.ts";
 
 const OLD = "0.1.0";
 
-/** Marks a path that is one of the old file already, among the findings of the compiler. */
-export function asOld(path: Path): Path {
+/** Marks `path` as already referring to the 0.1.0 file, so that `oldPathOf` does not map it again. */
+export function asOld(path: KeyPath): KeyPath {
   return [OLD, ...path];
 }
 
-type Renamed = Readonly<Record<string, Path>>;
+type Renamed = Readonly<Record<string, KeyPath>>;
 
 const TOP: Renamed = { only: ["randomFaults"], people: ["crews"] };
 const DOMAIN: Renamed = { kind: ["level"], needs: ["in"], lasts: ["after"] };
@@ -30,13 +30,13 @@ const INSTANCES: Renamed = {
 };
 const CLUSTER: Renamed = { spare: ["admission", "hosts"], proactive: ["proactive", "mode"], policies: [] };
 
-function renamed(names: Renamed, [key, ...rest]: Path): Path {
+function renamed(names: Renamed, [key, ...rest]: KeyPath): KeyPath {
   if (key === undefined) return [];
   return Object.hasOwn(names, key) ? [...names[key], ...rest] : [key, ...rest];
 }
 
-/** `translation` was made from `old`. The result may go deeper than what is written. */
-export function oldPathOf(path: Path, old: Old, translation: Old): Path {
+/** Maps a `path` in `translation` to its source in `old`. The result may be deeper than what is written. */
+export function oldPathOf(path: KeyPath, old: Old, translation: Old): KeyPath {
   const [section, name, ...rest] = path;
   if (section === OLD) return path.slice(1);
   if (name === undefined) return renamed(TOP, path);
@@ -50,7 +50,7 @@ export function oldPathOf(path: Path, old: Old, translation: Old): Path {
   return ["clusters", cluster, "maintenance", ...renamed({ atOnce: ["concurrent"], to: [] }, rest)];
 }
 
-function inCluster(path: Path, cluster: Old): Path {
+function inCluster(path: KeyPath, cluster: Old): KeyPath {
   const [key, name, ...rest] = path;
   if (key === "overcommit") return name === undefined ? ["placement"] : ["placement", `${name}Overcommit`];
   if (key === "recovery") return ["recovery", "method"];
@@ -69,8 +69,12 @@ function inCluster(path: Path, cluster: Old): Path {
   return groups === undefined || isInherited ? [key, ...inside] : [key, "groups", name, ...inside];
 }
 
-/** The rule that keeps the instances of a group apart. */
-function ruleAt(key: Path[number] | undefined, group: Path[number], { rules }: Old): Path | undefined {
+/** Returns the path of the 0.1.0 rule that became the `apart` or `spread` key of an instance group. */
+function ruleAt(
+  key: KeyPath[number] | undefined,
+  group: KeyPath[number],
+  { rules }: Old,
+): KeyPath | undefined {
   if (key !== "apart" && key !== "spread") return undefined;
   const found = entriesOf(rules).find(([, { separate, spread }]) =>
     [separate ?? spread].flat().includes(group),
@@ -78,6 +82,6 @@ function ruleAt(key: Path[number] | undefined, group: Path[number], { rules }: O
   return found === undefined ? ["rules"] : ["rules", found[0]];
 }
 
-function inFailures(path: Path): Path {
+function inFailures(path: KeyPath): KeyPath {
   return path[0] === "failures" ? [...path.slice(0, 2), ...renamed(FAILURE, path.slice(2))] : path;
 }

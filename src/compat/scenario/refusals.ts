@@ -1,11 +1,11 @@
-/** Settings of 0.1.0 whose mechanism is gone, where that depends on other settings. The grammar finds all others. */
-import type { Finding } from "../../scenario/schema/given.ts";
+/** Finds 0.1.0 settings that are unsupported only in combination. The grammar rejects all other cases. */
+import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { HOUR } from "../../text/units.ts";
 import { coresOf } from "./apply/policies.ts";
 import { removal } from "./grammar/rules.ts";
 import type { OldScenario } from "./grammar/scenario.ts";
 
-export function refusalsOf({ clusters, script = [], randomFaults = true }: OldScenario): Finding[] {
+export function refusalsOf({ clusters, script = [], randomFaults = true }: OldScenario): Diagnostic[] {
   const maintained = new Set(
     script.flatMap(({ maintain = [] }) => maintain.map((name) => name.split("/")[0])),
   );
@@ -29,8 +29,8 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
   });
 }
 
-/** Settings that only traded resolution for speed. The file runs at the engine's own resolution. */
-export function supersededIn({ demandStep = HOUR }: OldScenario): Finding[] {
+/** Returns a warning for a `demandStep` above one hour, which only traded accuracy for speed. */
+export function supersededIn({ demandStep = HOUR }: OldScenario): Diagnostic[] {
   const message = "demand now changes hourly, so this longer step is ignored; remove it";
   return demandStep > HOUR ? [{ path: ["demandStep"], message, atKey: true }] : [];
 }

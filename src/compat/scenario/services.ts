@@ -1,36 +1,36 @@
-/** Services and quorums of 0.1.0: the voters are now said at the service that hangs on them, and others name them. */
+/** Translates 0.1.0 services and quorums. A quorum is now defined on the first service that needs it. */
 import { timeOf } from "./failures.ts";
-import { Names } from "./names.ts";
-import { compact, entriesOf, few, isMap, isSame, mapOf, type Old } from "./old.ts";
+import { NameTranslator } from "./names.ts";
+import { compact, entriesOf, isMap, isSame, mapOf, type Old, oneOrList } from "./old.ts";
 
 export function servicesOf(old: Old): Old {
   const { services, quorums, cost } = old;
-  const names = new Names(old);
-  const voters = mapOf(quorums);
-  const membersIn = (quorum: unknown) => membersOf(mapOf(voters[String(quorum)]).members, names);
-  const said = new Set<string>();
+  const names = new NameTranslator(old);
+  const definitions = mapOf(quorums);
+  const membersIn = (quorum: unknown) => membersOf(mapOf(definitions[String(quorum)]).members, names);
+  const defined = new Set<string>();
   const downtimes = mapOf(mapOf(cost).downtime);
   return Object.fromEntries(
     entriesOf(services).map(([name, { requires, objective }]) => {
       const terms = [requires ?? []].flat().map(mapOf);
-      const all = terms.flatMap(({ quorum }) => (quorum === undefined ? [] : [String(quorum)]));
-      // The first service that hangs on some voters says who they are.
-      const own = all.filter((quorum) => !said.has(quorum));
-      for (const quorum of own) said.add(quorum);
-      const groups = all.flatMap(membersIn);
+      const needed = terms.flatMap(({ quorum }) => (quorum === undefined ? [] : [String(quorum)]));
+      // The first service that needs a quorum defines its members, and later services refer to it by name.
+      const introduced = needed.filter((quorum) => !defined.has(quorum));
+      for (const quorum of introduced) defined.add(quorum);
+      const groups = needed.flatMap(membersIn);
       const others = terms.flatMap((term) =>
-        term.quorum !== undefined || isOneOf(term, groups, names) ? [] : needOf(term, names),
+        term.quorum !== undefined || isImplied(term, groups, names) ? [] : needOf(term, names),
       );
-      const needs = [...all.filter((quorum) => !own.includes(quorum)), ...others];
-      const rebuild = own
-        .map((quorum) => timeOf(mapOf(voters[quorum]).restore))
+      const needs = [...needed.filter((quorum) => !introduced.includes(quorum)), ...others];
+      const rebuild = introduced
+        .map((quorum) => timeOf(mapOf(definitions[quorum]).restore))
         .find((time) => time !== undefined);
-      const quorum = Object.fromEntries(own.map((one) => [one, few(membersIn(one))]));
+      const quorum = Object.fromEntries(introduced.map((key) => [key, oneOrList(membersIn(key))]));
       return [
         name,
         compact({
-          needs: few(needs),
-          quorum: own.length === 0 ? undefined : quorum,
+          needs: oneOrList(needs),
+          quorum: introduced.length === 0 ? undefined : quorum,
           rebuild,
           objective,
           downtime: downtimes[name],
@@ -40,30 +40,30 @@ export function servicesOf(old: Old): Old {
   );
 }
 
-function membersOf(members: unknown, names: Names): string[] {
+function membersOf(members: unknown, names: NameTranslator): string[] {
   return [members ?? []].flat().flatMap((set) => (isMap(set) ? groupNamed(set, names, true) : []));
 }
 
-function groupNamed({ instances, hosts }: Old, names: Names, isSome: boolean): string[] {
-  if (instances !== undefined) return [names.instances(String(instances), isSome)];
-  return hosts === undefined ? [] : names.hosts(String(hosts), isSome);
+function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted: boolean): string[] {
+  if (instances !== undefined) return [names.instances(String(instances), isCounted)];
+  return hosts === undefined ? [] : names.hosts(String(hosts), isCounted);
 }
 
-/** One member of a majority is always there when the majority is. */
-function isOneOf(term: Old, groups: readonly string[], names: Names): boolean {
+/** Returns whether `term` asks for one member of a required quorum, which the quorum already implies. */
+function isImplied(term: Old, groups: readonly string[], names: NameTranslator): boolean {
   return term.atLeast === 1 && groupNamed(term, names, true).some((name) => groups.includes(name));
 }
 
-function needOf(term: Old, names: Names): string[] {
+function needOf(term: Old, names: NameTranslator): string[] {
   const { domain, service, services, atLeast } = term;
   const others = [domain ?? service ?? services ?? []].flat().map(String);
-  const all = [...groupNamed(term, names, atLeast !== undefined), ...others];
-  return atLeast === undefined ? all : [`${atLeast} of ${all.join(" + ")}`];
+  const members = [...groupNamed(term, names, atLeast !== undefined), ...others];
+  return atLeast === undefined ? members : [`${atLeast} of ${members.join(" + ")}`];
 }
 
 /**
- * Rewrites the expanded tenants of a hosted control plane as one service with a count, and instances `per` that service. They
- * stay expanded if they differ, if the names `etcd` and `api` are taken, or if other tenants follow them.
+ * Rewrites the expanded tenants of a hosted control plane as one service with a count and instances `per`
+ * that service. They stay expanded if they differ, if `etcd` or `api` is taken, or if other tenants follow.
  */
 export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<
@@ -73,25 +73,25 @@ export function foldTenants(scenario: Old, name: string, { count, cluster }: Old
   const services = mapOf(scenario.services) as Record<string, unknown>;
   const tenants = Array.from({ length: Number(count) }, (_, i) => `${name}-${i + 1}`);
   const [first] = tenants;
-  const isAlike = (things: Old, suffix: string, of: (thing: Old) => unknown) =>
+  const areEqual = (entries: Old, suffix: string, of: (entry: Old) => unknown) =>
     tenants.every((tenant) =>
-      isSame(of(mapOf(things[`${tenant}${suffix}`])), of(mapOf(things[`${first}${suffix}`]))),
+      isSame(of(mapOf(entries[`${tenant}${suffix}`])), of(mapOf(entries[`${first}${suffix}`]))),
     );
   const canFold =
     tenants.length > 1 &&
     Object.keys(services).at(-1) === `${name}-most` &&
     !Object.hasOwn(services, name) &&
     ROLES.every(
-      (role) => !Object.hasOwn(instances, role) && isAlike(instances, `-${role}`, (group) => group),
+      (role) => !Object.hasOwn(instances, role) && areEqual(instances, `-${role}`, (group) => group),
     ) &&
-    isAlike(services, "", ({ quorum, downtime }) => [quorum === undefined, downtime]) &&
+    areEqual(services, "", ({ quorum, downtime }) => [quorum === undefined, downtime]) &&
     mapOf(services[first]).quorum !== undefined;
   if (!canFold) return;
   for (const role of ROLES) instances[role] = { per: name, ...mapOf(instances[`${first}-${role}`]) };
   const { objective, downtime } = mapOf(services[first]);
   for (const tenant of tenants) for (const role of ROLES) delete instances[`${tenant}-${role}`];
-  const [all, most] = [`${name}-all`, `${name}-most`].map((one) => mapOf(services[one]));
-  for (const one of [...tenants, `${name}-all`, `${name}-most`]) delete services[one];
+  const [all, most] = [`${name}-all`, `${name}-most`].map((key) => mapOf(services[key]));
+  for (const key of [...tenants, `${name}-all`, `${name}-most`]) delete services[key];
   services[name] = compact({ count, quorum: { etcd: "etcd" }, needs: "1 of api", objective, downtime });
   services[`${name}-all`] = { ...all, needs: name };
   services[`${name}-most`] = { ...most, needs: `${Math.floor(tenants.length / 2) + 1} of ${name}` };

@@ -1,14 +1,14 @@
-/** What a person would not write: whatever a scenario comes to the same without. */
+/** Removes the values that make no difference from a converted scenario. */
 import { isMap, isSame, mapOf, type Old } from "./old.ts";
 
 type Tree = Record<string, unknown>;
 
-/** Sizes are said although there are common ones. */
-const SAID = new Set(["cpu", "memory", "network", "platform", "title"]);
+/** The keys that are kept for readability even if they equal their defaults. */
+const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
 
 /**
- * Takes away, top down, what makes no difference; `meaningOf` is what a scenario comes to, undefined if it is wrong. Of a variant
- * what makes no difference becomes as it is in its `base`.
+ * Removes, from the top down, every value whose removal leaves `meaningOf` unchanged. For a variant, such
+ * values are reset to those of its `base` instead. `meaningOf` returns undefined for an invalid scenario.
  */
 export function simplify(
   scenario: Tree,
@@ -18,22 +18,22 @@ export function simplify(
   const wanted = meaningOf(scenario);
   if (wanted === undefined) return scenario;
   const result = structuredClone(scenario);
-  const liken = (parent: Tree, key: string, to: Old): void => {
+  const tryReset = (parent: Tree, key: string, to: Old): void => {
     const value = parent[key];
     const other = to[key];
-    if (isSame(value, other) || SAID.has(key)) return;
+    if (isSame(value, other) || ALWAYS_KEPT.has(key)) return;
     const before = { ...parent };
     if (other === undefined) delete parent[key];
     else parent[key] = structuredClone(other);
     if (meaningOf(result) === wanted) return;
-    // Back in its place: the order of keys is that of things.
-    for (const one of Object.keys(parent)) delete parent[one];
+    // Restore the value in its original position, because key order determines the order of components.
+    for (const existing of Object.keys(parent)) delete parent[existing];
     Object.assign(parent, before);
-    if (isMap(value)) for (const child of Object.keys(value)) liken(value as Tree, child, mapOf(other));
+    if (isMap(value)) for (const child of Object.keys(value)) tryReset(value as Tree, child, mapOf(other));
   };
-  // Once a platform brings its own management, what was said of that may go.
+  // Try `management` first: once the platform's default applies, related settings may become redundant.
   for (const [name, cluster] of Object.entries(mapOf(result.clusters)))
-    liken(cluster as Tree, "management", mapOf(mapOf(base.clusters)[name]));
-  for (const key of Object.keys(result)) liken(result, key, base);
+    tryReset(cluster as Tree, "management", mapOf(mapOf(base.clusters)[name]));
+  for (const key of Object.keys(result)) tryReset(result, key, base);
   return result;
 }

@@ -1,16 +1,16 @@
-/** Where the disks of a cluster of 0.1.0 are, in the current language. */
+/** Translates the storage of a 0.1.0 cluster into the current language. */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";
-import type { Places } from "./places.ts";
+import type { DomainTranslator } from "./places.ts";
 
-/** A store had the defaults of the platform's storage product, whatever its name. */
+/** Returns the storage product of a datastore. In 0.1.0, any name got the platform's default product. */
 export function storeKindOf(
   platform: string,
   name: string,
 ): { kind: string; hasWitnesses: boolean; copies?: unknown } {
-  const products = CURRENT.find((one) => one.name === platform)?.storage ?? {};
+  const products = CURRENT.find((entry) => entry.name === platform)?.storage ?? {};
   const kind = Object.hasOwn(products, name) ? name : Object.keys(products)[0];
   return kind === undefined
     ? { kind: "replicated", hasWitnesses: true }
@@ -20,11 +20,11 @@ export function storeKindOf(
 export interface Disks {
   /** The `storage` of the cluster, if it needs one. */
   readonly ofCluster: unknown;
-  /** The `storage` of a group, if it differs from that of the cluster. */
+  /** Returns the `storage` of an instance group, or undefined if it equals that of the cluster. */
   readonly ofGroup: (group: Old) => unknown;
 }
 
-export function disksOf(cluster: Old, places: Places): Disks {
+export function disksOf(cluster: Old, places: DomainTranslator): Disks {
   const platform = String(cluster.platform);
   const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, Old>>);
   const byDefault = PLATFORMS[platform].storage;
@@ -34,7 +34,7 @@ export function disksOf(cluster: Old, places: Places): Disks {
     return stores[name].domain ?? replicatedOf(platform, name, stores[name], places);
   };
   const used = entriesOf(cluster.instances).map(([, group]) => storageOf(group));
-  // The default of Nutanix is now its own store.
+  // Nutanix now defaults to its replicated datastore, so shared storage must be stated explicitly.
   const ofCluster =
     used.find((storage) => typeof storage !== "string") ??
     (used.length > 0 && platform === "nutanix" ? "shared" : undefined);
@@ -44,7 +44,7 @@ export function disksOf(cluster: Old, places: Places): Disks {
   };
 }
 
-function replicatedOf(platform: string, name: string, store: Old, places: Places): Old {
+function replicatedOf(platform: string, name: string, store: Old, places: DomainTranslator): Old {
   const { kind, hasWitnesses, copies: byDefault } = storeKindOf(platform, name);
   const { replicas: copies, witnesses, over, rebuildAfter: awaits, restore } = store;
   const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);

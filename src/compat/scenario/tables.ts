@@ -1,32 +1,32 @@
-/** The CSV files that a scenario of 0.1.0 names: observed times, and traces. */
+/** Reads the CSV files that a 0.1.0 scenario refers to: empirical durations and outage traces. */
 
-import { mapValues, type Path } from "../../scenario/paths.ts";
-import type { Finding } from "../../scenario/schema/given.ts";
+import { type KeyPath, mapValues } from "../../scenario/paths.ts";
+import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { parseCsv, positionIn } from "../../text/csv.ts";
 import { parseIsoTime } from "../../text/iso-time.ts";
 import { parseUnit } from "../../text/units.ts";
 import type { OldTrace } from "./grammar/scenario.ts";
 import { isMap, type Old } from "./old.ts";
 
-/** The text of the file that is named at a path. */
-export type TextAt = (name: string, path: Path) => string;
+/** Returns the content of the file `name`, which the scenario refers to at `path`. */
+export type TextAt = (name: string, path: KeyPath) => string;
 
-/** The outages of a trace in the order of their starts. Times are seconds from the beginning of the record. */
+/** The outages of a trace, sorted by start. Times are in seconds from the beginning of the trace. */
 export interface Recording {
   readonly length: number;
-  readonly outages: readonly Outage[];
+  readonly outages: readonly TraceOutage[];
 }
 
-interface Outage {
+interface TraceOutage {
   readonly line: number;
   readonly component: string;
   readonly start: number;
   readonly duration: number;
 }
 
-/** Adds the `values` of its column to every `empirical: {file, column, unit}`. */
-export function withObservations(old: Old, textAt: TextAt, errors: Finding[]): Old {
-  function visit(value: unknown, path: Path): unknown {
+/** Returns `old` with the `values` of each `empirical: {file, column, unit}` read from its file. */
+export function withObservations(old: Old, textAt: TextAt, errors: Diagnostic[]): Old {
+  function visit(value: unknown, path: KeyPath): unknown {
     if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
     if (!isMap(value)) return value;
     const { file, column, unit } = value;
@@ -37,25 +37,25 @@ export function withObservations(old: Old, textAt: TextAt, errors: Finding[]): O
       return value;
     }
     const rows = rowsOf(file, { column }, path, textAt, errors);
-    const wrong = rows.find(({ cells }) => !NUMBER.test(cells.column));
-    if (wrong !== undefined)
-      errors.push({ path: [...path, "file"], message: `${file}:${wrong.line}: the value is not a number` });
+    const invalid = rows.find(({ cells }) => !NUMBER.test(cells.column));
+    if (invalid !== undefined)
+      errors.push({ path: [...path, "file"], message: `${file}:${invalid.line}: the value is not a number` });
     return { ...value, values: rows.map(({ cells }) => `${cells.column}${unit}`) };
   }
   return visit(old, []) as Old;
 }
 
-/** The result is meaningless if anything was added to `errors`. */
-export function readTrace(trace: OldTrace, path: Path, textAt: TextAt, errors: Finding[]): Recording {
+/** Reads the outages of `trace`. The result is meaningless if anything was added to `errors`. */
+export function readTrace(trace: OldTrace, path: KeyPath, textAt: TextAt, errors: Diagnostic[]): Recording {
   const { file, component, start, end, duration, unit } = trace;
   const before = errors.length;
   const columns = { component, start, ...(end === undefined ? { duration: String(duration) } : { end }) };
-  const all = rowsOf(file, columns, path, textAt, errors).map(({ line, cells }): Outage => {
+  const rows = rowsOf(file, columns, path, textAt, errors).map(({ line, cells }): TraceOutage => {
     const began = momentOf(cells.start, unit);
     const lasted = end === undefined ? durationOf(cells.duration, unit) : momentOf(cells.end, unit) - began;
     return { line, component: cells.component, start: began, duration: lasted };
   });
-  for (const outage of all) {
+  for (const outage of rows) {
     const problem = problemOf(outage);
     if (problem !== undefined && errors.length < before + MOST_ERRORS)
       errors.push({ path: [...path, "file"], message: `${file}:${outage.line}: ${problem}` });
@@ -68,13 +68,13 @@ export function readTrace(trace: OldTrace, path: Path, textAt: TextAt, errors: F
   };
   const from = bound(
     "from",
-    all.reduce((first, outage) => Math.min(first, outage.start), Infinity),
+    rows.reduce((first, outage) => Math.min(first, outage.start), Infinity),
   );
   const until = bound(
     "until",
-    all.reduce((last, outage) => Math.max(last, outage.start + outage.duration), -Infinity),
+    rows.reduce((last, outage) => Math.max(last, outage.start + outage.duration), -Infinity),
   );
-  const outages = all
+  const outages = rows
     .filter((outage) => outage.start >= from && outage.start < until)
     .map((outage) => ({ ...outage, start: outage.start - from }))
     .sort((a, b) => a.start - b.start || a.line - b.line);
@@ -87,13 +87,13 @@ const MOST_ERRORS = 10;
 const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
 const NO_TIME = 'use a timestamp such as 2026-03-01T12:00:00Z, or a number together with the "unit" key';
 
-function problemOf({ component, start, duration }: Outage): string | undefined {
+function problemOf({ component, start, duration }: TraceOutage): string | undefined {
   if (component === "") return "the component is missing";
   if (Number.isNaN(start + duration)) return `a time is not valid; ${NO_TIME}`;
   return duration < 0 ? "the outage ends before it starts" : undefined;
 }
 
-/** Seconds from a fixed moment, or NaN. Times without a zone are UTC. */
+/** Parses a timestamp (UTC by default) or a number of `unit` into seconds. Returns NaN if invalid. */
 function momentOf(text: string, unit = ""): number {
   return NUMBER.test(text) ? durationOf(text, unit) : (parseIsoTime(text)?.seconds ?? Number.NaN);
 }
@@ -103,13 +103,13 @@ function durationOf(text: string, unit = ""): number {
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 
-/** The cells of the columns that the keys of the map at `path` name, by these keys. */
+/** Reads a CSV file. `columns` maps scenario keys to column names; each row's cells use those keys. */
 function rowsOf(
   file: string,
   columns: Readonly<Record<string, string>>,
-  path: Path,
+  path: KeyPath,
   textAt: TextAt,
-  errors: Finding[],
+  errors: Diagnostic[],
 ): { line: number; cells: Record<string, string> }[] {
   const text = textAt(file, [...path, "file"]);
   const csv = parseCsv(text);

@@ -1,38 +1,38 @@
 /**
- * Translates a scenario of 0.1.0, as data, into the current language. The result states every value; simplify.ts removes those
- * that equal their defaults, and losses.ts finds what is missing from it.
+ * Translates the data of a 0.1.0 scenario into the current language. The result states every value:
+ * simplify.ts removes those that equal their defaults, and losses.ts finds what was lost.
  */
-import { type Context, clusterOf, scriptLine } from "./clusters.ts";
+import { clusterOf, scriptLine, type TranslationContext } from "./clusters.ts";
 import { byShare, timeOf } from "./failures.ts";
 import { expandHosted } from "./hosted.ts";
 import { amountOf, compact, entriesOf, hostGroupsOf, isMap, mapOf, type Old } from "./old.ts";
-import { Places } from "./places.ts";
+import { DomainTranslator } from "./places.ts";
 import { foldTenants, servicesOf } from "./services.ts";
-import { addSetOff } from "./set-off.ts";
 import type { Recording } from "./tables.ts";
+import { addTriggeredFailures } from "./triggered-failures.ts";
 
-interface Options {
-  /** The translation of the scenario of which this is a variant. What both have gets the same name. */
+interface TranslateOptions {
+  /** The translated baseline, if this is a variant. Changes that both have get the same name. */
   readonly base?: Old;
   readonly recordings?: ReadonlyMap<string, Recording>;
-  /** The result is completed by apply/, which sets the effects of domains and knows their levels by their old names. */
+  /** Whether apply/ will complete the result. It sets domain effects and needs the 0.1.0 level names. */
   readonly isForRun?: boolean;
 }
 
-/** `written` has passed the grammar. */
+/** Translates `written`, which must have passed the grammar check. */
 export function translate(
   written: Old,
-  { base = {}, recordings, isForRun = false }: Options,
+  { base = {}, recordings, isForRun = false }: TranslateOptions,
 ): Record<string, unknown> {
   const old = expandHosted(written).expanded;
   const { title, horizon, warmUp, randomFaults, script, traces, crews, cost } = old;
   const clusters = entriesOf(old.clusters);
   const groups = clusters.flatMap(([, { hosts }]) => hostGroupsOf(mapOf(hosts)).map(([, group]) => group));
-  const places = new Places(
+  const places = new DomainTranslator(
     old.domains,
     groups.filter(({ instances }) => instances === undefined).map((group) => group.in),
   );
-  const context: Context = {
+  const context: TranslationContext = {
     places,
     crews: Object.keys(mapOf(crews)),
     levelCalled: (level) => (isForRun ? level : places.called(level)),
@@ -56,13 +56,13 @@ export function translate(
     changes: changesOf(clusters, mapOf(base.changes), context.crews),
     services: Object.keys(services).length === 0 ? undefined : services,
   });
-  addSetOff(old, scenario);
+  addTriggeredFailures(old, scenario);
   for (const [name, hosted] of entriesOf(written.hostedControlPlanes)) foldTenants(scenario, name, hosted);
   return scenario;
 }
 
-/** A script is now either lines or one file. */
-function scriptOf(script: unknown, traces: unknown, recordings: Options["recordings"]): unknown {
+/** Translates `script` or else the first trace, because a script is now either a list or a single file. */
+function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions["recordings"]): unknown {
   if (Array.isArray(script) && script.length > 0) return script.map((line) => scriptLine(mapOf(line)));
   const [trace] = entriesOf(traces);
   if (trace === undefined) return undefined;
@@ -70,7 +70,7 @@ function scriptOf(script: unknown, traces: unknown, recordings: Options["recordi
   const [from, until] = [trace[1].from, trace[1].until].map((time) =>
     typeof time === "number" ? `${time}${unit}` : time,
   );
-  // A name that the file does not use is now an error.
+  // Drop renamed components that the trace never mentions, because they are now an error.
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
   const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));
@@ -86,10 +86,10 @@ function scriptOf(script: unknown, traces: unknown, recordings: Options["recordi
   });
 }
 
-/** Longer than any horizon: the interval of maintenance that has only its first round. */
+/** An interval longer than any horizon, for maintenance that happens only once. */
 const ONCE = "100000y";
 
-/** Each cluster has a change, as all were worked on side by side; one of the same cluster in `base` keeps its name. */
+/** Turns each cluster's maintenance into a separate change, so they still overlap. Reuses `base` names. */
 function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonly string[]): Old | undefined {
   const changes = new Map<string, Old>();
   for (const [name, { maintenance, hosts }] of clusters) {
@@ -102,7 +102,7 @@ function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonl
       badPatch,
     } = mapOf(maintenance);
     if (first === "never") continue;
-    const failures = isMap(badPatch) ? flawOf(badPatch, mapOf(hosts), crews) : undefined;
+    const failures = isMap(badPatch) ? badPatchOf(badPatch, mapOf(hosts), crews) : undefined;
     const change = compact({
       every: every === "never" ? ONCE : every,
       first,
@@ -113,25 +113,25 @@ function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonl
     });
     changes.set(name, change);
   }
-  const all = [...changes];
-  if (all.length === 0) return undefined;
+  const entries = [...changes];
+  if (entries.length === 0) return undefined;
   const nameOf = (first: string) =>
     entriesOf(base).find(([, { to }]) => [to].flat()[0] === first)?.[0] ??
-    (all.length === 1 ? "patches" : `${first}-patches`);
-  return Object.fromEntries(all.map(([to, change]) => [nameOf(to), { to, ...change }]));
+    (entries.length === 1 ? "patches" : `${first}-patches`);
+  return Object.fromEntries(entries.map(([to, change]) => [nameOf(to), { to, ...change }]));
 }
 
-/** A bad patch is now a failure of the change, with the repair of the failure that it set off. */
-function flawOf(
+/** Translates a bad patch into a failure mode of the change, with the repair of the failure it triggers. */
+function badPatchOf(
   { failure, probability: chance, after, noticed, share }: Old,
   hosts: Old,
   crews: readonly string[],
 ): Old | undefined {
   const described = hostGroupsOf(hosts).map(([, { failures }]) => mapOf(mapOf(failures)[String(failure)]));
-  const { repair, mttr, crew } = described.find((one) => (one.repair ?? one.mttr) !== undefined) ?? {};
+  const { repair, mttr, crew } = described.find((mode) => (mode.repair ?? mode.mttr) !== undefined) ?? {};
   if (repair === undefined && mttr === undefined) return undefined;
   const harmed = amountOf(share ?? "100%", "percentage");
-  const flaw = compact({
+  const translated = compact({
     chance,
     after:
       harmed === 1
@@ -144,18 +144,18 @@ function flawOf(
     repair: timeOf(repair) ?? { exponential: mttr },
     by: crew === crews[0] ? undefined : (crew ?? "nobody"),
   });
-  return { [String(failure)]: flaw };
+  return { [String(failure)]: translated };
 }
 
-/** Costs were items of their own; now they are those of a cluster by name. */
+/** Translates the top-level cost items of 0.1.0 into the named costs of a cluster. */
 function costsOf({ items }: Old): Old | undefined {
   if (!isMap(items)) return undefined;
   return Object.fromEntries(
     entriesOf(items).map(([name, { amount, count = 1, optional }]) => {
-      const all = String(amount).replace(/^[\d.]+/, (number) =>
+      const total = String(amount).replace(/^[\d.]+/, (number) =>
         String(Number((Number(number) * Number(count)).toPrecision(12))),
       );
-      return [name, optional === true ? `0..${all}` : all];
+      return [name, optional === true ? `0..${total}` : total];
     }),
   );
 }

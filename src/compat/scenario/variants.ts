@@ -1,39 +1,39 @@
-/** A converted variant is written as its differences from the converted scenario, by path. */
+/** Expresses a converted variant as overrides of the converted baseline, keyed by path. */
 import { pathText } from "../../scenario/paths.ts";
 import { isMap, isSame, keysOf, mapOf, type Old } from "./old.ts";
 
-/** The changes that make `after` of `before`. `said` is `before` with the values that equal their defaults. */
-export function changesOf(before: Old, after: Old, said: Old): Old {
+/** Returns the overrides that turn `before` into `after`. `full` is `before` with its default values. */
+export function changesOf(before: Old, after: Old, full: Old): Old {
   return Object.fromEntries(
-    changesBetween(before, after, said).map(([path, value]) => [pathText(path), value]),
+    changesBetween(before, after, full).map(([path, value]) => [pathText(path), value]),
   );
 }
 
-type Change = readonly [path: readonly string[], value: unknown];
+type PathOverride = readonly [path: readonly string[], value: unknown];
 
 /**
- * What makes one map of another: what has changed by its path, what is new as a whole, null for what is gone. `said` is the map
- * before it was simplified: what it has is not new.
+ * Returns the overrides between two maps: changed values by path, new maps whole, and null for removed keys.
+ * `full` is `before` prior to simplification, so a key that it has does not count as new.
  */
-function changesBetween(before: Old, after: Old, said: Old, path: readonly string[] = []): Change[] {
-  return keysOf(before, after).flatMap((key): Change[] => {
+function changesBetween(before: Old, after: Old, full: Old, path: readonly string[] = []): PathOverride[] {
+  return keysOf(before, after).flatMap((key): PathOverride[] => {
     const [from, to] = [before[key], after[key]];
     if (isSame(from, to)) return [];
     const at = [...path, key];
-    // Sections are always there.
-    const isWhole = path.length === 0 ? Array.isArray(from) : isAnew(from, mapOf(to), said[key]);
+    // Top-level sections always exist, so they are changed key by key unless they are lists.
+    const isWhole = path.length === 0 ? Array.isArray(from) : isReplaced(from, mapOf(to), full[key]);
     if (!isMap(to) || isWhole) return [[at, to ?? null]];
-    return changesBetween(mapOf(from), to, mapOf(said[key]), at);
+    return changesBetween(mapOf(from), to, mapOf(full[key]), at);
   });
 }
 
-/** Whether a person writes a map anew rather than what changes in it: it is new, or several things change and none stays. */
-function isAnew(from: unknown, to: Old, said: unknown): boolean {
-  if (!isMap(from ?? said)) return true;
+/** Returns whether to write a map whole: it is new, or several of its keys change and none stays. */
+function isReplaced(from: unknown, to: Old, full: unknown): boolean {
+  if (!isMap(from ?? full)) return true;
   const before = mapOf(from);
   const keys = keysOf(before, to);
   const stays = (key: string) => isSame(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
-  // The language takes a map that only lost something for a mistake.
+  // The loader rejects a replacement map that only omits keys as a likely mistake.
   const isLess =
     keys.every((key) => Object.hasOwn(before, key)) && !keys.every((key) => Object.hasOwn(to, key));
   return keys.length > 1 && !isLess && !keys.some(stays);

@@ -1,7 +1,7 @@
 /** Result folders of format 1 (quorate 0.1.0), which have no list of checksums. */
 import { join } from "node:path";
 import { z } from "zod";
-import { isThere, textOfFile } from "../../storage/folder/entries.ts";
+import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
 import { CHECKSUMS_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 
 const RUN = z.object({
@@ -10,14 +10,14 @@ const RUN = z.object({
   variants: z.array(z.object({ folder: z.string().regex(/^[^./\\][^/\\]*$/) })).default([]),
 });
 
-/** Returns the names that SHA256SUMS would list, or undefined if the folder is not of format 1. */
+/** Returns the file names that SHA256SUMS would list, or undefined if the folder is not of format 1. */
 export function filesOfFormat1(folder: string): string[] | undefined {
-  const run = isThere(join(folder, RUN_FILE)) ? parsed(textOfFile(join(folder, RUN_FILE))) : undefined;
+  const run = entryExists(join(folder, RUN_FILE)) ? parsed(textOfFile(join(folder, RUN_FILE))) : undefined;
   if (run === undefined) return undefined;
   return [
     RUN_FILE,
     ...Object.keys(run.tables),
-    ...[SCENARIO_FILE, FILES_FILE].filter((name) => isThere(join(folder, name))),
+    ...[SCENARIO_FILE, FILES_FILE].filter((name) => entryExists(join(folder, name))),
     ...run.variants.map((variant) => `${variant.folder}/${CHECKSUMS_FILE}`),
   ].sort();
 }

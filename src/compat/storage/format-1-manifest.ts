@@ -1,7 +1,7 @@
 /** The migration of run.json from format 1 (quorate 0.1.0) to format 2. */
 import { z } from "zod";
 
-/** 0.1.0 stored no overall precision when each service stated its own. */
+/** Matches a 0.1.0 stopping rule that has a precision for each service but no overall precision. */
 const PER_SERVICE_PRECISION = z.looseObject({
   kind: z.literal("precision"),
   precision: z.undefined().optional(),

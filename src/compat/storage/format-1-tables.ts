@@ -7,8 +7,8 @@ import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
 import { COMPONENT } from "./old-columns.ts";
 
 /**
- * Adds what format 2 added: `part` beside `component`, weight 1 and no branch, because 0.1.0 had only plain Monte Carlo,
- * and null for what it did not record.
+ * Adds the columns of format 2: `part` as a copy of `component`, weight 1 and no branch (0.1.0 had only crude
+ * Monte Carlo), and nulls for values that 0.1.0 did not record.
  */
 export function tableFromFormat1(source: TableSource, table: string): TableSource {
   const hasComponent = source.columns.some(({ name }) => name === COMPONENT.name);

@@ -1,4 +1,4 @@
-/** The columns that scripts written for 0.1.0 expect in the tables that are written today. */
+/** The columns that scripts written for release 0.1.0 expect in current result tables. */
 
 import { PART } from "../../tables/schemas/columns.ts";
 import type { Column, Table } from "../../tables/table.ts";
@@ -10,7 +10,7 @@ export const COMPONENT = {
   description: "Deprecated copy of `part`, under the name that it had in 0.1.0.",
 } as const satisfies Column;
 
-/** The columns that are appended to the file of a table as copies of others: `component` wherever there is a `part`. */
+/** Returns the copied columns to append to a stored table: `component`, if the table has `part`. */
 export function deprecatedColumns({
   columns,
 }: Table): { readonly column: Column; readonly copyOf: number }[] {
@@ -25,7 +25,7 @@ export function withComponent<Row extends { readonly part: string }>(
   return { ...row, component: row.part };
 }
 
-/** Stores counts of outages as whole numbers, as 0.1.0 did. That is exact only for plain Monte Carlo runs. */
+/** Stores outage counts as integers, as 0.1.0 did. This is exact only for crude Monte Carlo runs. */
 export function withWholeOutageCounts<T extends Table>(table: T): T {
   if (table.name !== REPLICATIONS.name && table.name !== CUT_SETS.name) return table;
   const columns = table.columns.map((column) =>

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { rewriteTable } from "../../storage/rewrite-table.ts";
 import { withMetadata } from "../../storage/table-source.ts";
 
-/** Adds the entry `replications`, which 0.1.0 wrote, to the metadata of the table `files` of a run. */
+/** Adds the entry `replications`, which 0.1.0 wrote, to the metadata of each of a run's table `files`. */
 export async function addReplicationsToMetadata(
   folder: string,
   files: readonly string[],

@@ -1,18 +1,23 @@
-/** The chains from root causes to the services that are down, as they were when each outage began. */
+/** Stores the causal chains from root causes to each service that is down, as of the start of its outage. */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { DEPTH_MAX } from "./fault-tree.ts";
 
-/** Chains kept of one outage, one per incident; an outage with more root causes is told by those found first. */
+/**
+ * The maximum number of causal chains kept per outage, one per incident. If an outage has more root causes,
+ * those found first are kept.
+ */
 export const CHAINS_MAX = 32;
 
 export class CausalChains {
-  /** By service: how many. By service and chain: incident, length, and parts from the service down. */
+  /** The number of causal chains stored for each service. */
   private readonly counts: Int32Array;
+  /** The root incident of each chain, indexed by service and then chain. */
   private readonly incident: Int32Array;
   private readonly length: Int32Array;
+  /** The components of each chain, ordered from the service down to the root cause. */
   private readonly parts: Int32Array;
   private readonly journal: Journal;
   private service = 0;
@@ -25,13 +30,16 @@ export class CausalChains {
     this.parts = this.journal.int32();
   }
 
-  /** Forgets the chains of a service; `keep` adds to it from now on. */
+  /** Clears the causal chains of `service` and makes it the target of subsequent `keep` calls. */
   begin(service: number): void {
     this.service = service;
     this.counts[service] = 0;
   }
 
-  /** Keeps the first chain found to each incident: `depth` of the `parts` from `first` on. */
+  /**
+   * Stores the `depth` components of `parts` from index `first` as the causal chain to `incident`. Does
+   * nothing if that incident already has a chain or `CHAINS_MAX` is reached.
+   */
   keep(incident: number, parts: readonly number[], first: number, depth: number): void {
     const service = this.service;
     const count = this.counts[service];
@@ -44,7 +52,10 @@ export class CausalChains {
     this.counts[service]++;
   }
 
-  /** Makes sure that the incident which set the outage off is among them: at the last place if there is no other. */
+  /**
+   * Ensures that `trigger`, the incident that started the outage, has a chain. If the list is full, that
+   * chain replaces the last one.
+   */
   end(trigger: number, servicePart: number): void {
     const service = this.service;
     if (trigger === NONE || this.has(service, trigger)) return;
@@ -64,7 +75,7 @@ export class CausalChains {
     return this.length[service * CHAINS_MAX + chain];
   }
 
-  /** Part of a chain, the service first. */
+  /** Returns the component at `position` in a causal chain. Position 0 is the service itself. */
   partAt(service: number, chain: number, position: number): number {
     return this.parts[(service * CHAINS_MAX + chain) * DEPTH_MAX + position];
   }

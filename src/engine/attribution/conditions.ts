@@ -1,4 +1,7 @@
-/** What each part is doing, in a word, for whoever shows a history: all of them at a moment, or those that have changed. */
+/**
+ * Tracks a one-word display status ("up", "booting" and so on) for each component, for timeline views. It
+ * provides both full snapshots and incremental changes.
+ */
 import { NONE } from "../../kernel/none.ts";
 import { CONDITIONS, type Condition, type Moment, type MomentChanges } from "../../model/moment.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -7,11 +10,11 @@ import { HOST_UP, LOST, OFF, STARTING } from "../state/state.ts";
 import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 
-/** By the phases of state.ts. */
-const OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
+/** The display condition for each host phase, indexed by the `HOST_*` constants of state.ts. */
+const CONDITION_OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
 
-/** Events after which the host or instance that they name first may be in another condition. */
-const OF_HOST = [
+/** The events that may change the condition of the host given as their first argument. */
+const HOST_EVENTS = [
   "effectBegan",
   "effectEnded",
   "hostSlowed",
@@ -25,7 +28,8 @@ const OF_HOST = [
   "hostTakenOut",
   "hostDegraded",
 ] satisfies EventName[];
-const OF_INSTANCE = [
+/** The events that may change the condition of the instance given as their first argument. */
+const INSTANCE_EVENTS = [
   "instanceLost",
   "instanceWaiting",
   "instanceStranded",
@@ -39,19 +43,22 @@ export class Conditions {
   readonly listener: Partial<Events>;
   private readonly context: Context;
   private readonly reasons: Reasons;
-  /** As far as it has been recorded. */
-  private readonly known: Moment;
-  /** By instance: 1 from the start of a migration, which may have waited for its turn, to its end. */
+  /** The condition and host of each component as last recorded, against which changes are detected. */
+  private readonly recorded: Moment;
+  /**
+   * Holds 1 for each instance that is migrating. Time spent queued before the migration starts does not
+   * count.
+   */
   private readonly isMigrating: Uint8Array;
   private readonly touched = new Set<number>();
   private rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
 
-  /** To be called before the engine is sealed. */
+  /** Allocates state arrays, so it must be called before the engine is sealed. */
   constructor(context: Context, reasons: Reasons) {
     this.context = context;
     this.reasons = reasons;
     const { model, engine, parts, state } = context;
-    this.known = {
+    this.recorded = {
       conditions: engine.arrays.uint8(parts.count),
       hosts: engine.arrays.int32(parts.count).fill(NONE),
     };
@@ -69,8 +76,8 @@ export class Conditions {
       touchInstance(instance);
     };
     this.listener = {
-      ...Object.fromEntries(OF_HOST.map((name) => [name, touchHost])),
-      ...Object.fromEntries(OF_INSTANCE.map((name) => [name, touchInstance])),
+      ...Object.fromEntries(HOST_EVENTS.map((name) => [name, touchHost])),
+      ...Object.fromEntries(INSTANCE_EVENTS.map((name) => [name, touchInstance])),
       migrationStarted: migrates(1),
       migrationEnded: migrates(0),
       partChanged: touch,
@@ -79,27 +86,29 @@ export class Conditions {
     };
   }
 
-  /** A replication has been brought up: changes are those from here on. */
+  /** Takes the initial state of a replication as the baseline for later changes. */
   begin(): void {
     const { conditions, hosts } = this.moment();
-    this.known.conditions.set(conditions);
-    this.known.hosts.set(hosts);
+    this.recorded.conditions.set(conditions);
+    this.recorded.hosts.set(hosts);
     this.take();
   }
 
-  /** Looks at every part. */
+  /** Returns a snapshot of the current condition and host of every component. */
   moment(): Moment {
-    const { conditions, hosts } = this.known;
+    const { conditions, hosts } = this.recorded;
     return {
       conditions: conditions.map((_, part) => CONDITIONS.indexOf(this.of(part))),
       hosts: hosts.map((_, part) => this.hostOf(part)),
     };
   }
 
-  /** Notes what an event has changed, once all that follows from it at once has happened. */
+  /**
+   * Records the condition changes caused by an event. Call it after all the event's immediate consequences.
+   */
   record(): void {
     if (this.touched.size === 0) return;
-    const { conditions, hosts } = this.known;
+    const { conditions, hosts } = this.recorded;
     for (const part of this.touched) {
       const condition = CONDITIONS.indexOf(this.of(part));
       const host = this.hostOf(part);
@@ -111,7 +120,7 @@ export class Conditions {
     this.touched.clear();
   }
 
-  /** The changes since the last call. */
+  /** Returns and clears the condition changes recorded since the previous call. */
   take(): MomentChanges {
     const rows = this.rows;
     this.rows = [];
@@ -128,7 +137,7 @@ export class Conditions {
     const { state, parts } = this.context;
     if (part < parts.firstInstance || part >= parts.firstDomain) return NONE;
     const host = state.hostOf[part - parts.firstInstance];
-    return host === NONE ? this.known.hosts[part] : host;
+    return host === NONE ? this.recorded.hosts[part] : host;
   }
 
   private of(part: number): Condition {
@@ -140,7 +149,7 @@ export class Conditions {
 
   private ofHost(host: number): Condition {
     const { state } = this.context;
-    if (state.hostPhase[host] !== HOST_UP) return OF_HOST_PHASE[state.hostPhase[host]];
+    if (state.hostPhase[host] !== HOST_UP) return CONDITION_OF_HOST_PHASE[state.hostPhase[host]];
     if (state.isCutOff(host)) return "cut-off";
     if (state.stalled[host] === 1) return "stalled";
     if (state.isolated[host] > 0 || state.isAgentDead[host] === 1) return "isolated";

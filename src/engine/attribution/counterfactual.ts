@@ -1,6 +1,7 @@
 /**
- * Whether a service that is down would be up at this moment if some parts had never failed: what only these parts' incidents
- * keep down is taken as up, all else as it is. Importance measures and minimal cut sets rest on it.
+ * Counterfactual evaluation: decides whether a service that is down would be up now if certain components had
+ * never failed. Anything that only those components' incidents keep down is treated as up, and everything
+ * else stays as it is. Importance measures and minimal cut sets are derived from this test.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Requirement } from "../../model/domains.ts";
@@ -9,10 +10,10 @@ import type { Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
-import { STALLED, UNREACHABLE } from "./lacks.ts";
 import type { Members } from "./members.ts";
 import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
 import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
+import { STALLED, UNREACHABLE } from "./shortfalls.ts";
 import type { Terms } from "./terms.ts";
 
 export class Counterfactual {
@@ -22,22 +23,31 @@ export class Counterfactual {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   private readonly partOf: (incident: number) => number;
-  /** By part: the last question in which it was found up, and the last pass that asked for it. Until answered it counts as down. */
+  /** For each component, the number of the last query in which it was found to be up. */
   private readonly upIn: Float64Array;
-  private readonly asked: Float64Array;
-  private question = 0;
-  private stamp = 0;
-  /** By part: the last pass that relied on its being down. Whether one of these has turned out to be up. */
+  /**
+   * For each component, the last pass that evaluated it. A component counts as down until that evaluation
+   * ends.
+   */
+  private readonly evaluatedIn: Float64Array;
+  private query = 0;
+  private pass = 0;
+  /** For each component, the last evaluation pass that relied on its being down. */
   private readonly takenAsDown: Float64Array;
+  /** Whether a component that the current pass assumed to be down has turned out to be up. */
   private wasWrong = false;
-  /** By part: 1 for those taken as if they had never failed. */
-  private readonly excused: Uint8Array;
-  private readonly excusedParts: number[] = [];
-  /** By cluster: whether there would be more room, in the pass with this stamp. */
-  private readonly roomAsked: Float64Array;
-  private readonly roomAnswer: Uint8Array;
+  /**
+   * Holds 1 for each component whose failures are excluded, that is, treated as if they had never happened.
+   */
+  private readonly excluded: Uint8Array;
+  private readonly excludedParts: number[] = [];
+  /**
+   * For each cluster, the evaluation pass in which `hasMoreCapacity` cached its result in `capacityAnswer`.
+   */
+  private readonly capacityPass: Float64Array;
+  private readonly capacityAnswer: Uint8Array;
 
-  /** `partOf` is the part whose failure began an incident. */
+  /** Creates the evaluator. `partOf` returns the component whose failure initiated an incident. */
   constructor(
     model: Model,
     parts: Parts,
@@ -52,70 +62,75 @@ export class Counterfactual {
     this.reasons = reasons;
     this.terms = terms;
     this.partOf = partOf;
-    this.asked = new Float64Array(parts.count);
+    this.evaluatedIn = new Float64Array(parts.count);
     this.upIn = new Float64Array(parts.count);
     this.takenAsDown = new Float64Array(parts.count);
-    this.excused = new Uint8Array(partNames(model).length);
-    this.roomAsked = new Float64Array(model.clusters.length);
-    this.roomAnswer = new Uint8Array(model.clusters.length);
+    this.excluded = new Uint8Array(partNames(model).length);
+    this.capacityPass = new Float64Array(model.clusters.length);
+    this.capacityAnswer = new Uint8Array(model.clusters.length);
   }
 
-  /** Whether a service would be up without the failures of one part. */
+  /** Returns whether `service` would be up now if the component `part` had never failed. */
   isUpWithout(part: number, service: number): boolean {
-    this.excuse(part);
-    const isUp = this.ask(service);
-    this.accuseLast();
+    this.exclude(part);
+    const isUp = this.evaluate(service);
+    this.undoLastExclusion();
     return isUp;
   }
 
   /**
-   * Leaves out, from the first on, those of `count` parts without whose failures the service would still be down. Returns how
-   * many are left; they are moved to the front in their order. `last` stays in any case.
+   * Reduces the first `count` entries of `parts` to the components needed to keep `service` down. Going in
+   * order, it drops each component without whose failures the service would still be down, but always keeps
+   * the component `last`. Moves the remaining components to the front in order, and returns their number.
    */
   keepNeeded(parts: Int32Array, count: number, last: number, service: number): number {
     let kept = 0;
     for (let i = 0; i < count; i++) {
       const part = parts[i];
-      this.excuse(part);
-      if (part !== last && !this.ask(service)) continue;
-      this.accuseLast();
+      this.exclude(part);
+      if (part !== last && !this.evaluate(service)) continue;
+      this.undoLastExclusion();
       parts[kept++] = part;
     }
-    while (this.excusedParts.length > 0) this.accuseLast();
+    while (this.excludedParts.length > 0) this.undoLastExclusion();
     return kept;
   }
 
-  private excuse(part: number): void {
-    this.excused[part] = 1;
-    this.excusedParts.push(part);
+  private exclude(part: number): void {
+    this.excluded[part] = 1;
+    this.excludedParts.push(part);
   }
 
-  private accuseLast(): void {
-    this.excused[this.excusedParts.pop() as number] = 0;
+  private undoLastExclusion(): void {
+    this.excluded[this.excludedParts.pop() as number] = 0;
   }
 
-  /** Management may rest on instances that wait for management: a pass that was wrong about a part in such a circle is made again. */
-  private ask(service: number): boolean {
-    this.question++;
+  /**
+   * Returns whether `service` would be up without the excluded failures. Dependencies can be cyclic (the
+   * management plane may run on instances that wait for it), so a pass that wrongly assumed a component to be
+   * down is repeated.
+   */
+  private evaluate(service: number): boolean {
+    this.query++;
     do {
-      this.stamp++;
+      this.pass++;
       this.wasWrong = false;
-      this.asked[this.parts.firstService + service] = this.stamp;
+      this.evaluatedIn[this.parts.firstService + service] = this.pass;
       if (this.isServiceUp(service)) return true;
     } while (this.wasWrong);
     return false;
   }
 
   private isUp(part: number): boolean {
-    if (this.reasons.up[part] === 1 || this.upIn[part] === this.question) return true;
-    if (this.asked[part] === this.stamp) {
-      this.takenAsDown[part] = this.stamp;
+    if (this.reasons.up[part] === 1 || this.upIn[part] === this.query) return true;
+    if (this.evaluatedIn[part] === this.pass) {
+      this.takenAsDown[part] = this.pass;
       return false;
     }
-    this.asked[part] = this.stamp;
+    this.evaluatedIn[part] = this.pass;
     if (!this.wouldBeUp(part)) return false;
-    this.upIn[part] = this.question;
-    this.wasWrong ||= this.takenAsDown[part] === this.stamp;
+    this.upIn[part] = this.query;
+    this.wasWrong ||= this.takenAsDown[part] === this.pass;
     return true;
   }
 
@@ -129,7 +144,7 @@ export class Counterfactual {
   }
 
   private isServiceUp(service: number): boolean {
-    if (!this.areProcessesBlamed(this.reasons.processesOfService, service)) return false;
+    if (!this.areFailuresExcluded(this.reasons.processesOfService, service)) return false;
     const terms = this.terms.of(service);
     for (let i = 0; i < terms.length; i++) {
       const { need, members } = terms[i];
@@ -138,61 +153,67 @@ export class Counterfactual {
     return true;
   }
 
-  /** Whether so many of the members that are down would be up. */
+  /**
+   * Returns whether at least `count` of the members that are down would be up without the excluded failures.
+   */
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
     let lacking = count;
-    const { excusedParts } = this;
-    for (let i = 0; i < excusedParts.length; i++) lacking -= members.keptBy.get(excusedParts[i])?.count ?? 0;
-    const { tangled } = members;
-    for (let i = 0; i < tangled.length && lacking > 0; i++) {
-      if (this.isUp(members.parts[tangled[i].position])) lacking -= tangled[i].count;
+    const { excludedParts } = this;
+    for (let i = 0; i < excludedParts.length; i++)
+      lacking -= members.bySoleCause.get(excludedParts[i])?.count ?? 0;
+    const { multiCause } = members;
+    for (let i = 0; i < multiCause.length && lacking > 0; i++) {
+      if (this.isUp(members.parts[multiCause[i].position])) lacking -= multiCause[i].count;
     }
     return lacking <= 0;
   }
 
   private isQuorumUp(quorum: number): boolean {
     const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
-    if (dataIncident[quorum] !== NONE && !this.isBlamed(dataIncident[quorum])) return false;
+    if (dataIncident[quorum] !== NONE && !this.isExcluded(dataIncident[quorum])) return false;
     const first = firstMember[quorum];
     const end = firstMember[quorum + 1];
     let now = 0;
     let without = 0;
     for (let member = first; member < end; member++) {
       if (this.reasons.canVote(member)) now++;
-      if (this.reasons.isIn[member] === 0) continue;
-      const hasDisk = diskIncident[member] === NONE || this.isBlamed(diskIncident[member]);
+      if (this.reasons.isInGroup[member] === 0) continue;
+      const hasDisk = diskIncident[member] === NONE || this.isExcluded(diskIncident[member]);
       if (hasDisk && this.isUp(memberPart[member])) without++;
     }
     const majority = this.reasons.majorityOf(quorum);
     if (now < majority) return without >= majority;
-    return this.isBlamed(downIncident[this.parts.firstQuorum + quorum]);
+    return this.isExcluded(downIncident[this.parts.firstQuorum + quorum]);
   }
 
   private isInstanceUp(instance: number): boolean {
     const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
     const host = instanceHost[instance];
-    if (!this.areProcessesBlamed(this.reasons.processesOfInstance, instance)) return false;
+    if (!this.areFailuresExcluded(this.reasons.processesOfInstance, instance)) return false;
     if (instancePhase[instance] <= MAINTENANCE && instanceIncident[instance] !== NONE) {
       const isItsHostBack = host === NONE || this.isUp(host);
-      if (this.isBlamed(instanceIncident[instance]))
+      if (this.isExcluded(instanceIncident[instance]))
         return isItsHostBack || !this.reasons.waitsForItsHost(instance);
       if (this.reasons.waitsForItsHost(instance))
         return host !== NONE && this.reasons.up[host] === 0 && isItsHostBack;
       if (this.reasons.waitsForManagement(instance)) return this.isManagementUp(instance);
-      if (instancePhase[instance] === STORAGE) return this.isVolumeNearer(instance);
-      return instancePhase[instance] === CAPACITY && this.isThereMoreRoom(instance);
+      if (instancePhase[instance] === STORAGE) return this.wouldVolumeRecover(instance);
+      return instancePhase[instance] === CAPACITY && this.hasMoreCapacity(instance);
     }
     const by = this.reasons.unavailableBy(instance);
     if (by === BY_FAULT) return true;
     if (by === BY_HOST) return host !== NONE && this.isUp(host);
     if (by === BY_STALL) return host !== NONE && this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
-    if (by === BY_VOLUME && this.isVolumeNearer(instance)) return true;
-    return this.isBlamed(downIncident[this.parts.firstInstance + instance]);
+    if (by === BY_VOLUME && this.wouldVolumeRecover(instance)) return true;
+    return this.isExcluded(downIncident[this.parts.firstInstance + instance]);
   }
 
-  /** One more of what its volume lacks would be there: taken as enough, as a volume goes with the last that it can spare. */
-  private isVolumeNearer(instance: number): boolean {
+  /**
+   * Returns whether one of the missing dependencies of an instance's volume would be up. One is assumed to
+   * suffice, because a volume goes down as soon as it loses one more than it can spare.
+   */
+  private wouldVolumeRecover(instance: number): boolean {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE && this.reasons.up[backend] === 0) return this.isUp(backend);
     return this.reasons.holdersDown(instance).some((part) => this.isUp(part));
@@ -203,15 +224,18 @@ export class Counterfactual {
     return this.isUp(this.parts.firstService + management);
   }
 
-  /** One more host of the cluster would be up, with its storage: taken as enough for one instance. */
-  private isThereMoreRoom(instance: number): boolean {
+  /**
+   * Returns whether one more host of the instance's cluster would be up with working storage. One host is
+   * assumed to have enough capacity for the instance.
+   */
+  private hasMoreCapacity(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);
-    if (this.roomAsked[cluster] === this.stamp) return this.roomAnswer[cluster] === 1;
+    if (this.capacityPass[cluster] === this.pass) return this.capacityAnswer[cluster] === 1;
     const isMore = this.reasons.isAnyStalled(cluster)
       ? this.model.clusters[cluster].hosts.some((host) => this.wouldServeAgain(host))
       : this.areBack(this.terms.hostsOf(cluster), 1);
-    this.roomAsked[cluster] = this.stamp;
-    this.roomAnswer[cluster] = isMore ? 1 : 0;
+    this.capacityPass[cluster] = this.pass;
+    this.capacityAnswer[cluster] = isMore ? 1 : 0;
     return isMore;
   }
 
@@ -225,14 +249,14 @@ export class Counterfactual {
     if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE)) return false;
     const outer = this.reasons.outerOf[host];
     if (outer !== NONE && !this.isUp(outer)) return false;
-    if (!this.reasons.isOnItsWayBack(host) && this.hasReason(host, outer)) return true;
-    return this.isBlamed(this.reasons.downIncident[host]);
+    if (!this.reasons.isBootingOrInMaintenance(host) && this.hasReason(host, outer)) return true;
+    return this.isExcluded(this.reasons.downIncident[host]);
   }
 
-  /** Whether anything that is failed now keeps the host from being available. */
+  /** Returns whether any current failure keeps `host` unavailable. `outer` is the VM that backs it, or -1. */
   private hasReason(host: number, outer: number): boolean {
     if (outer !== NONE && this.reasons.up[outer] === 0) return true;
-    if (this.reasons.lackOf(host).unreachable.length > 0) return true;
+    if (this.reasons.shortfallOf(host).unreachable.length > 0) return true;
     const { start, items } = this.reasons.processesOfHost;
     for (let i = start[host]; i < start[host + 1]; i++) {
       if (this.reasons.processIncident[items[i]] !== NONE) return true;
@@ -240,30 +264,33 @@ export class Counterfactual {
     return false;
   }
 
-  /** Nothing with one of these effects would keep the host from serving; `processes` are its own that have one. */
+  /**
+   * Returns whether `host` would be free of all `effects` without the excluded failures. `processes` lists
+   * each host's failure processes that have one of those effects.
+   */
   private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
-    if (!this.areProcessesBlamed(processes, host)) return false;
+    if (!this.areFailuresExcluded(processes, host)) return false;
     return this.reasons
-      .lackOf(host)
+      .shortfallOf(host)
       .requirements.every((requirement) => !effects.has(requirement.effect) || this.isMet(requirement));
   }
 
   private isDomainUp(domain: number): boolean {
     if (this.reasons.isStarting(domain))
-      return this.isBlamed(this.reasons.downIncident[this.parts.firstDomain + domain]);
+      return this.isExcluded(this.reasons.downIncident[this.parts.firstDomain + domain]);
     return (
-      this.areProcessesBlamed(this.reasons.processesOfDomain, domain) &&
+      this.areFailuresExcluded(this.reasons.processesOfDomain, domain) &&
       this.reasons
-        .lackOf(this.parts.firstDomain + domain)
+        .shortfallOf(this.parts.firstDomain + domain)
         .requirements.every((requirement) => this.isMet(requirement))
     );
   }
 
-  private areProcessesBlamed({ start, items }: Lists, owner: number): boolean {
+  private areFailuresExcluded({ start, items }: Lists, owner: number): boolean {
     const { processIncident } = this.reasons;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const incident = processIncident[items[i]];
-      if (incident !== NONE && !this.isBlamed(incident)) return false;
+      if (incident !== NONE && !this.isExcluded(incident)) return false;
     }
     return true;
   }
@@ -274,7 +301,7 @@ export class Counterfactual {
     return up >= need;
   }
 
-  private isBlamed(incident: number): boolean {
-    return incident !== NONE && this.excused[this.partOf(incident)] === 1;
+  private isExcluded(incident: number): boolean {
+    return incident !== NONE && this.excluded[this.partOf(incident)] === 1;
   }
 }

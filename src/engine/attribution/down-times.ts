@@ -1,37 +1,48 @@
-/** When each part was unavailable and why, as a log would have it. */
+/** Records when and why each component was unavailable, in the form of an outage log, for backtesting. */
 
 import { engineCause } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import { HOST_IN_MAINTENANCE } from "../state/state.ts";
 
-/** Times in s; the end is Infinity while it lasts. */
+/**
+ * One period in which a component was down. Times are in seconds, and `end` is Infinity while it is ongoing.
+ */
 export interface DownTime {
   readonly part: number;
   readonly start: number;
   end: number;
-  /** That of its incident, by `causeNames`; undefined if there is none. */
+  /**
+   * The cause of the responsible incident as an index into `causeNames`, or undefined if there is no
+   * incident.
+   */
   readonly cause: number | undefined;
 }
 
-/** For plain histories: it knows nothing of branches and snapshots. */
+/**
+ * Collects the down periods of all components. It supports only plain Monte Carlo replications, not
+ * importance-sampling branches or snapshots.
+ */
 export class DownTimes implements Partial<Events> {
   private readonly context: Context;
   private readonly withPlanned: boolean;
   private readonly plannedCauses: ReadonlySet<number | undefined>;
   private readonly open = new Map<number, DownTime>();
   private causes: number[] = [];
-  private all: DownTime[] = [];
+  private downTimes: DownTime[] = [];
 
-  /** Unless `withPlanned`, what is taken out of service for work is not down; a service that is down by it is. */
+  /**
+   * If `withPlanned` is false, components taken out of service for planned work do not count as down. A
+   * service that is down because of planned work always counts.
+   */
   constructor(context: Context, withPlanned: boolean) {
     this.context = context;
     this.withPlanned = withPlanned;
     const { model } = context;
     const work = model.changes.flatMap(({ stages }) => stages.flatMap((stage) => stage.work ?? []));
     this.plannedCauses = new Set([
-      ...(["maintenance", "rollout", "rebalancing", "warning"] as const).map((one) =>
-        engineCause(model, one),
+      ...(["maintenance", "rollout", "rebalancing", "warning"] as const).map((cause) =>
+        engineCause(model, cause),
       ),
       ...work.map((process) => model.processes[process].cause),
     ]);
@@ -51,18 +62,18 @@ export class DownTimes implements Partial<Events> {
     }
   }
 
-  /** A host that does not come back from planned work has failed. */
+  /** Starts a down period for a host that fails to return from planned work. */
   hostStaysDown(host: number): void {
     this.begin(host);
   }
 
-  /** Those of the replication, in the order of their starts; the next may begin. */
+  /** Returns the replication's down periods in order of their start, and resets for the next replication. */
   take(): readonly DownTime[] {
-    const all = this.all;
-    this.all = [];
+    const downTimes = this.downTimes;
+    this.downTimes = [];
     this.causes = [];
     this.open.clear();
-    return all;
+    return downTimes;
   }
 
   private begin(part: number): void {
@@ -70,7 +81,7 @@ export class DownTimes implements Partial<Events> {
     const { now, incident } = this.context.engine.queue;
     const downTime = { part, start: now, end: Infinity, cause: this.causes[incident] };
     this.open.set(part, downTime);
-    this.all.push(downTime);
+    this.downTimes.push(downTime);
   }
 
   private isPlanned(part: number): boolean {

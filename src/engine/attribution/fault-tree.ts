@@ -1,7 +1,7 @@
 /**
- * The fault tree as it stands: from a service that is down through the terms that fail it, quorums, instances, hosts and
- * domains, down to the incidents whose effects are still there. Branches that fail nothing are not entered, so what is
- * found took part in taking the service down, or keeps it down.
+ * Walks the current fault tree of a service that is down: through its failed k-of-n terms, quorums,
+ * instances, hosts and domains, to the incidents whose effects persist. Only failed subtrees are entered, so
+ * every incident found helped to take the service down or keeps it down.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Lists } from "../../model/lists.ts";
@@ -13,11 +13,17 @@ import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
 import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
-/** Parts in the chain from a service to a root cause; four more for each level of nesting. */
+/**
+ * The maximum number of components in a causal chain from a service to a root cause. Each level of nested
+ * clusters lengthens a chain by four.
+ */
 export const DEPTH_MAX = 32;
 
-/** Told of each incident found, with the chain of parts that leads to it, the service first. An incident may come twice. */
-export type Finder = (incident: number, chain: Int32Array, depth: number) => void;
+/**
+ * Receives each incident found in a fault tree. The first `depth` entries of `chain` are the components that
+ * lead to it, starting with the service. The same incident may be reported more than once.
+ */
+export type IncidentVisitor = (incident: number, chain: Int32Array, depth: number) => void;
 
 export class FaultTree {
   private readonly model: Model;
@@ -26,13 +32,13 @@ export class FaultTree {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   private readonly chain = new Int32Array(DEPTH_MAX);
-  /** Each part is entered once in a visit; `stamp` is that of the visit. */
+  /** For each component, the `stamp` of the last walk that entered it, so that a walk enters it only once. */
   private readonly entered: Float64Array;
   private readonly stallEntered: Float64Array;
   private readonly clusterEntered: Float64Array;
   private stamp = 0;
-  private find: Finder = () => {};
-  private blame: ((culprit: number) => void) | undefined;
+  private onIncident: IncidentVisitor = () => {};
+  private onSoleCause: ((origin: number) => void) | undefined;
 
   constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: Terms) {
     this.model = model;
@@ -45,11 +51,15 @@ export class FaultTree {
     this.clusterEntered = new Float64Array(model.clusters.length);
   }
 
-  /** Tells `find` of all incidents that keep a service down; with `blame`, tells that instead of the culprits which terms know, and chains are cut short. */
-  visit(service: number, find: Finder, blame?: (culprit: number) => void): void {
+  /**
+   * Calls `onIncident` for every incident that keeps `service` down. If `onSoleCause` is given, term members
+   * with a known sole cause are not entered: it receives the component that initiated that cause instead, and
+   * the reported chains are incomplete.
+   */
+  visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
     this.stamp++;
-    this.find = find;
-    this.blame = blame;
+    this.onIncident = onIncident;
+    this.onSoleCause = onSoleCause;
     this.enter(this.parts.firstService + service, 0);
   }
 
@@ -66,19 +76,19 @@ export class FaultTree {
   }
 
   private enterService(service: number, depth: number): void {
-    this.findFailed(this.reasons.processesOfService, service, depth);
+    this.reportFailed(this.reasons.processesOfService, service, depth);
     for (const { need, members } of this.terms.of(service)) {
       if (members.lacking(need) > 0) this.enterMembers(members, depth);
     }
   }
 
-  /** Those that are down. */
+  /** Walks the members of a k-of-n term that are down. */
   private enterMembers(members: Members, depth: number): void {
-    const blame = this.blame;
-    if (blame === undefined) this.enterAll(members.telling, depth);
+    const onSoleCause = this.onSoleCause;
+    if (onSoleCause === undefined) this.enterAll(members.representatives, depth);
     else {
-      for (const culprit of members.keptBy.keys()) blame(culprit);
-      for (const { position } of members.tangled) this.enter(members.parts[position], depth);
+      for (const origin of members.bySoleCause.keys()) onSoleCause(origin);
+      for (const { position } of members.multiCause) this.enter(members.parts[position], depth);
     }
   }
 
@@ -88,40 +98,43 @@ export class FaultTree {
 
   private enterQuorum(quorum: number, depth: number): void {
     const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
-    if (dataIncident[quorum] !== NONE) this.found(dataIncident[quorum], depth);
+    if (dataIncident[quorum] !== NONE) this.report(dataIncident[quorum], depth);
     const first = firstMember[quorum];
     const end = firstMember[quorum + 1];
-    let voters = 0;
-    for (let member = first; member < end; member++) if (this.reasons.canVote(member)) voters++;
-    if (voters >= this.reasons.majorityOf(quorum)) {
-      this.findAmongMembers(first, end, downIncident[this.parts.firstQuorum + quorum], depth);
+    let votes = 0;
+    for (let member = first; member < end; member++) if (this.reasons.canVote(member)) votes++;
+    if (votes >= this.reasons.majorityOf(quorum)) {
+      this.reportThroughMember(first, end, downIncident[this.parts.firstQuorum + quorum], depth);
       return;
     }
     for (let member = first; member < end; member++) {
-      if (this.reasons.isIn[member] === 0) continue;
-      if (diskIncident[member] !== NONE) this.foundAt(memberPart[member], diskIncident[member], depth);
+      if (this.reasons.isInGroup[member] === 0) continue;
+      if (diskIncident[member] !== NONE) this.reportAt(memberPart[member], diskIncident[member], depth);
       this.enterIfDown(memberPart[member], depth);
     }
   }
 
-  /** The group only lacks a leader: the chain leads through the member that left, if it is still away. */
-  private findAmongMembers(first: number, end: number, incident: number, depth: number): void {
+  /**
+   * Reports `incident` for a quorum group that has a majority but no leader. The causal chain leads through
+   * the member that the incident took down, if that member is still down.
+   */
+  private reportThroughMember(first: number, end: number, incident: number, depth: number): void {
     const { memberPart } = this.reasons;
     for (let member = first; member < end; member++) {
       if (this.seek(memberPart[member], incident, depth)) return;
     }
-    this.found(incident, depth);
+    this.report(incident, depth);
   }
 
   private enterInstance(instance: number, depth: number): void {
     const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
     const part = this.parts.firstInstance + instance;
     const host = instanceHost[instance];
-    this.findFailed(this.reasons.processesOfInstance, instance, depth);
+    this.reportFailed(this.reasons.processesOfInstance, instance, depth);
     if (instanceIncident[instance] !== NONE && this.isLost(instance)) {
       if (this.reasons.waitsForItsHost(instance) && host !== NONE) this.enterIfDown(host, depth);
-      this.findThrough(host, instanceIncident[instance], depth);
-      if (instancePhase[instance] === CAPACITY) this.enterHostsThatLack(instance, depth);
+      this.reportThroughHost(host, instanceIncident[instance], depth);
+      if (instancePhase[instance] === CAPACITY) this.enterMissingHosts(instance, depth);
       if (instancePhase[instance] === STORAGE) this.enterVolume(instance, depth);
       if (this.reasons.waitsForManagement(instance)) this.enterManagement(instance, depth);
       return;
@@ -130,18 +143,24 @@ export class FaultTree {
     if (by === BY_FAULT) return;
     if (by !== BY_HOST && by !== BY_STALL) {
       if (by === BY_VOLUME) this.enterVolume(instance, depth);
-      this.found(downIncident[part], depth);
+      this.report(downIncident[part], depth);
     } else if (host !== NONE && by === BY_HOST) this.enterIfDown(host, depth);
     else if (host !== NONE) this.enterStalledHost(host, depth);
   }
 
-  /** It does not run: what took it down is `instanceIncident`. */
+  /**
+   * Returns whether the instance is not running, in which case `instanceIncident` holds the responsible
+   * incident.
+   */
   private isLost(instance: number): boolean {
     return this.reasons.instancePhase[instance] <= MAINTENANCE;
   }
 
-  /** There would be room if the hosts of the cluster that are down, or without storage, were not. */
-  private enterHostsThatLack(instance: number, depth: number): void {
+  /**
+   * Walks the hosts of the instance's cluster that are down or without storage, because their absence is why
+   * the instance finds no capacity.
+   */
+  private enterMissingHosts(instance: number, depth: number): void {
     const cluster = this.state.clusterOf(instance);
     if (this.clusterEntered[cluster] === this.stamp) return;
     this.clusterEntered[cluster] = this.stamp;
@@ -155,7 +174,7 @@ export class FaultTree {
     }
   }
 
-  /** Whatever of the instance's volume is away. */
+  /** Walks the storage backend and the replica holders of the instance's volume that are down. */
   private enterVolume(instance: number, depth: number): void {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE) this.enterIfDown(backend, depth);
@@ -169,14 +188,14 @@ export class FaultTree {
 
   private enterHost(host: number, depth: number): void {
     const { unreachableBy, processIncident, downIncident } = this.reasons;
-    const { unreachable } = this.reasons.lackOf(host);
+    const { unreachable } = this.reasons.shortfallOf(host);
     let isExplained = unreachable.length > 0;
     const { start, items } = unreachableBy;
     for (let i = start[host]; i < start[host + 1]; i++) {
       const incident = processIncident[items[i]];
       if (incident === NONE) continue;
       isExplained = true;
-      this.found(incident, depth);
+      this.report(incident, depth);
     }
     this.enterAll(unreachable, depth);
     const outer = this.reasons.outerOf[host];
@@ -184,22 +203,22 @@ export class FaultTree {
       isExplained = true;
       this.enter(outer, depth);
     }
-    if (!isExplained || this.reasons.isOnItsWayBack(host)) this.found(downIncident[host], depth);
+    if (!isExplained || this.reasons.isBootingOrInMaintenance(host)) this.report(downIncident[host], depth);
   }
 
-  /** A host that is up but has lost its storage. */
+  /** Walks the causes of storage loss on a host that is otherwise up. */
   private enterStalledHost(host: number, depth: number): void {
     if (this.stallEntered[host] === this.stamp || depth === DEPTH_MAX) return;
     this.stallEntered[host] = this.stamp;
     this.chain[depth] = host;
-    this.enterAll(this.reasons.lackOf(host).stalled, depth + 1);
-    this.findFailed(this.reasons.stalledBy, host, depth + 1);
+    this.enterAll(this.reasons.shortfallOf(host).stalled, depth + 1);
+    this.reportFailed(this.reasons.stalledBy, host, depth + 1);
   }
 
-  /** The incidents in which the failed processes of an owner failed. */
-  private findFailed({ start, items }: Lists, owner: number, depth: number): void {
+  /** Reports the incident of each currently failed process of `owner`. */
+  private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
-      this.found(this.reasons.processIncident[items[i]], depth);
+      this.report(this.reasons.processIncident[items[i]], depth);
   }
 
   private enterAll(parts: readonly number[], depth: number): void {
@@ -208,19 +227,25 @@ export class FaultTree {
   }
 
   private enterDomain(domain: number, depth: number): void {
-    this.findFailed(this.reasons.processesOfDomain, domain, depth);
-    this.enterAll(this.reasons.lackOf(this.parts.firstDomain + domain).domains, depth);
+    this.reportFailed(this.reasons.processesOfDomain, domain, depth);
+    this.enterAll(this.reasons.shortfallOf(this.parts.firstDomain + domain).domains, depth);
     if (this.reasons.isStarting(domain))
-      this.found(this.reasons.downIncident[this.parts.firstDomain + domain], depth);
+      this.report(this.reasons.downIncident[this.parts.firstDomain + domain], depth);
   }
 
-  /** The incident an instance was lost in; the chain goes through its host while that is down because of it. */
-  private findThrough(host: number, incident: number, depth: number): void {
-    const isForChains = this.blame === undefined && host !== NONE;
-    if (!isForChains || !this.seek(host, incident, depth)) this.found(incident, depth);
+  /**
+   * Reports the incident in which an instance was lost. The causal chain leads through `host` as long as that
+   * incident keeps the host down.
+   */
+  private reportThroughHost(host: number, incident: number, depth: number): void {
+    const isForChains = this.onSoleCause === undefined && host !== NONE;
+    if (!isForChains || !this.seek(host, incident, depth)) this.report(incident, depth);
   }
 
-  /** Looks for an incident at and behind a part that is down; true when it was found, and told. */
+  /**
+   * Searches a component that is down, and its dependencies, for `incident`. If the incident is found,
+   * reports it and returns true.
+   */
   private seek(part: number, incident: number, depth: number): boolean {
     if (this.reasons.up[part] === 1 || depth === DEPTH_MAX) return false;
     this.chain[depth] = part;
@@ -229,7 +254,7 @@ export class FaultTree {
     if (part >= firstDomain) return this.seekAtDomain(part - firstDomain, incident, depth + 1);
     const instance = part - firstInstance;
     if (this.reasons.instanceIncident[instance] !== incident) return false;
-    this.findThrough(this.reasons.instanceHost[instance], incident, depth + 1);
+    this.reportThroughHost(this.reasons.instanceHost[instance], incident, depth + 1);
     return true;
   }
 
@@ -240,7 +265,7 @@ export class FaultTree {
     const isHere =
       this.reasons.downIncident[host] === incident ||
       hasFailedIn(this.reasons.processesOfHost, host, this.reasons.processIncident, incident);
-    if (isHere) this.found(incident, depth);
+    if (isHere) this.report(incident, depth);
     return isHere;
   }
 
@@ -252,24 +277,26 @@ export class FaultTree {
       this.reasons.processIncident,
       incident,
     );
-    if (isHere) this.found(incident, depth);
+    if (isHere) this.report(incident, depth);
     return isHere;
   }
 
-  /** Looks behind the requirements that a host or domain (a part) suffers from. */
+  /** Searches for `incident` in the down domains on which the host or domain `part` depends. */
   private seekBehind(part: number, incident: number, depth: number): boolean {
-    return this.reasons.lackOf(part).domains.some((domain) => this.seek(domain, incident, depth));
+    return this.reasons.shortfallOf(part).domains.some((domain) => this.seek(domain, incident, depth));
   }
 
-  private found(incident: number, depth: number): void {
-    if (incident !== NONE) this.find(incident, this.chain, depth);
+  private report(incident: number, depth: number): void {
+    if (incident !== NONE) this.onIncident(incident, this.chain, depth);
   }
 
-  /** Found at a part that is not entered itself. */
-  private foundAt(part: number, incident: number, depth: number): void {
+  /**
+   * Reports `incident` with `part` appended to the causal chain, without walking that component's subtree.
+   */
+  private reportAt(part: number, incident: number, depth: number): void {
     if (depth === DEPTH_MAX) return;
     this.chain[depth] = part;
-    this.found(incident, depth + 1);
+    this.report(incident, depth + 1);
   }
 }
 

@@ -1,129 +1,142 @@
 /**
- * The parts that a term of a service counts, and why those are down that are. Most have a single culprit: one incident without which they
- * would be up. These are only counted, by the part with which that began and by what they wait for; the others are tangled, and looked
- * at: one for all that are of a kin.
+ * Tracks the components that one k-of-n term of a service counts, and why each down member is down. Most have
+ * a sole cause: one incident without which they would be up. Those are only counted, by the incident's
+ * initiating component and by recovery phase. The multi-cause members are grouped into equivalence classes,
+ * and one representative per class is analyzed.
  */
-import { Bits } from "../../kernel/bits.ts";
+import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
-import { NOTHING, PHASES, type Phase } from "./phases.ts";
+import { NO_PHASE, PHASES, type Phase } from "./phases.ts";
 
-/** In place of a culprit. */
+/** The cause code of a member that is up. Non-negative cause codes are incident numbers. */
 export const UP = -1;
-export const TANGLED = -2;
+/** The cause code of a member that is down and has no known sole cause. */
+export const MULTI_CAUSE = -2;
 
-/** How many of the members are down because of one part. */
-interface Share {
+/** The number of members whose sole cause is an incident initiated by the component `part`. */
+interface SoleCauseCount {
   readonly part: number;
   count: number;
 }
 
-/** Tangled members of which the same is to be said: how many, and one of them. */
-export interface Kin {
+/** A set of multi-cause members that are down for identical reasons: its size and one member's position. */
+export interface EquivalenceClass {
   readonly key: number;
   count: number;
   position: number;
 }
 
-const NO_SHARE: Share = { part: NONE, count: 0 };
+const NO_CAUSE_COUNT: SoleCauseCount = { part: NONE, count: 0 };
 
 export class Members {
   readonly parts: Int32Array;
-  /** Of those with a culprit: how many wait in each phase. */
+  /** The number of members with a sole cause that are waiting in each recovery phase. */
   readonly inPhase = PHASES.map(() => 0);
-  /** By the part with which a culprit began. */
-  readonly keptBy = new Map<number, Share>();
-  private readonly downParts: Bits;
-  private readonly kins = new Map<number, Kin>();
-  /** The same as a list, until one comes or goes. */
-  private listed: Kin[] | undefined = [];
-  /** By position. */
-  private readonly culprit: Int32Array;
+  /** The counts of members with a sole cause, keyed by the component that initiated that cause. */
+  readonly bySoleCause = new Map<number, SoleCauseCount>();
+  private readonly downParts: BitSet;
+  private readonly classes = new Map<number, EquivalenceClass>();
+  /** The values of `classes` as a cached array. It is invalidated when a class is added or removed. */
+  private classList: EquivalenceClass[] | undefined = [];
+  /** The cause code of each member, indexed by position: an incident number, `UP` or `MULTI_CAUSE`. */
+  private readonly cause: Int32Array;
   private readonly phase: Uint8Array;
-  private readonly share: Share[];
-  private readonly kin: (Kin | undefined)[];
-  /** Neighbours mostly have the same. */
-  private lastShare = NO_SHARE;
+  private readonly causeCount: SoleCauseCount[];
+  private readonly classOf: (EquivalenceClass | undefined)[];
+  /** The most recently used count, cached because adjacent members usually have the same cause. */
+  private lastCauseCount = NO_CAUSE_COUNT;
 
   constructor(parts: Int32Array) {
     this.parts = parts;
-    this.downParts = new Bits(parts.length, (length) => new Int32Array(length));
-    this.culprit = new Int32Array(parts.length).fill(UP);
+    this.downParts = new BitSet(parts.length, (length) => new Int32Array(length));
+    this.cause = new Int32Array(parts.length).fill(UP);
     this.phase = new Uint8Array(parts.length);
-    this.share = Array.from(parts, () => NO_SHARE);
-    this.kin = Array.from(parts, () => undefined);
+    this.causeCount = Array.from(parts, () => NO_CAUSE_COUNT);
+    this.classOf = Array.from(parts, () => undefined);
   }
 
-  /** How many more have to be up where so many are needed; 0 or less while they are. */
+  /**
+   * Returns how many more members must come up for `need` of them to be up. The result is 0 or less if enough
+   * are.
+   */
   lacking(need: number): number {
     return need - this.parts.length + this.downParts.count;
   }
 
-  /** Parts that are down, in their order; of neighbours with one culprit only the first, as there is no more to be found below the others. */
-  get telling(): readonly number[] {
-    const { culprit, downParts } = this;
+  /**
+   * The members that are down, in order. Of consecutive members with the same sole cause only the first is
+   * included, because the fault trees of the others lead to the same incident.
+   */
+  get representatives(): readonly number[] {
+    const { cause, downParts } = this;
     const parts: number[] = [];
-    let before = TANGLED;
+    let before = MULTI_CAUSE;
     for (let at = downParts.next(0); at !== NONE; at = downParts.next(at + 1)) {
-      if (culprit[at] !== before || before === TANGLED) parts.push(this.parts[at]);
-      before = culprit[at];
+      if (cause[at] !== before || before === MULTI_CAUSE) parts.push(this.parts[at]);
+      before = cause[at];
     }
     return parts;
   }
 
-  get tangled(): readonly Kin[] {
-    this.listed ??= [...this.kins.values()];
-    return this.listed;
+  /** The equivalence classes of the members that are down without a sole cause. */
+  get multiCause(): readonly EquivalenceClass[] {
+    this.classList ??= [...this.classes.values()];
+    return this.classList;
   }
 
-  /** The part at a position is UP, or kept down by an incident, which began with the part `origin`, while it waits in a phase. */
-  set(position: number, culprit: number, origin: number, phase: Phase): void {
-    const before = this.culprit[position];
-    if (before === UP && culprit === UP) return;
+  /**
+   * Sets the state of the member at `position`. `cause` is `UP`, `MULTI_CAUSE` or the sole incident that
+   * keeps the member down. `origin` is that incident's initiating component, and `phase` is the member's
+   * recovery phase.
+   */
+  set(position: number, cause: number, origin: number, phase: Phase): void {
+    const before = this.cause[position];
+    if (before === UP && cause === UP) return;
     if (before >= 0) this.inPhase[this.phase[position]]--;
-    if (culprit >= 0) this.inPhase[phase]++;
+    if (cause >= 0) this.inPhase[phase]++;
     this.phase[position] = phase;
-    this.culprit[position] = culprit;
-    if ((before === UP) !== (culprit === UP)) this.downParts.set(position, culprit !== UP);
-    if (before === TANGLED && culprit !== TANGLED) this.leaveKin(position);
-    if (this.share[position].part !== origin) this.move(position, origin);
+    this.cause[position] = cause;
+    if ((before === UP) !== (cause === UP)) this.downParts.set(position, cause !== UP);
+    if (before === MULTI_CAUSE && cause !== MULTI_CAUSE) this.leaveClass(position);
+    if (this.causeCount[position].part !== origin) this.move(position, origin);
   }
 
-  /** The part at a position is tangled, as all others with the same key are. */
-  setTangled(position: number, key: number): void {
-    this.set(position, TANGLED, NONE, NOTHING);
-    if (this.kin[position]?.key === key) return;
-    this.leaveKin(position);
-    const kin = this.kins.get(key) ?? { key, count: 0, position };
-    this.kin[position] = kin;
-    if (kin.count++ > 0) return;
-    this.kins.set(key, kin);
-    this.listed = undefined;
+  /** Marks the member at `position` as multi-cause and puts it in the equivalence class `key`. */
+  setMultiCause(position: number, key: number): void {
+    this.set(position, MULTI_CAUSE, NONE, NO_PHASE);
+    if (this.classOf[position]?.key === key) return;
+    this.leaveClass(position);
+    const group = this.classes.get(key) ?? { key, count: 0, position };
+    this.classOf[position] = group;
+    if (group.count++ > 0) return;
+    this.classes.set(key, group);
+    this.classList = undefined;
   }
 
-  private leaveKin(position: number): void {
-    const kin = this.kin[position];
-    if (kin === undefined) return;
-    this.kin[position] = undefined;
-    if (--kin.count === 0) {
-      this.kins.delete(kin.key);
-      this.listed = undefined;
-    } else if (kin.position === position) {
-      const later = this.kin.indexOf(kin, position);
-      kin.position = later === NONE ? this.kin.lastIndexOf(kin, position) : later;
+  private leaveClass(position: number): void {
+    const group = this.classOf[position];
+    if (group === undefined) return;
+    this.classOf[position] = undefined;
+    if (--group.count === 0) {
+      this.classes.delete(group.key);
+      this.classList = undefined;
+    } else if (group.position === position) {
+      const later = this.classOf.indexOf(group, position);
+      group.position = later === NONE ? this.classOf.lastIndexOf(group, position) : later;
     }
   }
 
   private move(position: number, origin: number): void {
-    const from = this.share[position];
-    if (from !== NO_SHARE && --from.count === 0) this.keptBy.delete(from.part);
-    this.share[position] = origin === NONE ? NO_SHARE : this.shareOf(origin);
-    if (origin !== NONE) this.share[position].count++;
+    const from = this.causeCount[position];
+    if (from !== NO_CAUSE_COUNT && --from.count === 0) this.bySoleCause.delete(from.part);
+    this.causeCount[position] = origin === NONE ? NO_CAUSE_COUNT : this.causeCountOf(origin);
+    if (origin !== NONE) this.causeCount[position].count++;
   }
 
-  private shareOf(part: number): Share {
-    if (this.lastShare.part === part && this.lastShare.count > 0) return this.lastShare;
-    this.lastShare = this.keptBy.get(part) ?? { part, count: 0 };
-    if (this.lastShare.count === 0) this.keptBy.set(part, this.lastShare);
-    return this.lastShare;
+  private causeCountOf(part: number): SoleCauseCount {
+    if (this.lastCauseCount.part === part && this.lastCauseCount.count > 0) return this.lastCauseCount;
+    this.lastCauseCount = this.bySoleCause.get(part) ?? { part, count: 0 };
+    if (this.lastCauseCount.count === 0) this.bySoleCause.set(part, this.lastCauseCount);
+    return this.lastCauseCount;
   }
 }

@@ -1,7 +1,8 @@
 /**
- * For how long each part was itself failed: from its failure until it is repaired, whatever it took down and is not back by
- * then. A common cause, or a cluster, is while anything is that it made fail. Only observed time counts, from the end of the
- * warm-up to the horizon, as often as the path on which the part is repaired.
+ * Measures how long each component was itself failed, from failure to repair, even if what it took down
+ * recovers later. A common cause or cluster counts as failed while anything that it made fail is failed. Only
+ * the time from the end of the warm-up to the horizon counts, with the importance-sampling weight of the
+ * sample path on which the repair happens.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -15,51 +16,56 @@ export class PartTimes {
   private readonly engine: Engine;
   private readonly warmUp: number;
   private readonly path: Path;
-  /** By part: what of it is failed now; since when there is anything; time until then, s. */
-  private readonly reasons: Int32Array;
+  /** The number of active failures of each component. */
+  private readonly activeFailures: Int32Array;
+  /** The time at which each failed component's first active failure began, in seconds. */
   private readonly since: Times;
+  /** Each component's weighted failed time up to its latest repair, in seconds. */
   private readonly time: Float64Array;
 
   constructor({ model, engine, path }: Context) {
     this.engine = engine;
     this.warmUp = model.warmUp;
     const parts = partNames(model).length;
-    this.reasons = engine.arrays.int32(parts);
+    this.activeFailures = engine.arrays.int32(parts);
     this.since = engine.arrays.times(parts);
     this.time = engine.counts.float64(parts);
     this.path = path;
   }
 
-  /** One more reason for a part to count as failed; -1 is nothing. */
-  began(part: number): void {
+  /** Adds one active failure to the component `part`. Does nothing if `part` is -1. */
+  beginFailure(part: number): void {
     if (part === NONE) return;
-    if (this.reasons[part]++ === 0) this.since.set(part, this.engine.queue.now);
+    if (this.activeFailures[part]++ === 0) this.since.set(part, this.engine.queue.now);
   }
 
-  ended(part: number): void {
+  endFailure(part: number): void {
     if (part === NONE) return;
-    if (--this.reasons[part] === 0) this.time[part] += this.path.weight * this.sinceThen(part);
+    if (--this.activeFailures[part] === 0)
+      this.time[part] += this.path.weight * this.observedFailureTime(part);
   }
 
   isFailed(part: number): boolean {
-    return this.reasons[part] > 0;
+    return this.activeFailures[part] > 0;
   }
 
-  /** The horizon is reached: it ends what is failed. */
+  /** Ends all active failures at the simulation horizon, so that their time is counted. */
   cutOff(): void {
-    for (let part = 0; part < this.reasons.length; part++) {
-      if (this.reasons[part] === 0) continue;
-      this.reasons[part] = 1;
-      this.ended(part);
+    for (let part = 0; part < this.activeFailures.length; part++) {
+      if (this.activeFailures[part] === 0) continue;
+      this.activeFailures[part] = 1;
+      this.endFailure(part);
     }
   }
 
-  /** Observed time in which a part was failed, up to its last repair or the horizon, s. */
+  /**
+   * Returns the observed time in seconds for which `part` was failed, up to its latest repair or the horizon.
+   */
   failedTime(part: number): number {
     return this.time[part];
   }
 
-  private sinceThen(part: number): number {
+  private observedFailureTime(part: number): number {
     const from = Math.max(this.since.of(part), this.warmUp);
     return Math.max(0, this.engine.queue.now - from);
   }

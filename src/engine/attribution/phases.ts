@@ -1,37 +1,38 @@
 /**
- * Phases of an outage: what a service that is down is waiting for, the nearest to being available again first. The
- * order is a convention: an instance that boots is nearer than one that is still to be noticed.
+ * The recovery phases of an outage, each naming what a down service is waiting for, ordered from nearest to
+ * farthest from recovery. The order is a convention: for example, a booting instance is nearer to recovery
+ * than one whose loss has not been detected.
  */
 export const PHASES = [
-  /** a leader: the majority is there */
+  /** A quorum group has its majority and waits for a leader election. */
   "election",
-  /** the end of a pause for migration */
+  /** An instance waits for the pause of its live migration to end. */
   "migration",
-  /** power-on of a host or start of an instance */
+  /** A host is powering on, or an instance is starting. */
   "boot",
-  /** its turn, and being handled, after the loss was noticed */
+  /** An instance's loss was detected, and its restart is queued or being processed. */
   "restart",
-  /** a host with room */
+  /** An instance waits for a host with free capacity. */
   "capacity",
-  /** a person */
+  /** Recovery waits for a human responder. */
   "operator",
-  /** the loss being noticed and decided upon */
+  /** Recovery waits for the failure to be detected and acted on. */
   "detection",
-  /** the management plane, without which nothing is noticed or restarted */
+  /** Recovery waits for the management plane, without which nothing is detected or restarted. */
   "management",
-  /** a volume: I/O to go on, pieces to come back */
+  /** An instance waits for its volume's I/O to resume or its replicas to return. */
   "storage",
-  /** planned work on a host */
+  /** Recovery waits for planned maintenance to finish. */
   "maintenance",
-  /** a quorum group's disks: a replaced member, or a restore from backup */
+  /** A quorum group waits for a member with a lost disk to be replaced, or for a restore from backup. */
   "restore",
-  /** the repair of a part */
+  /** Recovery waits for a failed component to be repaired. */
   "repair",
 ] as const;
 
 export type PhaseName = (typeof PHASES)[number];
 
-/** Index into PHASES. */
+/** A recovery phase, as an index into `PHASES`. */
 export type Phase = number;
 
 export const ELECTION = 0;
@@ -46,5 +47,5 @@ export const STORAGE = 8;
 export const MAINTENANCE = 9;
 export const RESTORE = 10;
 export const REPAIR = 11;
-/** Waits for nothing: it is in service. */
-export const NOTHING = 255;
+/** The phase value of a component that is in service and therefore waits for nothing. */
+export const NO_PHASE = 255;

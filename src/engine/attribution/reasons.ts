@@ -1,7 +1,8 @@
 /**
- * What is unavailable at this moment, since which incident, and what it waits for: the records that root causes, chains
- * and phases of an outage are read from. Everything here changes only when observers are told, never by looking at the
- * state of the mechanisms, so that the time up to a change can still be booked to what held before it.
+ * Tracks which components are unavailable, since which incident, and what they are waiting for. Root causes,
+ * causal chains and recovery phases are derived from these records. They change only in event handlers and do
+ * not follow the mechanisms' live state, so the time up to a change can still be attributed to the state
+ * before it.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -13,97 +14,130 @@ import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
-import { Changes } from "../observers/changes.ts";
+import { DirtyParts } from "../observers/dirty-parts.ts";
 import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
-import { type Lack, Lacks, STALLED, UNREACHABLE } from "./lacks.ts";
 import {
   BOOT,
   CAPACITY,
   DETECTION,
   MAINTENANCE,
   MIGRATION,
-  NOTHING,
+  NO_PHASE,
   OPERATOR,
   type Phase,
   REPAIR,
   RESTART,
   STORAGE,
 } from "./phases.ts";
+import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from "./shortfalls.ts";
 
-/** Why a running instance is unavailable. */
+/** A running instance is unavailable because its host is down or unreachable. */
 export const BY_HOST = 0;
+/** A running instance is unavailable because its host has lost its storage. */
 export const BY_STALL = 1;
+/** A running instance is unavailable because its volume is down. */
 export const BY_VOLUME = 2;
+/** A running instance is unavailable because it is paused for a live migration. */
 export const BY_PAUSE = 3;
-/** By a failure of its own, whatever else holds. */
+/**
+ * A running instance is unavailable because it has failed itself. This takes precedence over other reasons.
+ */
 export const BY_FAULT = 4;
 
-/** Knows where volumes are kept. */
-export interface Holders {
-  /** Instances with the same number have the same holders. */
+/** Looks up which components store an instance's volume. */
+export interface VolumeHolders {
+  /**
+   * Returns the number of the instance's data set. Instances with the same number have the same replica
+   * holders.
+   */
   dataSetOf(instance: number): number;
-  /** Shows `visit` each part that holds a piece of an instance's volume: hosts, or a domain that votes. */
+  /**
+   * Calls `visit` for each component that holds a replica or witness of the instance's volume: a host, or a
+   * domain that acts as a witness.
+   */
   visitHolders(instance: number, visit: (part: number) => void): void;
 }
 
 export class Reasons implements Partial<Events> {
-  /** By part: 1 while it is available; and the incident that was current when it became unavailable. */
+  /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
+  /** The incident that was current when each component last became unavailable. */
   readonly downIncident: Int32Array;
-  /** By failure process: the incident it failed in, -1 while it works. */
+  /** The incident in which each failure process failed, or -1 while the process is not failed. */
   readonly processIncident: Int32Array;
-  /** And what it waits for meanwhile. */
+  /** The recovery phase of each failure process while it is failed. */
   private readonly processPhase: Uint8Array;
-  /** By host: what it does when it is not in service: boots, is in maintenance, or is down. */
+  /**
+   * The recovery phase of each host that is out of service (`BOOT`, `MAINTENANCE` or `REPAIR`), otherwise
+   * `NO_PHASE`.
+   */
   readonly hostPhase: Uint8Array;
-  /** By instance: what it waits for while it does not run; NOTHING when it runs. */
+  /** The recovery phase of each instance that is not running, or `NO_PHASE` while it runs. */
   readonly instancePhase: Uint8Array;
-  /** By instance: the incident it was lost in, and the host it was lost or is unavailable with. */
+  /** The incident in which each instance was last lost. */
   readonly instanceIncident: Int32Array;
+  /** The host that each instance was on when it was lost or became unavailable. */
   readonly instanceHost: Int32Array;
-  /** By host: 1 while it has lost its storage. By instance: 1 when its guest was paused as it became unavailable. */
+  /** Holds 1 for each host that has lost its storage. */
   private readonly stalled: Uint8Array;
+  /** Holds 1 for each instance whose guest was paused when it became unavailable. */
   private readonly isPaused: Uint8Array;
-  /** By member of a quorum group: the incident its disk was lost in, -1 while it has one. */
+  /** The incident in which each quorum member lost its disk, or -1 while the member has its disk. */
   readonly diskIncident: Int32Array;
-  /** By member: 1 while it belongs to its group. */
-  readonly isIn: Uint8Array;
+  /** Holds 1 for each quorum member that currently belongs to its quorum group. */
+  readonly isInGroup: Uint8Array;
   readonly firstMember: Int32Array;
   readonly memberPart: Int32Array;
-  /** By quorum group: the incident in which most of its disks were lost, -1 while it has its data. */
+  /**
+   * The incident in which each quorum group lost its data or began a rebuild, or -1 while the group is
+   * intact.
+   */
   readonly dataIncident: Int32Array;
-  private readonly lacks: Lacks;
-  /** By host: the instance (a part) that it is, or -1. */
+  private readonly shortfalls: ShortfallCache;
+  /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
-  /** Failure processes of each host, domain, instance and service; and those of each host that make it unreachable, or take its storage. */
+  /** The failure processes of each host. */
   readonly processesOfHost: Lists;
+  /** The failure processes of each host that make it unreachable. */
   readonly unreachableBy: Lists;
+  /** The failure processes of each host that take its storage away. */
   readonly stalledBy: Lists;
   readonly processesOfDomain: Lists;
   readonly processesOfInstance: Lists;
   readonly processesOfService: Lists;
-  /** Parts whose own reasons have changed; all, where that concerns a domain or a whole cluster. */
-  readonly changes: Changes;
-  /** Number of the moment that is being explained: what was worked out in another is not to be trusted. */
+  /**
+   * The components whose reasons for being down have changed. A change that affects a domain or a whole
+   * cluster marks all components.
+   */
+  readonly changes: DirtyParts;
+  /**
+   * A cache generation, incremented each time downtime is attributed. Results cached under an older value are
+   * stale.
+   */
   moment = 0;
-  /** What `holdersDown` said last. */
+  /** The cached result of the latest `holdersDown` call. */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
-  /** By process: its part. By service: 1 if it manages a cluster. */
+  /** The component that each failure process belongs to. */
   private readonly ownerOf: Int32Array;
+  /** Holds 1 for each service that is the management plane of a cluster. */
   private readonly isManagement: Uint8Array;
-  /** By process: what it waits for when it fails; some stand for planned work. */
+  /**
+   * The recovery phase in which each failure process starts: `MAINTENANCE` if it models planned work,
+   * otherwise `REPAIR`.
+   */
   private readonly firstPhase: Uint8Array;
-  /** By cluster: hosts that are up and have their storage; and that have lost it. */
+  /** The number of hosts in each cluster that are up and have their storage. */
   private readonly serving: Int32Array;
+  /** The number of hosts in each cluster that have lost their storage. */
   private readonly stalledIn: Int32Array;
 
-  private readonly holders: Holders;
+  private readonly holders: VolumeHolders;
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly state: ClusterState;
   private readonly parts: Parts;
 
-  constructor(context: Context, holders: Holders) {
+  constructor(context: Context, holders: VolumeHolders) {
     const { model, engine, state, parts } = context;
     this.holders = holders;
     this.model = model;
@@ -116,8 +150,8 @@ export class Reasons implements Partial<Events> {
     this.downIncident = arrays.int32(parts.count).fill(NONE);
     this.processIncident = arrays.int32(model.processes.length).fill(NONE);
     this.processPhase = arrays.uint8(model.processes.length);
-    this.hostPhase = arrays.uint8(model.hosts.length).fill(NOTHING);
-    this.instancePhase = arrays.uint8(instances).fill(NOTHING);
+    this.hostPhase = arrays.uint8(model.hosts.length).fill(NO_PHASE);
+    this.instancePhase = arrays.uint8(instances).fill(NO_PHASE);
     this.instanceIncident = arrays.int32(instances).fill(NONE);
     this.instanceHost = arrays.int32(instances).fill(NONE);
     this.stalled = arrays.uint8(model.hosts.length);
@@ -130,9 +164,9 @@ export class Reasons implements Partial<Events> {
       this.firstMember[quorum + 1] = this.firstMember[quorum] + members.length;
     });
     this.diskIncident = arrays.int32(this.memberPart.length).fill(NONE);
-    this.isIn = arrays.uint8(this.memberPart.length).fill(1);
+    this.isInGroup = arrays.uint8(this.memberPart.length).fill(1);
     this.dataIncident = arrays.int32(model.quorums.length).fill(NONE);
-    this.lacks = new Lacks(context, this.up);
+    this.shortfalls = new ShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts, ({ nestedIn }) =>
       nestedIn === undefined ? NONE : parts.firstInstance + nestedIn,
     );
@@ -146,7 +180,7 @@ export class Reasons implements Partial<Events> {
     this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
       planned.has(process) ? MAINTENANCE : REPAIR,
     );
-    this.changes = new Changes(parts.count);
+    this.changes = new DirtyParts(parts.count);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.isManagement = new Uint8Array(model.services.length);
     for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
@@ -156,31 +190,34 @@ export class Reasons implements Partial<Events> {
 
   processFailed(process: number): void {
     this.processIncident[process] = this.engine.queue.incident;
-    this.processWaits(process, this.firstPhase[process]);
+    this.setProcessPhase(process, this.firstPhase[process]);
   }
 
   faultHidden(process: number): void {
-    this.processWaits(process, DETECTION);
+    this.setProcessPhase(process, DETECTION);
   }
 
   faultNoticed(process: number): void {
-    this.processWaits(process, REPAIR);
+    this.setProcessPhase(process, REPAIR);
   }
 
   repairAwaited(process: number): void {
-    this.processWaits(process, OPERATOR);
+    this.setProcessPhase(process, OPERATOR);
   }
 
   repairBegan(process: number): void {
-    this.processWaits(process, REPAIR);
+    this.setProcessPhase(process, REPAIR);
   }
 
-  private processWaits(process: number, phase: Phase): void {
+  private setProcessPhase(process: number, phase: Phase): void {
     this.processPhase[process] = phase;
-    this.changed(this.ownerOf[process]);
+    this.markChanged(this.ownerOf[process]);
   }
 
-  /** The farthest of what the failed processes of an owner wait for; `otherwise` if there is none. */
+  /**
+   * Returns the phase farthest from recovery among the failed processes of `owner`, or `otherwise` if none is
+   * failed.
+   */
   phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {
     let farthest = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
@@ -194,10 +231,10 @@ export class Reasons implements Partial<Events> {
   processRepaired(process: number): void {
     this.processIncident[process] = NONE;
     const part = this.ownerOf[process];
-    this.changed(part);
-    // A broken instance may have been moved since it became unavailable.
+    this.markChanged(part);
+    // A failed instance may have been migrated since it became unavailable, so refresh its host.
     const instance = part - this.parts.firstInstance;
-    if (instance >= 0 && part < this.parts.firstDomain && this.instancePhase[instance] === NOTHING)
+    if (instance >= 0 && part < this.parts.firstDomain && this.instancePhase[instance] === NO_PHASE)
       this.instanceHost[instance] = this.state.hostOf[instance];
   }
 
@@ -205,45 +242,45 @@ export class Reasons implements Partial<Events> {
     const { firstInstance, firstService } = this.parts;
     if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.stalled[part]);
     else if (part >= firstService && this.isManagement[part - firstService] === 1) this.changes.addAll();
-    else this.changed(part);
+    else this.markChanged(part);
     this.up[part] = up ? 1 : 0;
     if (up) return;
     this.downIncident[part] = this.engine.queue.incident;
     const instance = part - firstInstance;
-    if (instance >= 0 && part < this.parts.firstDomain) this.instanceUnavailable(instance);
+    if (instance >= 0 && part < this.parts.firstDomain) this.captureInstanceState(instance);
   }
 
   hostLost(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.hostChanged(host);
+    this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostBooting(host: number): void {
     this.hostPhase[host] = BOOT;
-    this.hostChanged(host);
+    this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostStaysDown(host: number): void {
     this.hostPhase[host] = REPAIR;
-    this.hostChanged(host);
+    this.markHostChanged(host);
   }
 
-  requirementFelt(part: number, position: number, isFelt: boolean): void {
-    this.lacks.setFelt(part, position, isFelt);
-    this.changed(part);
+  requirementEffectChanged(part: number, position: number, isFelt: boolean): void {
+    this.shortfalls.setInEffect(part, position, isFelt);
+    this.markChanged(part);
   }
 
   hostTakenOut(host: number): void {
     this.hostPhase[host] = MAINTENANCE;
-    this.hostChanged(host);
+    this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
   hostReturned(host: number): void {
-    this.hostPhase[host] = NOTHING;
-    this.hostChanged(host);
+    this.hostPhase[host] = NO_PHASE;
+    this.markHostChanged(host);
   }
 
   effectBegan(host: number, effect: Effect): void {
@@ -255,26 +292,26 @@ export class Reasons implements Partial<Events> {
   }
 
   instanceLost(instance: number): void {
-    this.instanceUnavailable(instance);
+    this.captureInstanceState(instance);
   }
 
   instanceWaiting(instance: number): void {
-    this.waits(instance, RESTART);
+    this.setInstancePhase(instance, RESTART);
   }
 
   instanceStranded(instance: number): void {
-    this.waits(instance, CAPACITY);
+    this.setInstancePhase(instance, CAPACITY);
   }
 
   operatorCalled(instance: number): void {
-    this.waits(instance, OPERATOR);
+    this.setInstancePhase(instance, OPERATOR);
   }
 
   instanceStarting(instance: number): void {
-    this.waits(instance, BOOT);
+    this.setInstancePhase(instance, BOOT);
   }
 
-  private waits(instance: number, phase: Phase): void {
+  private setInstancePhase(instance: number, phase: Phase): void {
     const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
     const awaited = isWithoutVolume ? STORAGE : phase;
     if (this.instancePhase[instance] === awaited) return;
@@ -283,23 +320,23 @@ export class Reasons implements Partial<Events> {
   }
 
   instanceRunning(instance: number): void {
-    this.instancePhase[instance] = NOTHING;
+    this.instancePhase[instance] = NO_PHASE;
     this.isPaused[instance] = 0;
     this.instanceHost[instance] = this.state.hostOf[instance];
     this.changes.add(this.parts.firstInstance + instance);
   }
 
-  voterDiskLost(quorum: number, member: number): void {
+  memberDiskLost(quorum: number, member: number): void {
     this.diskIncident[this.memberOf(quorum, member)] = this.engine.queue.incident;
   }
 
-  voterReplaced(quorum: number, member: number): void {
+  memberReplaced(quorum: number, member: number): void {
     this.diskIncident[this.memberOf(quorum, member)] = NONE;
-    this.isIn[this.memberOf(quorum, member)] = 1;
+    this.isInGroup[this.memberOf(quorum, member)] = 1;
   }
 
-  voterLeft(quorum: number, member: number): void {
-    this.isIn[this.memberOf(quorum, member)] = 0;
+  memberRemoved(quorum: number, member: number): void {
+    this.isInGroup[this.memberOf(quorum, member)] = 0;
   }
 
   rebuildBegan(quorum: number): void {
@@ -317,24 +354,24 @@ export class Reasons implements Partial<Events> {
   dataRestored(quorum: number): void {
     this.dataIncident[quorum] = NONE;
     this.diskIncident.fill(NONE, this.firstMember[quorum], this.firstMember[quorum + 1]);
-    this.isIn.fill(1, this.firstMember[quorum], this.firstMember[quorum + 1]);
+    this.isInGroup.fill(1, this.firstMember[quorum], this.firstMember[quorum + 1]);
   }
 
-  /** How many votes a quorum group needs. */
+  /** Returns the number of votes that a quorum group needs, given its current membership. */
   majorityOf(quorum: number): number {
     let members = 0;
     for (let member = this.firstMember[quorum]; member < this.firstMember[quorum + 1]; member++)
-      members += this.isIn[member];
+      members += this.isInGroup[member];
     return Math.floor(members / 2) + 1;
   }
 
-  /** Whether a member can vote: it is available and has its disk. */
+  /** Returns whether a quorum member can vote: it belongs to its group, has its disk and is available. */
   canVote(member: number): boolean {
-    const hasVote = this.isIn[member] === 1 && this.diskIncident[member] === NONE;
+    const hasVote = this.isInGroup[member] === 1 && this.diskIncident[member] === NONE;
     return hasVote && this.up[this.memberPart[member]] === 1;
   }
 
-  /** Parts that hold a piece of an instance's volume and are down. */
+  /** Returns the components that hold a replica or witness of the instance's volume and are down. */
   holdersDown(instance: number): readonly number[] {
     const set = this.holders.dataSetOf(instance);
     const last = this.lastHolders;
@@ -347,27 +384,33 @@ export class Reasons implements Partial<Events> {
     return down;
   }
 
-  /** The same number for volumes that are there, or not, together; -1 for a disk in no store. */
+  /**
+   * Returns a number shared by all instances whose volumes go up and down together, or -1 if the instance's
+   * disk is in no datastore.
+   */
   volumeOf(instance: number): number {
     const set = this.holders.dataSetOf(instance);
     return set === NONE ? this.state.groupOf(instance).store : this.model.stores.length + set;
   }
 
-  /** The domain an instance's volume hangs on, as a part; -1 where there is none. */
+  /**
+   * Returns the component index of the external storage domain on which the instance's volume depends, or -1
+   * if there is none.
+   */
   backendOf(instance: number): number {
     const { store } = this.state.groupOf(instance);
-    const own = store < 0 ? undefined : this.model.stores[store];
-    return own?.kind === "external" ? this.parts.firstDomain + own.domain : NONE;
+    const datastore = store < 0 ? undefined : this.model.stores[store];
+    return datastore?.kind === "external" ? this.parts.firstDomain + datastore.domain : NONE;
   }
 
-  /** Whether a host is out of service though nothing of it is failed: it boots, or is in maintenance. */
-  isOnItsWayBack(host: number): boolean {
+  /** Returns whether a host is out of service because it is booting or in maintenance, rather than failed. */
+  isBootingOrInMaintenance(host: number): boolean {
     return this.hostPhase[host] === BOOT || this.hostPhase[host] === MAINTENANCE;
   }
 
-  /** Why an instance that runs is unavailable: BY_HOST and so on. */
+  /** Returns why a running instance is unavailable, as one of the `BY_*` constants. */
   unavailableBy(instance: number): number {
-    if (this.isBroken(instance)) return BY_FAULT;
+    if (this.hasFault(instance)) return BY_FAULT;
     const host = this.instanceHost[instance];
     if (host !== NONE && this.up[host] === 0) return BY_HOST;
     if (host !== NONE && this.stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
@@ -375,20 +418,23 @@ export class Reasons implements Partial<Events> {
     return this.isPaused[instance] === 1 ? BY_PAUSE : BY_VOLUME;
   }
 
-  /** Whether a failure process of an instance itself is failed, whatever else keeps it down. */
-  isBroken(instance: number): boolean {
+  /** Returns whether one of the instance's own failure processes is failed, whatever else keeps it down. */
+  hasFault(instance: number): boolean {
     return this.isAnyFailed(this.processesOfInstance, instance);
   }
 
-  /** What a host or domain (a part) suffers from in the moment that is being explained. */
-  lackOf(part: number): Lack {
-    return this.lacks.of(part, this.moment);
+  /** Returns the currently unmet requirements of the host or domain `part`. */
+  shortfallOf(part: number): RequirementShortfall {
+    return this.shortfalls.of(part, this.moment);
   }
 
-  /** Whether a domain that is down has all it needs, and starts. */
+  /**
+   * Returns whether a domain that is down is starting up: none of its processes is failed and all its
+   * requirements are met.
+   */
   isStarting(domain: number): boolean {
     if (this.isAnyFailed(this.processesOfDomain, domain)) return false;
-    return this.lackOf(this.parts.firstDomain + domain).domains.length === 0;
+    return this.shortfallOf(this.parts.firstDomain + domain).domains.length === 0;
   }
 
   private isAnyFailed({ start, items }: Lists, owner: number): boolean {
@@ -398,7 +444,7 @@ export class Reasons implements Partial<Events> {
     return false;
   }
 
-  /** Whether an instance that waits is waiting for its cluster's management to come back. */
+  /** Returns whether a lost instance cannot recover until its cluster's management plane is back. */
   waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== RESTART && phase !== CAPACITY) return false;
@@ -407,44 +453,52 @@ export class Reasons implements Partial<Events> {
     return recovery.needsManagement || recovery.detection === "management";
   }
 
-  /** Whether an instance that is lost stays so until its own host is back: nobody starts it elsewhere. */
+  /**
+   * Returns whether a lost instance must wait for its original host, because nothing restarts it elsewhere.
+   */
   waitsForItsHost(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== OPERATOR) return false;
     return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
   }
 
-  /** Whether a host has lost its storage. */
+  /** Returns whether a host has lost its storage. */
   isStalled(host: number): boolean {
     return this.stalled[host] === 1;
   }
 
-  /** Whether instances of a cluster can start anywhere: a host is up and has its storage. */
+  /**
+   * Returns whether at least one host of the cluster is up and has its storage, so that instances could
+   * start.
+   */
   isAnyHostServing(cluster: number): boolean {
     return this.serving[cluster] > 0;
   }
 
-  /** Whether any host of a cluster has lost its storage. */
+  /** Returns whether any host of the cluster has lost its storage. */
   isAnyStalled(cluster: number): boolean {
     return this.stalledIn[cluster] > 0;
   }
 
-  /** Whether the host of a lost instance is on its way back, and would start it then. */
+  /** Returns whether a lost instance's host is down and would restart the instance on its return. */
   mayResume(instance: number): boolean {
     const host = this.instanceHost[instance];
     return this.state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
   }
 
-  private changed(part: number): void {
-    if (part < this.parts.firstInstance) this.hostChanged(part);
+  private markChanged(part: number): void {
+    if (part < this.parts.firstInstance) this.markHostChanged(part);
     else if (part >= this.parts.firstDomain && part < this.parts.firstQuorum) this.changes.addAll();
     else this.changes.add(part);
   }
 
-  /** While no host of a cluster serves, all its instances wait for the nearest. */
-  private hostChanged(host: number): void {
-    const isOwn = this.state.isBare[host] === 1 || this.isAnyHostServing(this.model.hosts[host].cluster);
-    if (isOwn) this.changes.add(host);
+  /**
+   * Marks a host as changed. If no host of its cluster is serving, marks all components instead, because the
+   * cluster's instances then all wait for whichever host recovers first.
+   */
+  private markHostChanged(host: number): void {
+    const isLocal = this.state.isBare[host] === 1 || this.isAnyHostServing(this.model.hosts[host].cluster);
+    if (isLocal) this.changes.add(host);
     else this.changes.addAll();
   }
 
@@ -452,15 +506,15 @@ export class Reasons implements Partial<Events> {
     const change = (up & ~isStalled) - (this.up[host] & ~this.stalled[host]);
     if (isStalled !== this.stalled[host]) this.stalledIn[this.model.hosts[host].cluster] += 2 * isStalled - 1;
     this.stalled[host] = isStalled;
-    this.hostChanged(host);
+    this.markHostChanged(host);
     if (change === 0 || this.state.isBare[host] === 1) return;
     const { cluster } = this.model.hosts[host];
     this.serving[cluster] += change;
     if (this.serving[cluster] === 0) this.changes.addAll();
   }
 
-  /** Reads, at the moment of the change, what became of an instance that is not available any more. */
-  private instanceUnavailable(instance: number): void {
+  /** Captures the host, recovery phase and incident of an instance at the moment it becomes unavailable. */
+  private captureInstanceState(instance: number): void {
     const state = this.state;
     const host = state.hostOf[instance];
     this.instanceHost[instance] = host;
@@ -470,7 +524,7 @@ export class Reasons implements Partial<Events> {
       this.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;
       this.instanceIncident[instance] = this.engine.queue.incident;
     } else if (phase === RUNNING) {
-      this.instancePhase[instance] = NOTHING;
+      this.instancePhase[instance] = NO_PHASE;
       this.isPaused[instance] = state.paused[instance];
     }
   }
@@ -482,7 +536,10 @@ export class Reasons implements Partial<Events> {
   }
 }
 
-/** `effects`: only those with one of these. */
+/**
+ * Returns the failure processes of each of the `count` components of kind `owner`. If `effects` is given,
+ * only processes with one of those effects are included.
+ */
 function processesOf(
   model: Model,
   owner: FailureProcess["owner"],
@@ -497,7 +554,7 @@ function processesOf(
   return flatten(lists);
 }
 
-/** What a running instance waits for when not its host is the reason. */
+/** Returns the recovery phase of a running instance that is unavailable for a reason other than `BY_HOST`. */
 export function phaseOfUnavailability(unavailableBy: number): Phase {
   if (unavailableBy === BY_VOLUME) return STORAGE;
   return unavailableBy === BY_PAUSE ? MIGRATION : REPAIR;

@@ -1,29 +1,34 @@
 /**
- * The terms of services as they are now. A term can have thousands of parts, so only those are explained anew whose reasons have
- * changed, and only when somebody asks. No state of the simulation: when that goes back to an earlier one, all is forgotten.
+ * Caches the current state of each service's k-of-n terms. A term can have thousands of components, so causes
+ * are recomputed lazily, and only for components that have changed. The cache is not part of the simulation
+ * state: it is invalidated whenever that state is rolled back.
  */
 import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
-import { Members, TANGLED, UP } from "./members.ts";
-import { NOTHING, type Phase } from "./phases.ts";
+import { Members, MULTI_CAUSE, UP } from "./members.ts";
+import { NO_PHASE, type Phase } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 
-export interface Term {
+/** A k-of-n condition of a service, which holds while at least `need` of its members are up. */
+export interface TermState {
   readonly need: number;
   readonly members: Members;
-  /** Number of the members: terms over the same parts have them in common. */
+  /** The index of the member set. Terms over the same components share one set. */
   readonly index: number;
 }
 
-/** Of a part that is down. */
+/** Callbacks that explain why a component is down. */
 export interface Explainer {
-  /** An incident, or TANGLED. */
-  culpritOf(part: number): number;
-  /** Of one that is tangled: a number that only those have of which the same is to be said. */
-  kinOf(part: number): number;
-  /** The part with which an incident began. */
+  /** Returns the only incident that keeps `part` down, or `MULTI_CAUSE`. */
+  soleCauseOf(part: number): number;
+  /**
+   * Returns a key that a multi-cause component shares only with components that are down for identical
+   * reasons.
+   */
+  equivalenceKeyOf(part: number): number;
+  /** Returns the component whose failure initiated `incident`. */
   originOf(incident: number): number;
   phaseOf(part: number): Phase;
 }
@@ -32,16 +37,19 @@ export class Terms {
   private readonly parts: Parts;
   private readonly reasons: Reasons;
   private readonly explainer: Explainer;
-  private readonly ofService: readonly (readonly Term[])[];
-  private readonly ofCluster: readonly Term[];
+  private readonly ofService: readonly (readonly TermState[])[];
+  private readonly ofCluster: readonly TermState[];
   private readonly members: Members[] = [];
-  /** By members: 1 while they are kept up to date. */
-  private readonly isKnown: Uint8Array;
-  /** By part: members and position, for each time it occurs. */
+  /** Holds 1 for each member set that is being kept up to date. Other sets are rebuilt on their next use. */
+  private readonly isCurrent: Uint8Array;
+  /** For each component, a pair of member-set index and position for every set that contains it. */
   private readonly occurrences: Lists;
-  /** By host: the instances (parts) that were explained by it. */
-  private readonly explainedBy: number[][];
-  /** By part: the host in whose list it was put last, or -1 when that has been emptied. */
+  /** For each host, the down instances (as component indices) whose cached cause depends on that host. */
+  private readonly dependents: number[][];
+  /**
+   * For each component, the host to whose `dependents` it was last added, or -1 once that list has been
+   * cleared.
+   */
   private readonly listedAt: Int32Array;
 
   constructor(model: Model, parts: Parts, reasons: Reasons, explainer: Explainer) {
@@ -50,13 +58,13 @@ export class Terms {
     this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
     const indices = new Map<string, number>();
-    const termOf = (need: number, own: Int32Array): Term => {
-      const key = own.join();
+    const termOf = (need: number, memberParts: Int32Array): TermState => {
+      const key = memberParts.join();
       const index = indices.get(key) ?? this.members.length;
       if (index === this.members.length) {
         indices.set(key, index);
-        this.members.push(new Members(own));
-        for (const [position, part] of own.entries()) occurrences[part].push(index, position);
+        this.members.push(new Members(memberParts));
+        for (const [position, part] of memberParts.entries()) occurrences[part].push(index, position);
       }
       return { need, members: this.members[index], index };
     };
@@ -70,65 +78,65 @@ export class Terms {
     );
     this.ofCluster = model.clusters.map(({ hosts }) => termOf(hosts.length, Int32Array.from(hosts)));
     this.occurrences = flatten(occurrences);
-    this.isKnown = new Uint8Array(this.members.length);
-    this.explainedBy = model.hosts.map(() => []);
+    this.isCurrent = new Uint8Array(this.members.length);
+    this.dependents = model.hosts.map(() => []);
     this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
 
-  /** Takes note of what has changed since the last call. */
+  /** Updates the cached causes of the components that have changed since the previous call. */
   update(): void {
     this.reasons.moment++;
     const { changes } = this.reasons;
-    if (changes.takeAll()) this.isKnown.fill(0);
+    if (changes.takeAll()) this.isCurrent.fill(0);
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
-      if (part < this.parts.firstInstance) this.hostChanged(part);
+      if (part < this.parts.firstInstance) this.invalidateDependents(part);
       const { start, items } = this.occurrences;
       for (let i = start[part]; i < start[part + 1]; i += 2) {
-        if (this.isKnown[items[i]] === 1) this.explain(this.members[items[i]], items[i + 1]);
+        if (this.isCurrent[items[i]] === 1) this.explain(this.members[items[i]], items[i + 1]);
       }
     }
   }
 
-  /** The terms of a service as of the last `update`. */
-  of(service: number): readonly Term[] {
+  /** Returns the k-of-n terms of a service as of the latest `update`. */
+  of(service: number): readonly TermState[] {
     const terms = this.ofService[service];
     for (let i = 0; i < terms.length; i++)
-      if (this.isKnown[terms[i].index] === 0) this.explainAll(terms[i].index);
+      if (this.isCurrent[terms[i].index] === 0) this.explainAll(terms[i].index);
     return terms;
   }
 
-  /** The same of all hosts of a cluster. */
+  /** Returns the state of all hosts of a cluster as of the latest `update`. */
   hostsOf(cluster: number): Members {
     const { members, index } = this.ofCluster[cluster];
-    if (this.isKnown[index] === 0) this.explainAll(index);
+    if (this.isCurrent[index] === 0) this.explainAll(index);
     return members;
   }
 
   private explainAll(index: number): void {
     const members = this.members[index];
-    this.isKnown[index] = 1;
+    this.isCurrent[index] = 1;
     for (let position = 0; position < members.parts.length; position++) this.explain(members, position);
   }
 
   private explain(members: Members, position: number): void {
     const part = members.parts[position];
-    const culprit = this.reasons.up[part] === 1 ? UP : this.explainer.culpritOf(part);
-    if (culprit !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
-      this.hangOnHost(part);
-    if (culprit === UP) members.set(position, UP, NONE, NOTHING);
-    else if (culprit === TANGLED) members.setTangled(position, this.explainer.kinOf(part));
-    else members.set(position, culprit, this.explainer.originOf(culprit), this.explainer.phaseOf(part));
+    const cause = this.reasons.up[part] === 1 ? UP : this.explainer.soleCauseOf(part);
+    if (cause !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
+      this.addHostDependency(part);
+    if (cause === UP) members.set(position, UP, NONE, NO_PHASE);
+    else if (cause === MULTI_CAUSE) members.setMultiCause(position, this.explainer.equivalenceKeyOf(part));
+    else members.set(position, cause, this.explainer.originOf(cause), this.explainer.phaseOf(part));
   }
 
-  private hangOnHost(part: number): void {
+  private addHostDependency(part: number): void {
     const host = this.reasons.instanceHost[part - this.parts.firstInstance];
     if (host === NONE || this.listedAt[part] === host) return;
     this.listedAt[part] = host;
-    this.explainedBy[host].push(part);
+    this.dependents[host].push(part);
   }
 
-  private hostChanged(host: number): void {
-    const instances = this.explainedBy[host];
+  private invalidateDependents(host: number): void {
+    const instances = this.dependents[host];
     for (let part = instances.pop(); part !== undefined; part = instances.pop()) {
       if (this.listedAt[part] === host) this.listedAt[part] = NONE;
       this.reasons.changes.add(part);

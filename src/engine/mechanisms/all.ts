@@ -1,11 +1,11 @@
-/** All mechanisms of a simulation, each given those it calls directly. */
+/** Constructs all mechanisms of a simulation, and passes each the mechanisms that it calls directly. */
 
-import { Flaws } from "./changes/flaws.ts";
+import { BadChanges } from "./changes/bad-changes.ts";
 import { HostStages } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
-import { Mistakes } from "./changes/mistakes.ts";
+import { OperatorErrors } from "./changes/operator-errors.ts";
 import { RollingStages } from "./changes/rolling-stages.ts";
-import { Rounds } from "./changes/rounds.ts";
+import { Rollouts } from "./changes/rollouts.ts";
 import type { Context } from "./context.ts";
 import { Demand } from "./demand/demand.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
@@ -19,7 +19,7 @@ import { Script } from "./failures/script.ts";
 import { Traces } from "./failures/traces.ts";
 import { Hosts } from "./hosts.ts";
 import { Instances } from "./instances.ts";
-import { isUpBy } from "./is-up.ts";
+import { createIsUp } from "./is-up.ts";
 import { Links } from "./links.ts";
 import { Migrations } from "./migration/migration.ts";
 import { ReturnHome } from "./migration/return-home.ts";
@@ -30,8 +30,8 @@ import { Proactive } from "./proactive.ts";
 import { QuorumGroups } from "./quorum.ts";
 import { Rebalancing } from "./rebalancing/rebalancing.ts";
 import { Detection } from "./recovery/detection.ts";
+import { HostEviction } from "./recovery/host-eviction.ts";
 import { Isolation } from "./recovery/isolation.ts";
-import { LateHosts } from "./recovery/late-hosts.ts";
 import { Restart } from "./recovery/restart.ts";
 import { SelfFencing } from "./recovery/self-fencing.ts";
 import { StorageLoss } from "./recovery/storage-loss.ts";
@@ -42,14 +42,17 @@ import { Volumes } from "./storage/volumes.ts";
 
 export type Mechanisms = ReturnType<typeof createMechanisms>;
 
-/** To be called before the engine is sealed. */
+/**
+ * Creates all mechanisms. Call it before the engine is sealed, because they register timers and allocate
+ * state.
+ */
 export function createMechanisms(context: Context) {
   const responders = new Responders(context);
   const failures = new Failures(context, responders);
   const dependencies = new Dependencies(context);
   const quorums = new QuorumGroups(context);
   const services = new Services(context);
-  const isUp = isUpBy(context, dependencies, quorums, services);
+  const isUp = createIsUp(context, dependencies, quorums, services);
   const renewal = new Renewal(context, failures);
   const commonCauses = new CommonCauses(context, failures, isUp);
   const hosts = new Hosts(context);
@@ -61,7 +64,7 @@ export function createMechanisms(context: Context) {
   const selfFencing = new SelfFencing(context);
   const restart = new Restart(context, responders, instances, placement, admission, detection);
   const storageLoss = new StorageLoss(context, placement, restart);
-  const lateHosts = new LateHosts(context, restart);
+  const hostEviction = new HostEviction(context, restart);
   const links = new Links(context);
   const volumes = new Volumes(context, links);
   const hangingGuests = new HangingGuests(context);
@@ -74,9 +77,9 @@ export function createMechanisms(context: Context) {
     hostStages.isAtWorkIn(cluster),
   );
   const rollingStages = new RollingStages(context, { failures, hiddenFaults, restart, isUp });
-  const rounds = new Rounds(context, hostStages, rollingStages);
-  const flaws = new Flaws(context, failures, responders);
-  const mistakes = new Mistakes(context, failures, isUp);
+  const rounds = new Rollouts(context, hostStages, rollingStages);
+  const badChanges = new BadChanges(context, failures, responders);
+  const operatorErrors = new OperatorErrors(context, failures, isUp);
   const destruction = new Destruction(context, dependencies);
   const impairments = new Impairments(context, failures, dependencies);
   const script = new Script(context, failures, impairments, maintenance);
@@ -100,7 +103,7 @@ export function createMechanisms(context: Context) {
     selfFencing,
     restart,
     storageLoss,
-    lateHosts,
+    hostEviction,
     links,
     volumes,
     hangingGuests,
@@ -112,8 +115,8 @@ export function createMechanisms(context: Context) {
     rounds,
     hostStages,
     rollingStages,
-    flaws,
-    mistakes,
+    badChanges,
+    operatorErrors,
     maintenance,
     script,
     traces,

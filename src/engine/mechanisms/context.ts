@@ -1,4 +1,4 @@
-/** What every mechanism is given when it is constructed. */
+/** The shared context that every mechanism receives in its constructor. */
 
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
@@ -14,8 +14,8 @@ export interface Context {
   readonly state: ClusterState;
   readonly parts: Parts;
   readonly sources: SourceNumbers;
-  /** Which history is under way, and how often it counts. */
+  /** The sample path that is being simulated (the nominal path or a rare-event branch), and its weight. */
   readonly path: Path;
-  /** Where a mechanism says what happened. */
+  /** The event dispatcher, through which a mechanism announces what has happened. */
   readonly events: Events;
 }

@@ -1,146 +1,203 @@
 /**
- * All that can happen in a simulation. A mechanism changes its own state and then says once what happened, by calling one
- * of these; the event queue's clock and current incident tell when and because of what. Whoever listens has a method of
- * the same name (`implements Partial<Events>`) and is told in a fixed order: first those who record, then what follows
- * from it (../consequences.ts).
+ * The events of a simulation. A mechanism first updates its own state, and then emits an event by calling the
+ * method of that name once. The event queue supplies the time and the current incident.
+ *
+ * A listener (`implements Partial<Events>`) receives an event by having a method of the same name. Listeners
+ * are called in a fixed order: first the observers that record the event, then its consequences
+ * (../consequences.ts).
  */
 
 import type { Effect } from "../../model/effects.ts";
 import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts";
 
-/** Until somebody listens nothing comes of them. Parts (hosts, instances, domains, quorum groups, services) and parts are numbered by `Parts`. */
+/**
+ * The event dispatcher. Each method does nothing until `connect` attaches listeners. A `part` parameter is a
+ * host, instance, domain, quorum group or service, numbered as in `Parts`.
+ */
 export class Events {
-  /** A new incident is open and current: everything scheduled from here on belongs to it. */
+  /**
+   * A new incident has opened and become current, so everything that is scheduled from now on belongs to it.
+   */
   incidentOpened = (_cause: number, _part: number): void => {};
 
-  /** A source, numbered by `SourceNumbers`, is about to fail by chance; or could have at this moment, and did not. */
+  /** A random failure source, numbered as in `SourceNumbers`, is about to fail. */
   sourceFailing = (_source: number): void => {};
+  /**
+   * An on-demand failure source, numbered as in `SourceNumbers`, could have failed at this moment but did
+   * not.
+   */
   sourceSpared = (_source: number): void => {};
 
-  /** A failure process has failed, as a part of the current incident, or is repaired. */
+  /** A failure process has failed, within the current incident. */
   processFailed = (_process: number): void => {};
+  /** A failed process has been repaired. */
   processRepaired = (_process: number): void => {};
-  /** Nobody knows of that failure yet; somebody does now. */
+  /** A process has failed, and nobody has noticed yet. */
   faultHidden = (_process: number): void => {};
+  /** A failure that was hidden has been noticed. */
   faultNoticed = (_process: number): void => {};
-  /** The repair of an instance or a service waits for people to be there; they are. */
+  /** The repair of an instance or service is waiting for responders to arrive. */
   repairAwaited = (_process: number): void => {};
+  /** Responders have arrived for the repair of an instance or service that was waiting for them. */
   repairBegan = (_process: number): void => {};
-  /** A failure of the host is announced; it strikes later. */
+  /** A host has issued a warning that it is going to fail. */
   hostDegraded = (_host: number, _isSevere: boolean): void => {};
-  /** The instance that a host is keeps it from working, or does so no more. */
+  /** The outer instance that backs a nested host has failed, with the given effect on that host. */
   outerInstanceFailed = (_host: number, _effect: Effect): void => {};
+  /** The outer instance that backs a nested host no longer has the given effect on that host. */
   outerInstanceRecovered = (_host: number, _effect: Effect): void => {};
-  /** The disks in a host are destroyed. */
+  /** The disks in a host have been destroyed. */
   disksLost = (_host: number): void => {};
-  /** The failure of a domain's process destroys the disks of the hosts that it takes down. */
+  /**
+   * The failure of a domain's process is destructive: it destroys the disks of the hosts that it takes down.
+   */
   domainDestroyed = (_process: number): void => {};
-  /** An instance's own disk is gone: with its host, or because it was made anew elsewhere. */
+  /**
+   * An instance has lost its data, because its host's disks or its volume were destroyed, or because it was
+   * recreated elsewhere with empty disks.
+   */
   instanceDiskLost = (_instance: number): void => {};
 
-  /** A requirement of a host or domain (a part) is felt some time after it became unmet, or is not any more. */
-  requirementFelt = (_part: number, _position: number, _isFelt: boolean): void => {};
-  /** A reserve has run out, and what it carried has suffered the loss. */
+  /**
+   * An unmet requirement of a host or domain has outlasted its ride-through time and taken effect, or is met
+   * again. `position` is its index among the requirements of that part.
+   */
+  requirementEffectChanged = (_part: number, _position: number, _isInEffect: boolean): void => {};
+  /**
+   * A ride-through reserve, such as a battery, has run out, and the host or domain that relied on it is now
+   * affected.
+   */
   reserveExhausted = (): void => {};
-  /** A first reason for a host to suffer an effect (an unmet requirement, a failed process), or the last one is gone. */
+  /** A host has begun to suffer an effect, because of an unmet requirement or a failed process. */
   effectBegan = (_host: number, _effect: Effect): void => {};
+  /** The last reason for a host to suffer an effect has ended. */
   effectEnded = (_host: number, _effect: Effect): void => {};
-  /** After an effect began or ended: a host that is up cannot be reached; a host can be, as far as networks go. */
+  /** An effect has begun, and the host is up but unreachable. */
   hostCutOff = (_host: number): void => {};
+  /** An effect has ended, and no network fault makes the host unreachable. */
   hostReconnected = (_host: number): void => {};
-  /** Another part of a host's network and CPU is left; what it sends is late once by a pause, s. */
+  /**
+   * The fraction of a host's network bandwidth and CPU that is available has changed. Its messages are
+   * delayed once, by `pause` seconds.
+   */
   hostSlowed = (_host: number, _pause: number): void => {};
 
-  /** A domain is about to have again all that it needs. */
+  /** All requirements of a domain are about to be met again, as when its power returns. */
   domainSupplied = (_domain: number): void => {};
-  /** A domain has all it needs again, and starts. */
+  /** All requirements of a domain are met again, and its start time has begun. */
   domainStarting = (_domain: number): void => {};
 
-  /** A host is added to its cluster; `hostReturned` follows when nothing keeps it down. */
+  /** A host has been added to its cluster. `hostReturned` follows as soon as nothing keeps it down. */
   hostJoined = (_host: number): void => {};
-  /** What runs on a host is shut down in good order, as it is about to lose its power. */
+  /** The instances on a host are being shut down gracefully, because the host is about to lose power. */
   hostShuttingDown = (_host: number): void => {};
-  /** A host went down with all on it, or is back in service (after boot, repair or maintenance). */
+  /** A host has gone down, together with all its instances. */
   hostLost = (_host: number): void => {};
+  /** A host is back in service after a boot, a repair or maintenance. */
   hostReturned = (_host: number): void => {};
-  /** Whatever kept the host down is over; it boots. */
+  /** Nothing keeps a host down any longer, and it has started to boot. */
   hostBooting = (_host: number): void => {};
-  /** A host that booted, or was to come back from maintenance, is kept down by something that failed meanwhile. */
+  /**
+   * A host that was booting, or was due back from maintenance, stays down because of a failure in the
+   * meantime.
+   */
   hostStaysDown = (_host: number): void => {};
-  /** A host is reset because it was silent, or resets itself; it boots again. */
+  /** A silent host has been fenced by the platform or by its own watchdog, and is about to reboot. */
   hostFenced = (_host: number): void => {};
 
-  /** A cluster has another primary, or none any more. */
+  /** A cluster has a new primary host, or no longer has any. */
   primaryElected = (_cluster: number): void => {};
-  /** Whoever watches over the cluster has found this host dead, or has powered off all on it: that is to be restarted. */
+  /**
+   * A host has been declared dead, or has powered off its instances after being isolated, so its instances
+   * can be restarted elsewhere.
+   */
   hostDeclaredDead = (_host: number): void => {};
 
-  /** The host would be declared dead, but too few others are healthy: what it ran is left to people. */
+  /**
+   * A host is due to be declared dead, but too few hosts are healthy, so its instances are left to
+   * responders.
+   */
   verdictWithheld = (_host: number): void => {};
 
-  /** A host that may run on was out of touch for too long: all on it is to stop, which it hears when it is back. */
-  hostGivenUp = (_host: number): void => {};
+  /**
+   * A host that may still be running has been disconnected for too long, and its instances are evicted. The
+   * host learns of this when it reconnects.
+   */
+  hostEvicted = (_host: number): void => {};
 
-  /** A host is to be emptied for maintenance. */
+  /** A host has started draining for maintenance. */
   maintenanceBegan = (_host: number): void => {};
-  /** That is over, done or not. */
+  /** The maintenance of a host has ended, whether or not the work was done. */
   maintenanceEnded = (_host: number): void => {};
-  /** The host left service for maintenance, empty of running instances. */
+  /** A drained host has been taken out of service for maintenance. */
   hostTakenOut = (_host: number): void => {};
-  /** The host could not be emptied, and stays in service. */
-  hostLeftOut = (_host: number): void => {};
+  /** A host could not be drained, so it stays in service and its maintenance is skipped. */
+  hostSkipped = (_host: number): void => {};
 
-  /** A round of a change begins; one of its stages is over; so is the round. */
-  roundBegan = (_change: number): void => {};
+  /** A rollout of a change has begun. */
+  rolloutBegan = (_change: number): void => {};
+  /** The current stage of a rollout has ended. */
   stageEnded = (_change: number): void => {};
-  roundEnded = (_change: number): void => {};
-  /** People look at the hosts of a cluster, as they are going to work on it. */
+  /** A rollout has ended, because it is complete or was stopped. */
+  rolloutEnded = (_change: number): void => {};
+  /** Operators inspect the hosts of a cluster before they work on it, which reveals hidden faults. */
   clusterChecked = (_cluster: number): void => {};
-  /** Work of a change on a part has begun; is done; and the part is back with what the change brings. */
+  /** A rollout has begun to work on a part. */
   workBegan = (_change: number, _part: number): void => {};
+  /** A rollout has finished its work on a part, which is about to be put back into service. */
   workDone = (_change: number, _part: number): void => {};
+  /** A part is back from the work, and now has the version that the rollout delivers. */
   changeApplied = (_change: number, _part: number): void => {};
-  /** What a round brings was found to be bad: it is not to go on. */
+  /** The current rollout of a change has been found to be bad and must stop. */
   changeWithdrawn = (_change: number): void => {};
 
-  /** A running instance is about to be shut down in good order. */
+  /** A running instance is about to be shut down gracefully. */
   instanceStopping = (_instance: number): void => {};
-  /** An instance runs no more: lost with its host, killed, or powered off. */
+  /** An instance has stopped running, because it was lost with its host, killed or powered off. */
   instanceLost = (_instance: number): void => {};
-  /** The instance waits for its turn to be restarted. */
+  /** An instance is waiting in the restart queue. */
   instanceWaiting = (_instance: number): void => {};
-  /** No host can take the instance now; `instanceStarting` or `instanceRunning` ends it. */
+  /**
+   * No host can currently start an instance. This state lasts until `instanceStarting` or `instanceRunning`.
+   */
   instanceStranded = (_instance: number): void => {};
-  /** It does not come back by itself; somebody is told. */
+  /** Responders have been notified that an instance needs a manual start. */
   operatorCalled = (_instance: number): void => {};
   /** An instance is being powered on at a host. */
   instanceStarting = (_instance: number): void => {};
-  /** A power-on failed and is to be tried again. */
+  /** An attempt to restart an instance has failed. It will be retried, or left to responders. */
   restartFailed = (_instance: number): void => {};
-  /** A start did not get to its end: something keeps the guest from working until somebody has looked at it. */
+  /** An instance got stuck while starting, and will not work until a responder has fixed it. */
   startStuck = (_instance: number): void => {};
-  /** An instance has started and does its work. */
+  /** An instance has finished starting and is running. */
   instanceRunning = (_instance: number): void => {};
 
-  /** The set-up of a migration begins: it may have waited for its turn. */
+  /** A live migration has begun its setup, possibly after waiting in the queue. */
   migrationStarted = (
     _instance: number,
     _source: number,
     _target: number,
     _reason: MigrationReason,
   ): void => {};
-  /** The guest was paused for its migration for so long that clients notice, or goes on. */
+  /** A migration has paused a guest for long enough that clients notice, or such a pause has ended. */
   instancePaused = (_instance: number): void => {};
-  /** The instance changed host while running, after a pause of `downtime` s. */
+  /** A running instance has migrated from the host `source`, after a pause of `downtime` seconds. */
   instanceMoved = (_instance: number, _source: number, _downtime: number): void => {};
-  /** The disks of a running instance stand still, or do so no more. */
+  /** The disk I/O of a running instance has stalled (`hang` is true) or resumed (`hang` is false). */
   disksHang = (_instance: number, _hang: boolean): void => {};
-  /** They did for longer than the guest bears: it needs a reset. A guest whose disks are back goes on, later than they came. */
+  /** A storage stall has outlasted the guest's disk timeout, so the guest needs a reset. */
   guestHung = (_instance: number): void => {};
+  /** A guest that survived a storage stall has resumed, some time after its disks returned. */
   guestResumed = (_instance: number): void => {};
-  /** A guest cannot go on: its memory was still being fetched from its old host, or it crashed. */
+  /**
+   * A guest has died, because it crashed or because a post-copy migration broke before all its memory had
+   * arrived.
+   */
   guestLost = (_instance: number): void => {};
-  /** A migration that had begun ended, well or not. Times in s, size in bytes. */
+  /**
+   * A migration that had started has ended, successfully or not. Times are in seconds, and `transferred` is
+   * in bytes.
+   */
   migrationEnded = (
     _instance: number,
     _source: number,
@@ -152,76 +209,123 @@ export class Events {
     _rounds: number,
     _transferred: number,
   ): void => {};
-  /** A migration is over, begun or not, and the instance is where it was: another may be asked for. */
+  /**
+   * A queued or running migration has ended without moving its instance, so another migration may be
+   * requested.
+   */
   migrationFailed = (_instance: number): void => {};
 
-  /** Too little of an instance's volume is left to serve it; all its copies are destroyed; a piece was rebuilt elsewhere. */
+  /**
+   * An instance's volume has become unavailable, because its array is down or too few replicas are reachable.
+   */
   volumeDown = (_instance: number): void => {};
+  /** All current replicas of an instance's volume have been destroyed. */
   volumeLost = (_instance: number): void => {};
+  /** A replica or witness in a datastore has been rebuilt on another host. */
   pieceRebuilt = (_store: number): void => {};
-  /** I/O of an instance's volume stands still, because it is down or for a moment, or goes on. */
+  /**
+   * The I/O of an instance's volume has stopped, either for an outage or for a brief pause, or has resumed.
+   */
   volumeChanged = (_instance: number): void => {};
-  /** Volumes of a cluster have more pieces than before: they may do without a host. */
+  /** Volumes in a cluster have regained replicas, so they may now be able to spare a host for maintenance. */
   redundancyRestored = (_cluster: number): void => {};
 
-  /** A quorum group chose a new leader after an interruption, or has lost its majority. */
+  /** A quorum group has elected a new leader after an interruption. */
   leaderElected = (_quorum: number): void => {};
+  /** A quorum group has lost its majority. */
   quorumLost = (_quorum: number): void => {};
-  /** A member (a part) of a quorum group has lost its disk, so that it cannot vote; its replacement has joined. */
-  voterDiskLost = (_quorum: number, _member: number): void => {};
-  voterReplaced = (_quorum: number, _member: number): void => {};
-  /** People rebuild a quorum group on the members that are left, as its majority is taken to be gone; or the majority is back before. */
+  /** A quorum member, given by its part number, has lost its disk and can no longer vote. */
+  memberDiskLost = (_quorum: number, _member: number): void => {};
+  /** The replacement for a quorum member, given by its part number, has joined the group. */
+  memberReplaced = (_quorum: number, _member: number): void => {};
+  /**
+   * Operators have given up on the majority of a quorum group, and are rebuilding it from the surviving
+   * members.
+   */
   rebuildBegan = (_quorum: number): void => {};
+  /**
+   * The rebuild of a quorum group has been canceled, because the majority has returned or the data has been
+   * lost.
+   */
   rebuildStopped = (_quorum: number): void => {};
-  /** After a rebuild: a member (an part) that is not there is one no more. `voterReplaced` follows when it has joined anew. */
-  voterLeft = (_quorum: number, _member: number): void => {};
-  /** The majority of a quorum group's disks is gone: restore from backup; or the group is restored, with the members it has. */
+  /**
+   * A rebuild or restore has removed an unavailable member, given by its part number, from its quorum group.
+   * `memberReplaced` follows when it rejoins.
+   */
+  memberRemoved = (_quorum: number, _member: number): void => {};
+  /** A quorum group has lost too many disks to form a majority, and must be restored from backup. */
   dataLost = (_quorum: number): void => {};
+  /**
+   * A quorum group has been restored or rebuilt, and consists of the members that are currently available.
+   */
   dataRestored = (_quorum: number): void => {};
 
-  /** A restore has found no backup that works. */
-  backupMissed = (): void => {};
+  /** A restore has failed because no backup is working. */
+  backupUnavailable = (): void => {};
 
-  /** A part became available or unavailable. */
+  /** A part has become available (`up` is true) or unavailable (`up` is false). */
   partChanged = (_part: number, _up: boolean): void => {};
 
-  /** The service that manages a cluster is down, so that nothing is noticed or moved there, or is up again. */
+  /**
+   * The management plane of a cluster has gone down, so the detection and migrations that depend on it are
+   * suspended.
+   */
   managementLost = (_cluster: number): void => {};
+  /** The management plane of a cluster is up again. */
   managementReturned = (_cluster: number): void => {};
-  /** Room has appeared in a cluster, or management came back: whoever waits may try again. */
+  /**
+   * A cluster has gained free capacity or regained its management plane, so waiting operations may be
+   * retried.
+   */
   capacityFreed = (_cluster: number): void => {};
-  /** CPU asked for and CPU denied in a cluster in cores, from a time on, s, which may be past, until the next call. */
+  /**
+   * The CPU demand of a cluster has changed. `demanded` and `unmet` are in cores, and apply from the time
+   * `since`, in seconds, which may be in the past, until the next such event.
+   */
   demandChanged = (_cluster: number, _demanded: number, _unmet: number, _since: number): void => {};
 }
 
 export type EventName = keyof Events;
 
-const SILENT = new Events();
+const NO_OP_EVENTS = new Events();
 
-export const EVENT_NAMES = Object.keys(SILENT) as EventName[];
+export const EVENT_NAMES = Object.keys(NO_OP_EVENTS) as EventName[];
 
-/** Outside of Node, code that is made from text is commonly forbidden. */
-const MAY_WRITE_CODE = "process" in globalThis;
+/** Whether `new Function` may be used. Outside Node, a content security policy commonly forbids it. */
+const CAN_GENERATE_CODE = "process" in globalThis;
 
-/** Makes each event be heard by those of `listeners` that have a method for it, in their order. */
+/** Makes each method of `events` call, in order, the `listeners` that have a method of the same name. */
 export function connect(events: Events, listeners: readonly Partial<Events>[]): void {
   for (const name of EVENT_NAMES) {
-    const hearing = listeners.filter((listener) => listener[name] !== undefined);
-    Object.assign(events, { [name]: MAY_WRITE_CODE ? writtenOut(name, hearing) : inTurn(name, hearing) });
+    const subscribers = listeners.filter((listener) => listener[name] !== undefined);
+    Object.assign(events, {
+      [name]: CAN_GENERATE_CODE
+        ? generatedDispatcher(name, subscribers)
+        : loopingDispatcher(name, subscribers),
+    });
   }
 }
 
-/** Each call has one target, which the JavaScript engine can inline: without that the machine-repair benchmark is a fifth slower. */
-function writtenOut(name: EventName, hearing: readonly Partial<Events>[]): unknown {
-  const details = Array.from({ length: SILENT[name].length }, (_, index) => `detail${index}`).join(", ");
-  const parameters = hearing.map((_, index) => `listener${index}`);
+/**
+ * Generates a dispatcher for the event `name` with one call site per listener, which the JavaScript engine
+ * can inline. Without this, the machine-repair benchmark is a fifth slower.
+ */
+function generatedDispatcher(name: EventName, subscribers: readonly Partial<Events>[]): unknown {
+  const details = Array.from({ length: NO_OP_EVENTS[name].length }, (_, index) => `detail${index}`).join(
+    ", ",
+  );
+  const parameters = subscribers.map((_, index) => `listener${index}`);
   const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
-  return new Function(...parameters, `return (${details}) => { ${calls} };`)(...hearing);
+  return new Function(...parameters, `return (${details}) => { ${calls} };`)(...subscribers);
 }
 
-function inTurn(name: EventName, hearing: readonly Partial<Events>[]): unknown {
-  const methods = hearing.map((listener) => listener[name] as (...details: unknown[]) => void);
+/**
+ * Returns a dispatcher for the event `name` that loops over the listeners, for use where code cannot be
+ * generated.
+ */
+function loopingDispatcher(name: EventName, subscribers: readonly Partial<Events>[]): unknown {
+  const methods = subscribers.map((listener) => listener[name] as (...details: unknown[]) => void);
   return (...details: unknown[]) => {
-    for (let i = 0; i < methods.length; i++) methods[i].apply(hearing[i], details);
+    for (let i = 0; i < methods.length; i++) methods[i].apply(subscribers[i], details);
   };
 }

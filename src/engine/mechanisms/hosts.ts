@@ -1,8 +1,8 @@
 /**
- * The life of a host: up until one of its failure processes fails or its power goes; back when no reason is left, after
- * booting if it was the power that came back (a repair includes the reboot). Maintenance takes it out of service and
- * puts it back; what fails meanwhile keeps it down afterwards. A host that is added later is in no use before, which is
- * no failure.
+ * The life cycle of a host. A host is up until one of its processes fails or it loses power, and returns when
+ * no such reason remains. After a power loss it first boots, whereas a repair already includes the reboot.
+ * Maintenance takes a host out of service and puts it back, unless a failure in the meantime keeps it down. A
+ * host that is added later is absent until then, which does not count as a failure.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -14,7 +14,10 @@ export class Hosts {
   private readonly bootTimer: number;
   private readonly joinTimer: number;
   private readonly bootStream: Int32Array;
-  /** Failed processes, lost power, and not being there yet, of each host. */
+  /**
+   * For each host, the number of reasons for it to be down: failed processes, lost power, and not having
+   * joined yet.
+   */
   private readonly reasons: Int32Array;
 
   constructor(context: Context) {
@@ -29,7 +32,7 @@ export class Hosts {
     });
   }
 
-  /** Schedules the arrival of the hosts that are not there yet. */
+  /** Schedules the arrival of the hosts that join their cluster later. */
   start(): void {
     const { model, engine } = this.context;
     model.hosts.forEach(({ joins }, host) => {
@@ -37,7 +40,7 @@ export class Hosts {
     });
   }
 
-  /** One more reason for the host to be down. */
+  /** Adds a reason for `host` to be down, and takes it down if that is the first. */
   fault(host: number): void {
     if (++this.reasons[host] > 1) return;
     const { state, engine, events } = this.context;
@@ -49,7 +52,10 @@ export class Hosts {
     else if (phase === HOST_BOOTING) events.hostStaysDown(host);
   }
 
-  /** One reason less; `boots` when what came back is the power. */
+  /**
+   * Removes a reason for `host` to be down, and brings it back if that was the last. `boots` is true if power
+   * has returned, in which case the host must boot first.
+   */
   repaired(host: number, boots: boolean): void {
     if (--this.reasons[host] > 0) return;
     if (this.context.state.hostPhase[host] === HOST_IN_MAINTENANCE) return;
@@ -57,7 +63,7 @@ export class Hosts {
     else this.cameUp(host);
   }
 
-  /** Switched off and on again: down with all on it, and up after booting. */
+  /** Power-cycles a running host. Its instances are lost, and it returns after booting. */
   reset(host: number): void {
     const { state, events } = this.context;
     if (state.hostPhase[host] !== HOST_UP) return;
@@ -66,13 +72,13 @@ export class Hosts {
     this.boot(host);
   }
 
-  /** Out of service for maintenance; the host must be up and have no running instances. */
+  /** Takes `host` out of service for maintenance. It must be up and have no running instances. */
   takeOut(host: number): void {
     this.context.state.setHostPhase(host, HOST_IN_MAINTENANCE);
     this.context.events.hostTakenOut(host);
   }
 
-  /** Back from maintenance, unless something failed meanwhile. */
+  /** Puts `host` back into service after maintenance, unless a failure in the meantime keeps it down. */
   putBack(host: number): void {
     if (this.reasons[host] === 0) {
       this.cameUp(host);
@@ -82,7 +88,7 @@ export class Hosts {
     this.context.events.hostStaysDown(host);
   }
 
-  /** Recomputes whether the host can be used and reached, and tells when that changed. */
+  /** Recomputes whether `host` is up and reachable, and emits `partChanged` if that has changed. */
   refresh(host: number): void {
     const { state, events } = this.context;
     const isAvailable = state.hostPhase[host] === HOST_UP && !state.isCutOff(host);

@@ -1,6 +1,7 @@
 /**
- * The life of an instance: started at a host it takes its start time to do its work; lost with its host, or powered
- * off on purpose. It is available while it runs, can be reached, has its storage, and is not broken itself.
+ * The life cycle of an instance. Once powered on, it takes its start time and then runs until it is lost with
+ * its host, killed or deliberately powered off. It is available while it is running, is reachable, has its
+ * storage and has no failure of its own.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -11,7 +12,7 @@ export class Instances {
   private readonly context: Context;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;
-  /** By instance: 1 while it starts and will not get to its end. */
+  /** For each instance, 1 if its current start is going to get stuck. */
   private readonly getsStuck: Uint8Array;
 
   constructor(context: Context) {
@@ -23,8 +24,8 @@ export class Instances {
   }
 
   /**
-   * Powers an instance on at a host after `handling` s, moving it there if it was lost elsewhere. If it `getsStuck`, it does not
-   * do its work when it should, and somebody must look at it.
+   * Powers `instance` on at `host` after `handling` seconds, moving it there if it was lost elsewhere. If
+   * `getsStuck` is true, the start never completes and a responder must fix it.
    */
   startOn(instance: number, host: number, handling: number, getsStuck = false): void {
     const { state, engine, events } = this.context;
@@ -39,33 +40,39 @@ export class Instances {
     engine.queue.schedule(this.startTimer + instance, engine.queue.now + handling + start);
   }
 
-  /** Puts a running instance on a host at once, as the state a replication begins with. */
+  /** Places `instance` on `host` as already running, for the initial state of a replication. */
   beginOn(instance: number, host: number): void {
     const { state } = this.context;
     state.attach(instance, host);
     state.setPhase(instance, RUNNING);
   }
 
-  /** The instance is gone with its host, or killed. It stays on that host's books until somebody is to restart it. */
+  /**
+   * Marks `instance` as lost, either with its host or because it was killed. It stays assigned to that host
+   * until its restart is requested.
+   */
   lose(instance: number): void {
     this.stop(instance, LOST);
     this.context.events.instanceLost(instance);
   }
 
-  /** Shut down on purpose, to be started again when its host is back. */
+  /** Shuts `instance` down deliberately. It is started again when its host returns. */
   powerOff(instance: number): void {
     this.context.events.instanceStopping(instance);
     this.stop(instance, OFF);
     this.context.events.instanceLost(instance);
   }
 
-  /** Something in the guest is broken that no restart cures, or is repaired. */
+  /**
+   * Records the failure or repair of one of the instance's own processes. Such a failure persists across
+   * restarts.
+   */
   faultChanged(instance: number, isFailed: boolean): void {
     this.context.state.faults[instance] += isFailed ? 1 : -1;
     this.refresh(instance);
   }
 
-  /** All that run or start on a host are lost. */
+  /** Marks all running and starting instances on `host` as lost. */
   loseAllOn(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
@@ -73,14 +80,14 @@ export class Instances {
     }
   }
 
-  /** Recomputes the availability of all on a host after its network or storage changed. */
+  /** Recomputes the availability of all instances on `host` after its network or storage has changed. */
   refreshAllOn(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
       this.refresh(instance);
   }
 
-  /** Recomputes whether an instance is available, and tells when that changed. */
+  /** Recomputes whether `instance` is available, and emits `partChanged` if that has changed. */
   refresh(instance: number): void {
     const { state, parts, events } = this.context;
     const host = state.hostOf[instance];

@@ -1,11 +1,17 @@
 import type { Context } from "./context.ts";
 
 /**
- * Whether a source that has a chance at this moment only does begin, by a number that is uniform over 0..1. Says so before anything
- * comes of it.
+ * Returns whether the on-demand failure source `source` fails now, given its `probability` and a
+ * `uniformDraw` between 0 and 1. Emits the outcome first, so that rare-event sampling learns of it before any
+ * consequences.
  */
-export function isHit({ events }: Context, source: number, probability: number, number: number): boolean {
-  const hit = number < probability;
+export function isHit(
+  { events }: Context,
+  source: number,
+  probability: number,
+  uniformDraw: number,
+): boolean {
+  const hit = uniformDraw < probability;
   if (hit) events.sourceFailing(source);
   else events.sourceSpared(source);
   return hit;

@@ -1,11 +1,17 @@
 import type { Context } from "./context.ts";
 
-/** Whether a part of any kind is available, as `partChanged` has told last. */
+/** Returns whether a part of any kind is available, consistent with its most recent `partChanged` event. */
 export type IsUp = (part: number) => boolean;
 
-type Keeper = { readonly isUp: (index: number) => boolean };
+type AvailabilitySource = { readonly isUp: (index: number) => boolean };
 
-export function isUpBy({ state, parts }: Context, domains: Keeper, quorums: Keeper, services: Keeper): IsUp {
+/** Returns an `IsUp` function that asks the mechanism responsible for each kind of part. */
+export function createIsUp(
+  { state, parts }: Context,
+  domains: AvailabilitySource,
+  quorums: AvailabilitySource,
+  services: AvailabilitySource,
+): IsUp {
   const { firstInstance, firstDomain, firstQuorum, firstService } = parts;
   return (part) => {
     if (part < firstInstance) return state.hostAvailable[part] === 1;

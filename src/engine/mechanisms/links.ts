@@ -1,11 +1,12 @@
 /**
- * The networks of hosts, shared equally by the flows that use them: copies of live migrations, and rebuilds of volumes. A slowed
- * host has a part of its network. Whoever has flows joins and leaves and is told when the share of the flows at a host has changed.
+ * Shares the network link of each host equally among its flows, which are live migrations and volume
+ * rebuilds. A slowed host has only a fraction of its bandwidth. Mechanisms register their flows, and are
+ * notified when the bandwidth per flow changes at a host.
  */
 import type { Context } from "./context.ts";
 
 export class Links {
-  /** By host. */
+  /** For each host, the nominal bandwidth of its link, in bytes per second. */
   private readonly bandwidth: Float64Array;
   private readonly flows: Int32Array;
   private readonly networkShare: Float64Array;
@@ -17,17 +18,17 @@ export class Links {
     this.networkShare = state.networkShare;
   }
 
-  /** `changed` is told of each host at which flows have another share than before. */
+  /** Registers `changed` to be called with each host at which the bandwidth per flow changes. */
   subscribe(changed: (host: number) => void): void {
     this.listeners.push(changed);
   }
 
-  /** A host has another part of its network than before. */
+  /** Notifies subscribers that a slowdown has changed the bandwidth of `host`. */
   hostSlowed(host: number): void {
     for (const changed of this.listeners) changed(host);
   }
 
-  /** One more flow at a host. */
+  /** Adds a flow that uses the link of `host` only. */
   join(host: number): void {
     this.flows[host]++;
     for (const changed of this.listeners) changed(host);
@@ -38,7 +39,7 @@ export class Links {
     for (const changed of this.listeners) changed(host);
   }
 
-  /** One more flow from host to host; who is told finds it counted at both. */
+  /** Adds a flow from `source` to `target`. Both ends are updated before any subscriber is notified. */
   connect(source: number, target: number): void {
     this.count(source, target, 1);
   }
@@ -47,12 +48,12 @@ export class Links {
     this.count(source, target, -1);
   }
 
-  /** What one flow gets at a host while it has joined, bytes/s. */
+  /** Returns the bandwidth of one registered flow at `host`, in bytes per second. */
   share(host: number): number {
     return this.capacity(host) / Math.max(1, this.flows[host]);
   }
 
-  /** What all flows at a host get together, bytes/s. */
+  /** Returns the total bandwidth that `host` currently has for all flows, in bytes per second. */
   capacity(host: number): number {
     return this.bandwidth[host] * this.networkShare[host];
   }
@@ -67,7 +68,7 @@ export class Links {
   }
 }
 
-/** A bandwidth of 0 means no limit, as in the products' options. */
+/** Converts a bandwidth of 0, which means "unlimited" in the platforms' own settings, to Infinity. */
 export function unlimitedIfZero(bandwidth: number): number {
   return bandwidth === 0 ? Number.POSITIVE_INFINITY : bandwidth;
 }

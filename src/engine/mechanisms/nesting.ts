@@ -1,16 +1,17 @@
 /**
- * Nesting: a host of an inner cluster is an instance of an outer one, to any depth. While the instance does not run the
- * host is down; while it runs and cannot be reached, hangs or is paused, the host is cut off, like a machine that hangs.
- * From there on everything is as with any host: the inner cluster has its own detection, restarts, storage, rules.
+ * Nested clusters, whose hosts are instances of an outer cluster, to any depth. A nested host is down while
+ * its instance is not running, and cut off while the instance is unreachable, hung or paused. In all other
+ * respects it is an ordinary host, so the inner cluster has its own failure detection, restarts, storage and
+ * rules.
  */
 import { NONE } from "../../kernel/none.ts";
-import { hostsThatAreInstances } from "../../model/nesting.ts";
+import { nestedHostByInstance } from "../../model/nesting.ts";
 import { RUNNING } from "../state/state.ts";
 import type { Context } from "./context.ts";
 import type { QuorumGroups } from "./quorum.ts";
 
-/** What the state of its instance does to a host. */
-const NOTHING = 0;
+/** The effects that an outer instance can have on the nested host that it backs: none, cut off, or down. */
+const NO_EFFECT = 0;
 const CUT_OFF = 1;
 const DOWN = 2;
 const EFFECTS = ["cut-off", "cut-off", "down"] as const;
@@ -18,58 +19,67 @@ const EFFECTS = ["cut-off", "cut-off", "down"] as const;
 export class Nesting {
   private readonly context: Context;
   private readonly quorums: QuorumGroups;
-  /** By instance: the host that it is, or -1. */
+  /** For each instance, the nested host that it backs, or -1. */
   private readonly innerHost: Int32Array;
-  /** By host: what its instance's state does to it now. */
+  /** For each nested host, the effect that the state of its outer instance currently has on it. */
   private readonly effect: Uint8Array;
 
   constructor(context: Context, quorums: QuorumGroups) {
     this.context = context;
     this.quorums = quorums;
-    this.innerHost = hostsThatAreInstances(context.model);
+    this.innerHost = nestedHostByInstance(context.model);
     this.effect = context.engine.arrays.uint8(context.model.hosts.length);
   }
 
-  /** The host that an instance is, or -1. */
+  /** Returns the nested host that `instance` backs, or -1 if there is none. */
   hostIn(instance: number): number {
     return this.innerHost[instance];
   }
 
-  /** A running instance can be used again, or not. One that is not running is told of by `instanceChanged` later. */
+  /**
+   * Updates the nested host of a running instance whose availability has changed. For an instance that has
+   * stopped running, `instanceChanged` is called later instead.
+   */
   availabilityChanged(instance: number): void {
     if (this.context.state.phase[instance] === RUNNING) this.instanceChanged(instance);
   }
 
-  /** What an instance does has changed: so does what the host can do that it is. */
+  /** Applies the current state of `instance` to the nested host that it backs, if any. */
   instanceChanged(instance: number): void {
     const host = this.innerHost[instance];
     if (host === NONE) return;
     const { state, events } = this.context;
     const { phase, available } = state;
-    const whileRunning = available[instance] === 1 ? NOTHING : CUT_OFF;
+    const whileRunning = available[instance] === 1 ? NO_EFFECT : CUT_OFF;
     const effect = phase[instance] === RUNNING ? whileRunning : DOWN;
     const before = this.effect[host];
     if (effect === before) return;
     this.effect[host] = effect;
-    // The new one begins before the old one ends, so that the host does not seem well in between.
-    if (effect !== NOTHING) events.outerInstanceFailed(host, EFFECTS[effect]);
-    if (before !== NOTHING) events.outerInstanceRecovered(host, EFFECTS[before]);
+    // Begin the new effect before ending the old one, so that the host never appears healthy in between.
+    if (effect !== NO_EFFECT) events.outerInstanceFailed(host, EFFECTS[effect]);
+    if (before !== NO_EFFECT) events.outerInstanceRecovered(host, EFFECTS[before]);
   }
 
-  /** An instance stood still, s, and all inside it with it. */
+  /**
+   * Reports a pause of `pause` seconds to the quorums of `instance`, and of all hosts and instances nested in
+   * it.
+   */
   instanceStunned(instance: number, pause: number): void {
     const { state, parts } = this.context;
     this.quorums.memberStunned(parts.firstInstance + instance, pause);
     const host = this.innerHost[instance];
     if (host === NONE) return;
-    // Parts begin with the hosts.
+    // A host's index is also its part number.
     this.quorums.memberStunned(host, pause);
     for (let inner = state.firstOn[host]; inner >= 0; inner = state.nextOn[inner]) {
       this.instanceStunned(inner, pause);
     }
   }
 
-  /** An instance is about to be shut down in good order, and all inside it with it. */
+  /**
+   * Reports an imminent graceful shutdown to the quorums of `instance`, and of all hosts and instances nested
+   * in it.
+   */
   instanceStopping(instance: number): void {
     const { state, parts } = this.context;
     this.quorums.memberStopping(parts.firstInstance + instance);

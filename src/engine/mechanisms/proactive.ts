@@ -1,15 +1,14 @@
 /**
- * Proactive HA: a host whose failure is announced is emptied or avoided, some time after the warning and as soon as
- * management is there, until it has failed and come back.
+ * Proactive HA, as in vSphere: a host that warns of a failure is drained or avoided until it has failed and
+ * returned. The reaction starts after a delay, once the management plane is up. There are three modes:
+ * - Maintenance: nothing new is placed on the host, and every instance that can migrate does so.
+ * - Quarantine: an instance leaves only if another host can take it under all its rules, and the host accepts
+ *   only restarts that fit nowhere else. vSphere avoids the host as long as neither performance nor rules
+ *   suffer; performance is taken here to mean that reservations fit.
+ * - Mixed: maintenance for severe warnings, and quarantine for moderate ones.
  *
- * - Maintenance: nothing new is placed there and everything that can migrate does.
- * - Quarantine: an instance leaves only if another host takes it under all its rules; nothing new is placed there
- *   unless nothing else has room for a restart. (vSphere: the host is avoided as long as neither performance nor rules
- *   suffer; DRS's view of performance is taken to be that reservations fit.)
- * - Mixed: maintenance for severe warnings, quarantine for moderate ones.
- *
- * What could not leave is tried again when something in its cluster changes. What happens elsewhere only wakes a timer
- * for the same instant.
+ * Instances that could not leave are retried whenever their cluster changes. Events from other mechanisms
+ * only schedule a timer for the same instant.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -20,12 +19,12 @@ import { RUNNING } from "../state/state.ts";
 import type { Context } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
 import { WARNING } from "./migration/outcomes.ts";
-import { ORDINARY, type Placement } from "./placement/placement.ts";
+import { DEFAULT_PLACEMENT, type Placement } from "./placement/placement.ts";
 
-/** What is done with a host. */
-const NOTHING = 0;
+/** The possible reactions to a host's warning: none, quarantine, or draining. */
+const NO_REACTION = 0;
 const QUARANTINED = 1;
-const EMPTYING = 2;
+const DRAINING = 2;
 
 export class Proactive {
   private readonly context: Context;
@@ -33,21 +32,25 @@ export class Proactive {
   private readonly placement: Placement;
   private readonly cause: number;
   private readonly delayTimer: number;
-  private readonly lookTimer: number;
+  private readonly evacuateTimer: number;
   private readonly retryTimer: number;
   private readonly delayStream: Int32Array;
-  /** By host: what is to be done with it, what is done, whether a warning was severe, and the incident. */
+  /** For each host, the reaction that is due. It takes effect once the management plane is up. */
   private readonly wanted: Uint8Array;
+  /** For each host, the reaction that is in effect. */
   private readonly stage: Uint8Array;
+  /** For each host, 1 if any of its outstanding warnings is severe. */
   private readonly isSevere: Uint8Array;
+  /** For each host, the incident of its current reaction. */
   private readonly incident: Int32Array;
-  /** By cluster: hosts that something is to be done with. */
+  /** For each cluster, the hosts for which a reaction is due or in effect. */
   private readonly busy: ShortLists;
 
-  // The instance looked for a place for.
+  // The instance that is being placed. It is a field so that `keepsSoftRules` needs no closure per call.
   private instance = NONE;
   private readonly anyHost = () => true;
-  private readonly keepsShould = (host: number) => this.placement.obeysRules(this.instance, host, "should");
+  private readonly keepsSoftRules = (host: number) =>
+    this.placement.obeysRules(this.instance, host, "should");
 
   constructor(context: Context, migrations: Migrations, placement: Placement) {
     this.context = context;
@@ -57,9 +60,9 @@ export class Proactive {
     const { timers, arrays } = engine;
     const count = model.hosts.length;
     this.cause = engineCause(model, "warning");
-    this.delayTimer = timers.block(count, (host) => this.delayOver(host));
-    this.lookTimer = timers.block(count, (host) => this.look(host));
-    this.retryTimer = timers.block(count, (host) => this.look(host));
+    this.delayTimer = timers.block(count, (host) => this.chooseReaction(host));
+    this.evacuateTimer = timers.block(count, (host) => this.evacuate(host));
+    this.retryTimer = timers.block(count, (host) => this.evacuate(host));
     this.delayStream = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|proactive`));
     this.wanted = arrays.uint8(count);
     this.stage = arrays.uint8(count);
@@ -68,7 +71,7 @@ export class Proactive {
     this.busy = new ShortLists(arrays, model.clusters.length, count);
   }
 
-  /** A failure of the host is announced. */
+  /** Schedules the reaction to a warning that `host` is going to fail. */
   hostDegraded(host: number, isSevere: boolean): void {
     const { model, state, engine } = this.context;
     const { mode, delay } = model.clusters[model.hosts[host].cluster].proactive;
@@ -76,66 +79,71 @@ export class Proactive {
     if (isSevere) this.isSevere[host] = 1;
     const { queue, streams } = engine;
     const time = queue.now + sample(delay, streams, this.delayStream[host]);
-    // Of two warnings at once the one that is reacted to first counts for both.
+    // If two warnings overlap, the reaction that is already scheduled covers both.
     if (!queue.isPending(this.delayTimer + host)) queue.schedule(this.delayTimer + host, time);
   }
 
-  /** The host is back; if what was announced has happened it is as good as any other. */
+  /**
+   * Ends the reaction to a host that is back in service, unless an announced failure is still outstanding.
+   */
   hostReturned(host: number): void {
     const { model, state, engine } = this.context;
     if (state.announced[host] > 0) return;
     engine.queue.cancel(this.delayTimer + host);
     engine.queue.cancel(this.retryTimer + host);
     this.isSevere[host] = 0;
-    if (this.wanted[host] !== NOTHING) this.busy.remove(model.hosts[host].cluster, host);
-    this.wanted[host] = NOTHING;
-    this.enter(host, NOTHING);
+    if (this.wanted[host] !== NO_REACTION) this.busy.remove(model.hosts[host].cluster, host);
+    this.wanted[host] = NO_REACTION;
+    this.enter(host, NO_REACTION);
   }
 
-  /** A migration ended without moving its instance, which is tried again after a while. */
+  /** Schedules a retry if `instance` failed to migrate off a host that has a warning. */
   migrationFailed(instance: number): void {
     const { model, state, engine } = this.context;
     const host = state.hostOf[instance];
-    if (this.stage[host] === NOTHING || engine.queue.isPending(this.retryTimer + host)) return;
+    if (this.stage[host] === NO_REACTION || engine.queue.isPending(this.retryTimer + host)) return;
     const { retryAfter } = model.clusters[model.hosts[host].cluster].maintenance;
     engine.queue.schedule(this.retryTimer + host, engine.queue.now + retryAfter);
   }
 
-  /** Room, a host, management or a migration's end: what could not be done yet may be possible now. */
+  /**
+   * Schedules another attempt to evacuate the warned hosts of `cluster`, after a change in its capacity,
+   * hosts, management plane or migrations.
+   */
   capacityFreed(cluster: number): void {
     const { queue } = this.context.engine;
     for (let host = this.busy.first(cluster); host !== NONE; host = this.busy.next(host)) {
-      const timer = this.lookTimer + host;
+      const timer = this.evacuateTimer + host;
       if (!queue.isPending(timer)) queue.schedule(timer, queue.now);
     }
   }
 
-  /** Decides what is to be done with a host. */
-  private delayOver(host: number): void {
+  /** Chooses between draining and quarantining `host` once the reaction delay has passed. */
+  private chooseReaction(host: number): void {
     const { model } = this.context;
     const { cluster } = model.hosts[host];
     const { mode } = model.clusters[cluster].proactive;
-    const isEmptied = mode === "maintenance" || (mode === "mixed" && this.isSevere[host] === 1);
-    if (this.wanted[host] === NOTHING) this.busy.add(cluster, host);
-    this.wanted[host] = isEmptied ? EMPTYING : QUARANTINED;
-    this.look(host);
+    const isDrained = mode === "maintenance" || (mode === "mixed" && this.isSevere[host] === 1);
+    if (this.wanted[host] === NO_REACTION) this.busy.add(cluster, host);
+    this.wanted[host] = isDrained ? DRAINING : QUARANTINED;
+    this.evacuate(host);
   }
 
   /**
-   * Does with a host what is to be done as soon as there is management, unless its failure came first; asks for the
-   * migration of all that can go.
+   * Applies the reaction that is due to `host`, unless the failure came first, and requests migrations for
+   * all instances that can leave. Does nothing while the management plane is down.
    */
-  private look(host: number): void {
+  private evacuate(host: number): void {
     const { model, state, engine } = this.context;
     if (!this.context.state.isManaged(model.hosts[host].cluster)) return;
     if (this.stage[host] !== this.wanted[host] && state.announced[host] > 0) this.react(host);
-    if (this.stage[host] === NOTHING) return;
+    if (this.stage[host] === NO_REACTION) return;
     engine.queue.incident = this.incident[host];
-    const admits = this.stage[host] === EMPTYING ? this.anyHost : this.keepsShould;
+    const admits = this.stage[host] === DRAINING ? this.anyHost : this.keepsSoftRules;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (state.phase[instance] !== RUNNING || this.migrations.isMigrating(instance)) continue;
       this.instance = instance;
-      const target = this.placement.choose(instance, ORDINARY, admits);
+      const target = this.placement.choose(instance, DEFAULT_PLACEMENT, admits);
       if (target >= 0) this.migrations.request(instance, target, WARNING);
     }
   }
@@ -150,16 +158,16 @@ export class Proactive {
     const { state } = this.context;
     this.leave(host, this.stage[host]);
     this.stage[host] = stage;
-    if (stage === EMPTYING) state.beginDraining(host);
+    if (stage === DRAINING) state.beginDraining(host);
     if (stage === QUARANTINED) {
       state.setQuarantined(host, true);
     }
   }
 
-  /** Takes back what a stage did to the host. */
+  /** Undoes the effect that the reaction `stage` had on `host`. */
   private leave(host: number, stage: number): void {
     const { state } = this.context;
-    if (stage === EMPTYING) state.endDraining(host);
+    if (stage === DRAINING) state.endDraining(host);
     if (stage === QUARANTINED) {
       state.setQuarantined(host, false);
     }

@@ -1,15 +1,15 @@
 /**
- * Quorum groups: a group serves while a majority of its members can vote and they have a leader. Losing the leader costs
- * an election, losing the majority costs the service until members are back. A member whose disk is destroyed cannot
- * vote again until it has been replaced, which itself needs a majority.
+ * Quorum groups with Raft leader election. A group serves while a majority of its members can vote and it has
+ * a leader. Losing the leader costs an election, and losing the majority stops the service until members
+ * return. A member whose disk is destroyed cannot vote until it is replaced, which itself needs a majority.
  *
- * What will not come back by itself people rebuild on the members that are left: at once when the majority of disks is
- * destroyed; otherwise when the majority has been down for so long that they give it up. They do not know when it would have been
- * back. The rebuilt group serves with the members it has, and its majority is one of these; others join it anew when they are back.
+ * Operators rebuild a group from its surviving members: immediately if most disks are destroyed, or otherwise
+ * once the majority has been down for too long, since they cannot know when it would return. The rebuilt
+ * group takes its majority from the survivors, and the other members rejoin as replacements.
  *
- * Election (Raft): each follower waits uniformly between T and 2T after the last heartbeat, the first to time out wins,
- * unless another one times out within the vote window; then they try again. After a lost majority the survivors' clocks
- * run already and have, when the majority returns, uniformly up to 2T left.
+ * In an election, each follower times out uniformly between T and 2T after the last heartbeat. The first
+ * wins, unless a second times out within the vote window, in which case the election repeats. When a lost
+ * majority returns, the survivors' timers are already running, and have uniformly between 0 and 2T left.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -17,9 +17,12 @@ import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import { HOST_UP } from "../state/state.ts";
 import type { Context } from "./context.ts";
-import { isRestored } from "./storage/backups.ts";
+import { tryRestore } from "./storage/backups.ts";
 
-/** Split votes in a row after which the last one counts; with a window well below T never reached. */
+/**
+ * The maximum number of election rounds, after which the last round counts even if its vote is split. The
+ * limit is not reached if the vote window is well below the election timeout.
+ */
 const ROUNDS_MAX = 100;
 
 export class QuorumGroups {
@@ -31,27 +34,41 @@ export class QuorumGroups {
   private readonly electionStream: Int32Array;
   private readonly repairStream: Int32Array;
 
-  /** Members of all groups in one numbering: group, first member of each group, and the members each part is. */
+  /** For each member, its quorum group. Members are numbered consecutively across all groups. */
   private readonly groupOf: Int32Array;
+  /** For each group, the number of its first member. A final entry holds the total number of members. */
   private readonly firstMember: Int32Array;
+  /** For each member, the part number of its host or instance. */
   private readonly memberPart: Int32Array;
+  /** For each part, the members that it acts as, one for each group that it belongs to. */
   private readonly membersAt: Lists;
 
-  /** By member: 1 while it belongs to its group, which counts its majority among these. */
-  private readonly isIn: Uint8Array;
+  /**
+   * For each member, 1 while it belongs to its group and counts toward the size of the majority. A rebuild
+   * removes the members that are unavailable.
+   */
+  private readonly isEnrolled: Uint8Array;
   private readonly up: Uint8Array;
   private readonly hasDisk: Uint8Array;
-  /** 1 when a replacement is ready but has no majority to join. */
+  /** For each member, 1 if its replacement is ready but cannot join until the group has a leader. */
   private readonly isReplacementDue: Uint8Array;
-  /** By group: leader (a member, or -1), who wins the election under way, and whether the data is lost. */
+  /** For each group, the member that leads it, or -1. */
   private readonly leader: Int32Array;
+  /** For each group, the member that will win the current election. */
   private readonly winner: Int32Array;
+  /** For each group, 1 from the loss of most of its disks until it is restored from backup. */
   private readonly isDataLost: Uint8Array;
-  /** By group: 1 while people rebuild it; 1 when that is done and no member is there; 1 when all members were down at once, and 1 when people then are there already. */
-  private readonly isRebuilt: Uint8Array;
+  /** For each group, 1 while operators are rebuilding it. */
+  private readonly isRebuilding: Uint8Array;
+  /** For each group, 1 if its rebuild or restore is complete but no member is available to run it. */
   private readonly awaitsMember: Uint8Array;
+  /**
+   * For each group, 1 if all members have been down together since it last served, which makes a cold start
+   * necessary.
+   */
   private readonly isCold: Uint8Array;
-  private readonly arePeopleThere: Uint8Array;
+  /** For each group, 1 if operators are already waiting to rebuild it when a member returns. */
+  private readonly areOperatorsWaiting: Uint8Array;
 
   constructor(context: Context) {
     this.context = context;
@@ -72,54 +89,62 @@ export class QuorumGroups {
     this.electedTimer = engine.timers.block(quorums.length, (group) => this.elected(group));
     this.giveUpTimer = engine.timers.block(quorums.length, (group) => this.giveUp(group));
     this.restoredTimer = engine.timers.block(quorums.length, (group) => {
-      // A rebuild has the data of the members that are left.
-      if (this.isRebuilt[group] === 1 || isRestored(context, this.restoredTimer + group))
+      // A rebuild uses the data of the surviving members, so only a restore needs a working backup.
+      if (this.isRebuilding[group] === 1 || tryRestore(context, this.restoredTimer + group))
         this.restored(group);
     });
     this.replacedTimer = engine.timers.block(count, (member) => this.replaced(member));
     this.electionStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|election`));
     this.repairStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|replacement`));
-    this.isIn = engine.arrays.uint8(count).fill(1);
+    this.isEnrolled = engine.arrays.uint8(count).fill(1);
     this.up = engine.arrays.uint8(count);
     this.hasDisk = engine.arrays.uint8(count).fill(1);
     this.isReplacementDue = engine.arrays.uint8(count);
     this.leader = engine.arrays.int32(quorums.length).fill(NONE);
     this.winner = engine.arrays.int32(quorums.length).fill(NONE);
     this.isDataLost = engine.arrays.uint8(quorums.length);
-    this.isRebuilt = engine.arrays.uint8(quorums.length);
+    this.isRebuilding = engine.arrays.uint8(quorums.length);
     this.awaitsMember = engine.arrays.uint8(quorums.length);
     this.isCold = engine.arrays.uint8(quorums.length);
-    this.arePeopleThere = engine.arrays.uint8(quorums.length);
+    this.areOperatorsWaiting = engine.arrays.uint8(quorums.length);
   }
 
-  /** Every group with a majority begins with a leader: its first member that can vote. */
+  /**
+   * Gives every group that has a majority at time 0 a leader, without an election: its first member that can
+   * vote.
+   */
   begin(): void {
     for (let group = 0; group < this.leader.length; group++) {
       if (!this.hasMajority(group)) continue;
       this.context.engine.queue.cancel(this.electedTimer + group);
-      this.winner[group] = this.firstVoter(group, NONE);
+      this.winner[group] = this.firstVotingMember(group, NONE);
       this.lead(group);
     }
   }
 
-  /** Whether a group serves: it has a majority and a leader. */
+  /** Returns whether `group` is serving, which requires a majority and a leader. */
   isUp(group: number): boolean {
     return this.leader[group] !== NONE;
   }
 
-  /** A part became available or not; if it is a member of groups, they may lose or regain leader and majority. */
+  /**
+   * Updates the groups that `part` is a member of. They may lose or regain their leader or their majority.
+   */
   partChanged(part: number, up: boolean): void {
     const { start, items } = this.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
       this.up[member] = up ? 1 : 0;
-      if (this.isIn[member] === 0) this.outsiderChanged(member, up);
-      else if (this.hasDisk[member] === 1) this.voterChanged(member, up);
+      if (this.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
+      else if (this.hasDisk[member] === 1) this.memberChanged(member, up);
       if (up && this.awaitsMember[this.groupOf[member]] === 1) this.reform(this.groupOf[member]);
     }
   }
 
-  /** A member was paused, s: if it led for longer than its followers wait, they elect another. */
+  /**
+   * Handles a pause of `pause` seconds in `part`. If it leads a group and a follower times out during the
+   * pause, the group elects another leader.
+   */
   memberStunned(part: number, pause: number): void {
     const { start, items } = this.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
@@ -133,42 +158,48 @@ export class QuorumGroups {
     }
   }
 
-  /** A member is about to stop in good order: if it leads it hands over to another voter, which costs no time. */
+  /**
+   * Transfers leadership to another member, without downtime, if `part` is a leader that is about to shut
+   * down gracefully.
+   */
   memberStopping(part: number): void {
     const { start, items } = this.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
       const group = this.groupOf[member];
       if (this.leader[group] !== member) continue;
-      const successor = this.firstVoter(group, member);
+      const successor = this.firstVotingMember(group, member);
       if (successor !== NONE) this.leader[group] = successor;
     }
   }
 
-  /** Whether every member is one and has its disk. */
-  get areWhole(): boolean {
-    return !this.hasDisk.includes(0) && !this.isIn.includes(0);
+  /** Whether every member of every group is enrolled and has an intact disk. */
+  get areIntact(): boolean {
+    return !this.hasDisk.includes(0) && !this.isEnrolled.includes(0);
   }
 
-  /** The disk of a part is destroyed. */
+  /**
+   * Handles the destruction of the disk of `part`. Each of its groups either replaces that member or, if too
+   * few disks remain for a majority, must be restored from backup.
+   */
   diskLost(part: number): void {
     const { start, items } = this.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      if (this.hasDisk[member] === 0 || this.isIn[member] === 0) continue;
+      if (this.hasDisk[member] === 0 || this.isEnrolled[member] === 0) continue;
       const group = this.groupOf[member];
       this.hasDisk[member] = 0;
-      this.context.events.voterDiskLost(group, part);
-      if (this.up[member] === 1) this.voterChanged(member, false);
+      this.context.events.memberDiskLost(group, part);
+      if (this.up[member] === 1) this.memberChanged(member, false);
       if (this.isDataLost[group] === 1) continue;
-      if (this.disks(group) < this.majority(group)) this.loseData(group);
+      if (this.intactDiskCount(group) < this.majority(group)) this.loseData(group);
       else this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
     }
   }
 
-  private voterChanged(member: number, up: boolean): void {
+  private memberChanged(member: number, up: boolean): void {
     const group = this.groupOf[member];
-    if (this.voters(group) === 0) this.isCold[group] = 1;
+    if (this.votingCount(group) === 0) this.isCold[group] = 1;
     if (up) {
       if (this.leader[group] === NONE) this.regain(group);
       this.awaitOthers(group);
@@ -182,25 +213,28 @@ export class QuorumGroups {
     } else if (this.leader[group] === member) this.loseLeader(group, member);
   }
 
-  /** The leader is gone but the majority is not. */
+  /** Starts an election in a group that has lost its leader but still has a majority. */
   private loseLeader(group: number, leader: number): void {
     const { electionTimeout } = this.context.model.quorums[group];
     this.stepDown(group);
     this.elect(group, electionTimeout, electionTimeout, leader);
   }
 
-  /** The majority is back. */
+  /** Starts an election in a leaderless group if enough members have returned, and cancels any rebuild. */
   private regain(group: number): void {
     const { electionTimeout } = this.context.model.quorums[group];
     const isUnderWay = this.context.engine.queue.isPending(this.electedTimer + group);
     if (isUnderWay || !this.canElect(group) || this.isDataLost[group] === 1) return;
     this.stopRebuild(group);
     this.isCold[group] = 0;
-    this.arePeopleThere[group] = 0;
+    this.areOperatorsWaiting[group] = 0;
     this.elect(group, 0, 2 * electionTimeout, NONE);
   }
 
-  /** A voter went while an election was under way. */
+  /**
+   * Handles the loss of the member `lost` during an election. The election is canceled if the majority is
+   * gone, and repeated if that member would have won.
+   */
   private restartElection(group: number, lost: number): void {
     const { engine, model } = this.context;
     if (!engine.queue.isPending(this.electedTimer + group)) return;
@@ -213,7 +247,10 @@ export class QuorumGroups {
     }
   }
 
-  /** Schedules the end of an election among the voters but `excluded`, who wait uniformly least..least+range. */
+  /**
+   * Schedules the end of an election among all voting members except `excluded`. Their timeouts are uniform
+   * between `least` and `least + range` seconds.
+   */
   private elect(group: number, least: number, range: number, excluded: number): void {
     const { engine, model } = this.context;
     const { settle } = model.quorums[group];
@@ -222,7 +259,10 @@ export class QuorumGroups {
     engine.queue.schedule(this.electedTimer + group, engine.queue.now + duration);
   }
 
-  /** Time until a voter wins, Infinity without one; sets the winner. */
+  /**
+   * Simulates the rounds of an election and records its winner. Returns the time until a member wins, in
+   * seconds, or Infinity if none can vote.
+   */
   private firstTimeout(group: number, least: number, range: number, excluded: number): number {
     const { electionTimeout, voteWindow } = this.context.model.quorums[group];
     let elapsed = 0;
@@ -276,8 +316,8 @@ export class QuorumGroups {
   private join(member: number): void {
     this.isReplacementDue[member] = 0;
     this.hasDisk[member] = 1;
-    this.isIn[member] = 1;
-    this.context.events.voterReplaced(this.groupOf[member], this.memberPart[member]);
+    this.isEnrolled[member] = 1;
+    this.context.events.memberReplaced(this.groupOf[member], this.memberPart[member]);
   }
 
   private loseData(group: number): void {
@@ -299,35 +339,40 @@ export class QuorumGroups {
     this.schedule(this.giveUpTimer + group, group, this.context.model.quorums[group].patience);
   }
 
-  /** Somebody is back where nobody was: from now on people see who is missing, or make the group begin again. */
+  /**
+   * Handles a member's return to a group that may be unable to recover by itself. Without a majority, the
+   * operators' patience starts to run. With a majority, operators who are already waiting perform a manual
+   * cold start.
+   */
   private awaitOthers(group: number): void {
     const { engine, model } = this.context;
     const { coldStart, patience } = model.quorums[group];
-    if (this.isDataLost[group] === 1 || this.isRebuilt[group] === 1) return;
+    if (this.isDataLost[group] === 1 || this.isRebuilding[group] === 1) return;
     if (!this.hasMajority(group)) {
       if (!engine.queue.isPending(this.giveUpTimer + group))
         this.schedule(this.giveUpTimer + group, group, patience);
-    } else if (this.isCold[group] === 1 && coldStart === "people" && this.arePeopleThere[group] === 1) {
+    } else if (this.isCold[group] === 1 && coldStart === "people" && this.areOperatorsWaiting[group] === 1) {
       engine.queue.cancel(this.giveUpTimer + group);
       this.rebuild(group);
     }
   }
 
   /**
-   * The majority has been away for long, or waits for its last member. If it is only out of reach, or waits for a start, nothing is
-   * gone; if nobody is left, there is nothing to rebuild on.
+   * Decides whether to rebuild a group when the operators' patience has run out, because it lacks a majority
+   * or cannot cold-start. They keep waiting if a majority is merely unreachable or waiting to start, and
+   * cannot rebuild if no member is left.
    */
   private giveUp(group: number): void {
     const { patience } = this.context.model.quorums[group];
-    let atHand = 0;
+    let recoverable = 0;
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.isIn[member] === 1 && this.isAtHand(this.memberPart[member])) atHand++;
+      if (this.isEnrolled[member] === 1 && this.isRecoverable(this.memberPart[member])) recoverable++;
     }
-    if (atHand === 0) {
-      this.arePeopleThere[group] = 1;
+    if (recoverable === 0) {
+      this.areOperatorsWaiting[group] = 1;
       return;
     }
-    if (atHand >= this.majority(group) && !this.hasMajority(group)) {
+    if (recoverable >= this.majority(group) && !this.hasMajority(group)) {
       this.schedule(this.giveUpTimer + group, group, patience);
       return;
     }
@@ -336,24 +381,27 @@ export class QuorumGroups {
 
   private rebuild(group: number): void {
     const { model, events } = this.context;
-    this.isRebuilt[group] = 1;
-    this.arePeopleThere[group] = 0;
+    this.isRebuilding[group] = 1;
+    this.areOperatorsWaiting[group] = 0;
     events.rebuildBegan(group);
     this.schedule(this.restoredTimer + group, group, model.quorums[group].restore);
   }
 
-  /** The majority is back, or worse has come. */
+  /** Cancels a pending or ongoing rebuild, because the majority has returned or the data has been lost. */
   private stopRebuild(group: number): void {
     const { engine, events } = this.context;
     engine.queue.cancel(this.giveUpTimer + group);
-    if (this.isRebuilt[group] === 0) return;
-    this.isRebuilt[group] = 0;
+    if (this.isRebuilding[group] === 0) return;
+    this.isRebuilding[group] = 0;
     this.awaitsMember[group] = 0;
     engine.queue.cancel(this.restoredTimer + group);
     events.rebuildStopped(group);
   }
 
-  /** A backup is ready, or the survivor's own data. */
+  /**
+   * Completes a rebuild or a restore from backup. The group is re-formed now if any member is available, and
+   * otherwise when the first returns.
+   */
   private restored(group: number): void {
     this.awaitsMember[group] = 1;
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
@@ -363,34 +411,40 @@ export class QuorumGroups {
     }
   }
 
-  /** The group consists of the members that are there now; the others are no longer asked. */
+  /** Re-forms `group` from the members that are available now, and removes the others. */
   private reform(group: number): void {
     const { events, engine } = this.context;
     this.awaitsMember[group] = 0;
     this.isDataLost[group] = 0;
-    this.isRebuilt[group] = 0;
+    this.isRebuilding[group] = 0;
     this.isCold[group] = 0;
     events.dataRestored(group);
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
       engine.queue.cancel(this.replacedTimer + member);
       this.isReplacementDue[member] = 0;
-      this.isIn[member] = this.up[member];
+      this.isEnrolled[member] = this.up[member];
       this.hasDisk[member] = this.up[member];
-      if (this.up[member] === 0) events.voterLeft(group, this.memberPart[member]);
+      if (this.up[member] === 0) events.memberRemoved(group, this.memberPart[member]);
     }
     this.regain(group);
   }
 
-  /** Who is back and no longer a member is added anew. */
-  private outsiderChanged(member: number, up: boolean): void {
+  /**
+   * Schedules a member that was removed by a rebuild to rejoin as a replacement once it is up, or cancels
+   * that if it goes down again.
+   */
+  private removedMemberChanged(member: number, up: boolean): void {
     const group = this.groupOf[member];
     if (up) this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
     else this.context.engine.queue.cancel(this.replacedTimer + member);
     this.isReplacementDue[member] = 0;
   }
 
-  /** Whether a host or instance (a part) is only out of reach, or on a host that is up, where somebody can start it. */
-  private isAtHand(part: number): boolean {
+  /**
+   * Returns whether `part` is a host that is up or an instance on such a host. If unavailable, it is then
+   * merely unreachable or waiting to be started.
+   */
+  private isRecoverable(part: number): boolean {
     const { state, parts } = this.context;
     const instance = part - parts.firstInstance;
     const host = instance < 0 ? part : state.hostOf[instance];
@@ -407,7 +461,7 @@ export class QuorumGroups {
     return this.up[member] === 1 && this.hasDisk[member] === 1;
   }
 
-  private voters(group: number): number {
+  private votingCount(group: number): number {
     let voters = 0;
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
       if (this.canVote(member)) voters++;
@@ -416,25 +470,28 @@ export class QuorumGroups {
   }
 
   private hasMajority(group: number): boolean {
-    return this.voters(group) >= this.majority(group);
+    return this.votingCount(group) >= this.majority(group);
   }
 
-  /** If all were down at once nobody knows who was the last: some groups begin again only when all are there, some never by themselves. */
+  /**
+   * Returns whether `group` has enough members to hold an election. After all members were down together,
+   * none is known to have the latest data, so some systems wait for all members and others for operators.
+   */
   private canElect(group: number): boolean {
     const { coldStart } = this.context.model.quorums[group];
     if (this.isCold[group] === 0 || coldStart === "majority") return this.hasMajority(group);
-    return coldStart === "all" && this.voters(group) === this.members(group);
+    return coldStart === "all" && this.votingCount(group) === this.memberCount(group);
   }
 
-  /** The first member that can vote, other than `excluded`, or -1. */
-  private firstVoter(group: number, excluded: number): number {
+  /** Returns the first member of `group`, other than `excluded`, that can vote, or -1 if there is none. */
+  private firstVotingMember(group: number, excluded: number): number {
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
       if (member !== excluded && this.canVote(member)) return member;
     }
     return NONE;
   }
 
-  private disks(group: number): number {
+  private intactDiskCount(group: number): number {
     let disks = 0;
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
       disks += this.hasDisk[member];
@@ -442,16 +499,16 @@ export class QuorumGroups {
     return disks;
   }
 
-  private members(group: number): number {
+  private memberCount(group: number): number {
     let members = 0;
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      members += this.isIn[member];
+      members += this.isEnrolled[member];
     }
     return members;
   }
 
   private majority(group: number): number {
-    return Math.floor(this.members(group) / 2) + 1;
+    return Math.floor(this.memberCount(group) / 2) + 1;
   }
 
   private uniform(group: number): number {

@@ -1,29 +1,33 @@
 /**
- * How fast people are there. They hear of an incident once: the first call for it draws how long they take to respond, and whoever
- * is needed for it later finds them at work. While the service is down that tells them, they hear of it from users, much later.
- * Outside of their hours somebody on call responds, unless the others are at work before; without anybody on call only their hours count.
+ * Computes when responders arrive. The response time is drawn once per team and incident, so later tasks of
+ * the same incident find the team already at work. While the monitoring service is down, users report the
+ * incident after an extra delay. Outside working hours, the on-call responder arrives, unless the next shift
+ * is sooner. Without an on-call responder, only working hours count toward the response time.
  */
 import { type Distribution, fixed, sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Crew } from "../../model/failures.ts";
-import { afterHours, nextOpen } from "../../model/hours.ts";
+import { addWorkingTime, nextOpen } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
 import type { Context } from "./context.ts";
 
 const AT_ONCE = fixed(0);
 
-/** People who respond together. */
-interface Desk extends Pick<Crew, "name" | "hours" | "onCall"> {
+/** A team of responders who are alerted, and arrive, together. */
+interface ResponderTeam extends Pick<Crew, "name" | "hours" | "onCall"> {
   readonly response: Distribution;
-  /** The crew whose alarms they have, or NONE. */
+  /** The repair crew whose monitoring service alerts this team, or `NONE`. */
   readonly crew: number;
 }
 
-/** Those who repair, in the order of the model; those who start instances of a cluster; and of groups with people of their own. */
-function desksOf({ crews, clusters, groups }: Model): Desk[] {
+/**
+ * Returns all teams of responders, in this order: the repair crews, one team per cluster for starting
+ * instances, and one team per instance group, for groups with dedicated responders.
+ */
+function teamsOf({ crews, clusters, groups }: Model): ResponderTeam[] {
   const first = crews.length > 0 ? 0 : NONE;
   return [
-    // Without a time of their own, repair times include it.
+    // A crew without a response time arrives immediately, because its repair times include the response.
     ...crews.map(({ name, response = AT_ONCE, hours, onCall }, crew) => ({
       name,
       response,
@@ -42,49 +46,57 @@ function desksOf({ crews, clusters, groups }: Model): Desk[] {
 
 export class Responders {
   private readonly context: Context;
-  private readonly desks: readonly Desk[];
+  private readonly teams: readonly ResponderTeam[];
   private readonly responseStream: Int32Array;
   private readonly noticeStream: Int32Array;
-  /** By crew: the part that is its alarms, or NONE; and 1 while that is down. */
+  /** For each crew, the part number of the monitoring service that alerts it, or `NONE`. */
   private readonly alarms: Int32Array;
+  /** For each crew, 1 while its monitoring service is down. */
   private readonly areAlarmsDown: Uint8Array;
-  /** By desk: the incident they heard of last, and when they are at work for it, s. */
+  /** For each team, the incident that it was most recently alerted to. */
   private readonly incident: Int32Array;
+  /** For each team, the time at which it starts work on its most recent incident, in seconds. */
   private readonly atWork: Float64Array;
 
   constructor(context: Context) {
     this.context = context;
     const { model, engine, parts } = context;
-    const desks = desksOf(model);
-    this.desks = desks;
+    const teams = teamsOf(model);
+    this.teams = teams;
     const streams = (purpose: string) =>
-      Int32Array.from(desks, ({ name }) => engine.stream(`${name}|${purpose}`));
+      Int32Array.from(teams, ({ name }) => engine.stream(`${name}|${purpose}`));
     this.responseStream = streams("response");
     this.noticeStream = streams("notice");
     this.alarms = Int32Array.from(model.crews, ({ alarms }) =>
       alarms === undefined ? NONE : parts.firstService + alarms.service,
     );
     this.areAlarmsDown = engine.arrays.uint8(model.crews.length);
-    this.incident = engine.arrays.int32(desks.length).fill(NONE);
-    this.atWork = engine.arrays.float64(desks.length);
+    this.incident = engine.arrays.int32(teams.length).fill(NONE);
+    this.atWork = engine.arrays.float64(teams.length);
   }
 
-  /** A part became available or not: it may be the service that tells people. */
+  /** Records whether alerts are working, if `part` is the monitoring service of any crew. */
   partChanged(part: number, up: boolean): void {
     for (let crew = 0; crew < this.alarms.length; crew++) {
       if (this.alarms[crew] === part) this.areAlarmsDown[crew] = up ? 0 : 1;
     }
   }
 
-  /** When a crew, or NONE, begins with a repair for an incident that it is free for `now`; both in s. */
+  /**
+   * Returns the time at which `crew` can begin a repair in `incident`, given that it is free from the time
+   * `now`. Times are in seconds. If `crew` is `NONE`, the repair begins immediately.
+   */
   repairFrom(crew: number, incident: number, now: number): number {
     if (crew === NONE) return now;
-    const { hours, onCall } = this.desks[crew];
+    const { hours, onCall } = this.teams[crew];
     const from = Math.max(now, this.atWorkFrom(crew, incident, now));
     return onCall === undefined ? nextOpen(hours, from) : from;
   }
 
-  /** When those who start an instance are there for an incident that could be noticed from the time `since` on, s; that may be past. */
+  /**
+   * Returns the time, in seconds, at which the responders for `instance` arrive for an incident that could be
+   * noticed from the time `since`. The result may be in the past.
+   */
   startFrom(instance: number, incident: number, since: number): number {
     const { crews, clusters, groups, instances } = this.context.model;
     const { group } = instances[instance];
@@ -95,35 +107,35 @@ export class Responders {
     return this.atWorkFrom(isCrew ? 0 : crews.length + cluster, incident, since);
   }
 
-  private atWorkFrom(desk: number, incident: number, since: number): number {
-    if (this.incident[desk] !== incident) {
-      this.incident[desk] = incident;
-      this.atWork[desk] = this.respond(desk, since + this.untilNoticed(desk));
+  private atWorkFrom(team: number, incident: number, since: number): number {
+    if (this.incident[team] !== incident) {
+      this.incident[team] = incident;
+      this.atWork[team] = this.respond(team, since + this.untilNoticed(team));
     }
-    return this.atWork[desk];
+    return this.atWork[team];
   }
 
-  private respond(desk: number, called: number): number {
+  private respond(team: number, called: number): number {
     const { engine, path } = this.context;
-    const { response, hours, onCall } = this.desks[desk];
-    const stream = this.responseStream[desk];
+    const { response, hours, onCall } = this.teams[team];
+    const stream = this.responseStream[team];
     const open = nextOpen(hours, called);
     if (onCall !== undefined && open > called) {
       const woken = called + path.duration(onCall, engine.streams, stream);
       return woken <= open
         ? woken
-        : Math.min(woken, open + sample(response, engine.streams, this.noticeStream[desk]));
+        : Math.min(woken, open + sample(response, engine.streams, this.noticeStream[team]));
     }
     const duration = path.duration(response, engine.streams, stream);
     return hours === undefined || onCall !== undefined
       ? called + duration
-      : afterHours(hours, called, duration);
+      : addWorkingTime(hours, called, duration);
   }
 
-  private untilNoticed(desk: number): number {
-    const { crew } = this.desks[desk];
+  private untilNoticed(team: number): number {
+    const { crew } = this.teams[team];
     const alarms = crew === NONE ? undefined : this.context.model.crews[crew].alarms;
     if (alarms === undefined || this.areAlarmsDown[crew] === 0) return 0;
-    return sample(alarms.otherwise, this.context.engine.streams, this.noticeStream[desk]);
+    return sample(alarms.otherwise, this.context.engine.streams, this.noticeStream[team]);
   }
 }

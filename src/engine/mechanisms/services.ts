@@ -1,27 +1,27 @@
 /**
- * Services: yes/no functions over hosts, instances, domains, quorums and other services. A service is up while every
- * term of it has as many parts available as it needs. Each term keeps a count, so a change costs as much as there
- * are terms the part occurs in.
+ * Evaluates services as Boolean functions of hosts, instances, domains, quorums and other services. A service
+ * is up while each of its k-of-n terms has enough available parts. Every term keeps a count, so the cost of a
+ * change is proportional to the number of terms that contain the part.
  */
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Context } from "./context.ts";
 
 export class Services {
   private readonly context: Context;
-  /** Terms each part occurs in. */
+  /** For each part, the terms that contain it. */
   private readonly termsOf: Lists;
   private readonly serviceOf: Int32Array;
   private readonly need: Int32Array;
   private readonly available: Int32Array;
   private readonly unmetTerms: Int32Array;
-  /** Clusters each service manages. */
+  /** For each service, the clusters whose management plane it is. */
   private readonly clustersOf: Lists;
 
   constructor(context: Context) {
     this.context = context;
     const { model, engine, parts } = context;
-    const terms = model.services.flatMap(({ terms: own }, service) =>
-      own.map((term) => ({ ...term, service })),
+    const terms = model.services.flatMap(({ terms: serviceTerms }, service) =>
+      serviceTerms.map((term) => ({ ...term, service })),
     );
     const termsOf: number[][] = Array.from({ length: parts.count }, () => []);
     terms.forEach((term, index) => {
@@ -38,14 +38,17 @@ export class Services {
       if (management >= 0) clustersOf[management].push(cluster);
     });
     this.clustersOf = flatten(clustersOf);
-    for (let service = 0; service < clustersOf.length; service++) this.manage(service);
+    for (let service = 0; service < clustersOf.length; service++) this.updateManagedClusters(service);
   }
 
   isUp(service: number): boolean {
     return this.unmetTerms[service] === 0;
   }
 
-  /** A part became available, or is so no more. */
+  /**
+   * Updates the terms that contain `part`, and the services that they belong to, after its availability has
+   * changed.
+   */
   partChanged(part: number, up: boolean): void {
     const { start, items } = this.termsOf;
     for (let i = start[part]; i < start[part + 1]; i++) {
@@ -56,25 +59,28 @@ export class Services {
     }
   }
 
-  /** A failure process of the service itself is like a term that is not met. */
+  /**
+   * Records the failure or repair of one of the service's own processes. A failure counts as one more unmet
+   * term.
+   */
   faultChanged(service: number, isFailed: boolean): void {
     if (isFailed) this.termUnmet(service);
     else this.termMet(service);
   }
 
   private termMet(service: number): void {
-    if (--this.unmetTerms[service] === 0) this.turned(service);
+    if (--this.unmetTerms[service] === 0) this.availabilityChanged(service);
   }
 
   private termUnmet(service: number): void {
-    if (++this.unmetTerms[service] === 1) this.turned(service);
+    if (++this.unmetTerms[service] === 1) this.availabilityChanged(service);
   }
 
-  private turned(service: number): void {
+  private availabilityChanged(service: number): void {
     const { parts, events } = this.context;
     const { start, items } = this.clustersOf;
     const isUp = this.isUp(service);
-    this.manage(service);
+    this.updateManagedClusters(service);
     events.partChanged(parts.firstService + service, isUp);
     for (let i = start[service]; i < start[service + 1]; i++) {
       if (isUp) events.managementReturned(items[i]);
@@ -82,8 +88,8 @@ export class Services {
     }
   }
 
-  /** Clusters that a service manages have management while it is up. */
-  private manage(service: number): void {
+  /** Copies the state of `service` to the clusters whose management plane it is. */
+  private updateManagedClusters(service: number): void {
     const { start, items } = this.clustersOf;
     const isDown = this.isUp(service) ? 0 : 1;
     for (let i = start[service]; i < start[service + 1]; i++) this.context.state.unmanaged[items[i]] = isDown;

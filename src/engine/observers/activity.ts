@@ -1,5 +1,6 @@
 /**
- * Activity: what the platform had to do in a replication, counted, and the CPU demand it could not serve.
+ * Counts the platform's activity in one replication (failures, restarts, migrations and so on) and measures
+ * the CPU demand that it could not serve.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -21,18 +22,18 @@ type Counter = Exclude<
   "replication" | "incidents"
 >;
 
-/** Columns of the activity table that count something, in their order. */
+/** The names of the activity table's counter columns, in table order. */
 export const COUNTERS = ACTIVITY.columns
   .filter(({ name, type }) => type === "uint32" && name !== "replication" && name !== "incidents")
   .map(({ name }) => name as Counter);
 
-/** Numbers of the counters, by column name. */
+/** Maps the name of each counter column to its index in `COUNTERS`. */
 export const COUNTER = Object.fromEntries(COUNTERS.map((name, index) => [name, index])) as Record<
   Counter,
   number
 >;
 
-/** `strandedSince` of an instance that is not stranded. */
+/** The value of `strandedSince` for an instance that is not waiting for a host to take it. */
 const NOT_STRANDED = -1;
 
 export class Activity implements Partial<Events> {
@@ -41,12 +42,16 @@ export class Activity implements Partial<Events> {
   private readonly engine: Engine;
   private readonly counts: Float64Array;
   private readonly strandedSince: Times;
-  private readonly stranded: Float64Array;
-  /** By cluster: demand and unmet demand since a time, cores, and both summed up to then, core-seconds. */
-  private readonly since: Float64Array;
+  private readonly strandedSeconds: Float64Array;
+  /** The time in seconds up to which each cluster's CPU demand has been accumulated. */
+  private readonly demandSince: Float64Array;
+  /** Each cluster's current CPU demand, in cores. */
   private readonly demandNow: Float64Array;
+  /** Each cluster's current unmet CPU demand, in cores. */
   private readonly unmetNow: Float64Array;
+  /** Each cluster's accumulated CPU demand, in core-seconds. */
   private readonly demanded: Float64Array;
+  /** Each cluster's accumulated unmet CPU demand, in core-seconds. */
   private readonly unmet: Float64Array;
 
   constructor({ model, engine }: Context) {
@@ -55,15 +60,15 @@ export class Activity implements Partial<Events> {
     const { arrays } = engine;
     this.counts = arrays.float64(COUNTERS.length);
     this.strandedSince = arrays.times(model.instances.length, NOT_STRANDED);
-    this.stranded = arrays.float64(1);
-    this.since = arrays.float64(model.clusters.length);
+    this.strandedSeconds = arrays.float64(1);
+    this.demandSince = arrays.float64(model.clusters.length);
     this.demandNow = arrays.float64(model.clusters.length);
     this.unmetNow = arrays.float64(model.clusters.length);
     this.demanded = arrays.float64(model.clusters.length);
     this.unmet = arrays.float64(model.clusters.length);
   }
 
-  /** What counts: a column each. */
+  /** Each of the following event handlers increments one counter column of the activity table. */
   readonly hostLost = () => this.count(COUNTER.host_failures);
   readonly instanceLost = () => this.count(COUNTER.instance_failures);
   readonly restartFailed = () => this.count(COUNTER.restarts_failed);
@@ -96,12 +101,12 @@ export class Activity implements Partial<Events> {
 
   instanceStarting(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED) return;
-    this.stranded[0] += this.engine.queue.now - this.strandedSince.of(instance);
+    this.strandedSeconds[0] += this.engine.queue.now - this.strandedSince.of(instance);
     this.strandedSince.set(instance, NOT_STRANDED);
   }
 
   demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
-    this.settleDemand(cluster, since);
+    this.accumulateDemand(cluster, since);
     this.demandNow[cluster] = demanded;
     this.unmetNow[cluster] = unmet;
   }
@@ -109,29 +114,29 @@ export class Activity implements Partial<Events> {
   end(events: number, incidents: number): void {
     for (let instance = 0; instance < this.model.instances.length; instance++)
       this.instanceStarting(instance);
-    for (let cluster = 0; cluster < this.since.length; cluster++)
-      this.settleDemand(cluster, this.engine.queue.now);
+    for (let cluster = 0; cluster < this.demandSince.length; cluster++)
+      this.accumulateDemand(cluster, this.engine.queue.now);
     const row = this.rows.add();
     const { columns } = this.rows;
     columns.events[row] = events;
     columns.simulated_s[row] = this.model.horizon;
     columns.incidents[row] = incidents;
     for (const counter of COUNTERS) columns[counter][row] = this.counts[COUNTER[counter]];
-    columns.stranded_instance_s[row] = this.stranded[0];
+    columns.stranded_instance_s[row] = this.strandedSeconds[0];
     columns.unmet_cpu_core_s[row] = sum(this.unmet);
     columns.demanded_cpu_core_s[row] = sum(this.demanded);
   }
 
-  /** One more; `counter` is one of COUNTER. */
+  /** Increments a counter. `counter` is a value of `COUNTER`. */
   private count(counter: number): void {
     this.counts[counter]++;
   }
 
-  private settleDemand(cluster: number, until: number): void {
-    const elapsed = until - this.since[cluster];
+  private accumulateDemand(cluster: number, until: number): void {
+    const elapsed = until - this.demandSince[cluster];
     this.demanded[cluster] += elapsed * this.demandNow[cluster];
     this.unmet[cluster] += elapsed * this.unmetNow[cluster];
-    this.since[cluster] = until;
+    this.demandSince[cluster] = until;
   }
 }
 

@@ -1,7 +1,7 @@
 /**
- * Availability of services: how long each was down in the observed time (from the end of the warm-up to the horizon),
- * and every outage with the incident that brought it about. An outage that began during the warm-up counts from its end, and
- * as often as the path on which it ends.
+ * Records each service's downtime, and every outage with the incident that caused it. Only the time from the
+ * end of the warm-up to the horizon is observed, so an outage that began during the warm-up is truncated.
+ * Each outage takes the importance-sampling weight of the sample path on which it ends.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -9,18 +9,21 @@ import { softwareCauses } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
-import type { Blame } from "../attribution/blame.ts";
+import type { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { PHASES } from "../attribution/phases.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { Path } from "../state/path.ts";
 import type { Incidents } from "./incidents.ts";
 
-/** `downSince` of a service that is up. */
+/** The value of `downSince` for a service that is up. */
 const UP = -1;
 
-/** What is counted of each service: its downtime, s; its outages; and, if there are other causes, its downtime by infrastructure, s. */
-export const FIGURES = 3;
+/**
+ * The number of statistics accumulated per service: downtime in seconds, outage count, and downtime in
+ * seconds caused by infrastructure. The third stays 0 unless the model also has software causes.
+ */
+export const STATISTICS_PER_SERVICE = 3;
 
 const PHASE_COLUMNS = PHASES.map((phase) => `${phase}_s` as const);
 
@@ -31,37 +34,40 @@ export class Availability implements Partial<Events> {
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly incidents: Incidents;
-  private readonly blame: Blame;
+  private readonly attribution: OutageAttribution;
   private readonly downSince: Float64Array;
   private readonly incident: Int32Array;
   private readonly path: Path;
-  /** Expected in a replication, by what has ended so far. */
-  private readonly figures: Float64Array;
+  /**
+   * The weighted totals of the outages that have ended so far in this replication. `downtime`, `count` and
+   * `infrastructureDowntime` are views into this array.
+   */
+  private readonly statistics: Float64Array;
   private readonly downtime: Float64Array;
   private readonly count: Float64Array;
-  private readonly ofInfrastructure: Float64Array;
-  private readonly software: ReadonlySet<number>;
+  private readonly infrastructureDowntime: Float64Array;
+  private readonly softwareCauses: ReadonlySet<number>;
   private readonly longest: Float64Array;
-  /** Outages written in this replication. */
-  private readonly number: Int32Array;
+  /** The number of outage rows written in this replication, which is also the next outage's number. */
+  private readonly outagesWritten: Int32Array;
 
-  constructor({ model, engine, parts, path }: Context, incidents: Incidents, blame: Blame) {
+  constructor({ model, engine, parts, path }: Context, incidents: Incidents, attribution: OutageAttribution) {
     this.firstService = parts.firstService;
     this.model = model;
     this.engine = engine;
     this.incidents = incidents;
-    this.blame = blame;
+    this.attribution = attribution;
     const services = model.services.length;
     this.downSince = engine.arrays.float64(services).fill(UP);
     this.incident = engine.arrays.int32(services);
     this.path = path;
-    this.figures = engine.counts.float64(FIGURES * services);
-    this.downtime = this.figures.subarray(0, services);
-    this.count = this.figures.subarray(services, 2 * services);
-    this.ofInfrastructure = this.figures.subarray(2 * services);
-    this.software = new Set(softwareCauses(model));
+    this.statistics = engine.counts.float64(STATISTICS_PER_SERVICE * services);
+    this.downtime = this.statistics.subarray(0, services);
+    this.count = this.statistics.subarray(services, 2 * services);
+    this.infrastructureDowntime = this.statistics.subarray(2 * services);
+    this.softwareCauses = new Set(softwareCauses(model));
     this.longest = engine.counts.float64(services);
-    this.number = engine.counts.int32(1);
+    this.outagesWritten = engine.counts.int32(1);
   }
 
   partChanged(part: number, up: boolean): void {
@@ -71,17 +77,20 @@ export class Availability implements Partial<Events> {
     else this.open(service);
   }
 
-  /** The horizon is reached: it cuts off the outages under way. */
+  /** Ends all ongoing outages at the simulation horizon and marks them as censored. */
   cutOff(): void {
     for (let service = 0; service < this.downSince.length; service++) this.close(service, true);
   }
 
-  /** Of what has ended so far: the `FIGURES` of all services, one kind after the other. No copy. */
+  /**
+   * Returns the weighted totals of the outages that have ended: all services' downtimes, then their outage
+   * counts, then their infrastructure downtimes. The array is not a copy.
+   */
   counted(): Float64Array {
-    return this.figures;
+    return this.statistics;
   }
 
-  /** Writes the totals. */
+  /** Writes one row of totals per service at the end of a replication. */
   end(): void {
     const observed = this.model.horizon - this.model.warmUp;
     for (let service = 0; service < this.downSince.length; service++) {
@@ -99,7 +108,7 @@ export class Availability implements Partial<Events> {
     this.downSince[service] = this.engine.queue.now;
     this.incident[service] = this.engine.queue.incident;
     this.incidents.serviceLost();
-    this.blame.serviceDown(service);
+    this.attribution.serviceDown(service);
   }
 
   private close(service: number, censored: boolean): void {
@@ -107,12 +116,12 @@ export class Availability implements Partial<Events> {
     const start = Math.max(this.downSince[service], this.model.warmUp);
     const duration = this.engine.queue.now - start;
     this.downSince[service] = UP;
-    this.blame.serviceUp(service);
+    this.attribution.serviceUp(service);
     if (!censored) this.incidents.serviceBack(this.incident[service]);
     const { weight, branch } = this.path;
     if (!(duration > 0) || weight === 0) return;
-    const outage = this.number[0]++;
-    this.blame.writeChains(service, outage);
+    const outage = this.outagesWritten[0]++;
+    this.attribution.writeChains(service, outage);
     this.downtime[service] += weight * duration;
     this.count[service] += weight;
     if (duration > this.longest[service]) this.longest[service] = duration;
@@ -127,13 +136,13 @@ export class Availability implements Partial<Events> {
     columns.duration_s[row] = duration;
     columns.incident[row] = incident;
     columns.cause[row] = this.incidents.causeOf(incident);
-    if (this.software.size > 0 && !this.software.has(columns.cause[row]))
-      this.ofInfrastructure[service] += weight * duration;
+    if (this.softwareCauses.size > 0 && !this.softwareCauses.has(columns.cause[row]))
+      this.infrastructureDowntime[service] += weight * duration;
     columns.part[row] = this.incidents.partOf(incident);
     columns.censored[row] = censored ? 1 : 0;
-    columns.contributing[row] = this.blame.contributors(service);
+    columns.contributing[row] = this.attribution.contributors(service);
     for (let phase = 0; phase < PHASE_COLUMNS.length; phase++) {
-      const seconds = this.blame.secondsIn(service, phase);
+      const seconds = this.attribution.secondsIn(service, phase);
       if (seconds > 0) columns[PHASE_COLUMNS[phase]][row] = seconds;
     }
   }

@@ -1,7 +1,8 @@
 /**
- * Incidents: one row per initiating event, filled in while what followed from it unfolds. An incident is recovered when
- * everything it took down is back; one that took nothing down is recovered at once. It counts as often as the path on which
- * it begins, where it is followed to its end, whatever else fails meanwhile.
+ * Records one row per incident (an initiating event and its consequences), and updates the row as the
+ * consequences unfold. An incident has recovered when everything that it took down is back; if it took
+ * nothing down, its recovery time is 0. It takes the importance-sampling weight of the sample path on which
+ * it begins, and is followed to its end on that path, whatever else fails meanwhile.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -14,7 +15,7 @@ import type { PartTimes } from "../attribution/part-times.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 import type { Path } from "../state/path.ts";
-import { KeptRows } from "./kept-rows.ts";
+import { RowUndoLog } from "./row-undo-log.ts";
 
 export class Incidents implements Partial<Events> {
   readonly rows = new ColumnLog(INCIDENTS);
@@ -23,17 +24,21 @@ export class Incidents implements Partial<Events> {
   private readonly parts: Parts;
   private readonly path: Path;
   private readonly opened: Int32Array;
-  /** The part of each failure process. */
+  /** The component that each failure process belongs to. */
   private readonly ownerOf: Int32Array;
-  private readonly kept = new KeptRows(() => [...this.rows.arrays, this.open]);
-  /** Row of incident 0 of the replication under way; incidents are numbered from 0 in each replication. */
+  private readonly undoLog = new RowUndoLog(() => [...this.rows.arrays, this.open]);
+  /** The row of incident 0 of the current replication. Incident numbers restart at 0 in each replication. */
   private firstRow = 0;
-  /** What an incident has taken down and is not back yet, by row. */
+  /**
+   * For each incident row, the number of components that the incident took down and that are not back yet.
+   */
   private open = new Int32Array(256);
-  /** The incident in which a process failed, a host or an instance was lost; NONE for what is well. */
+  /** The incident in which each failure process failed, or NONE while the process is not failed. */
   private readonly processFailedBy: Int32Array;
+  /** The incident in which each host was lost, or NONE while the host is not lost. */
   private readonly hostLostBy: Int32Array;
   private readonly hostCutOffBy: Int32Array;
+  /** The incident in which each instance was lost, or NONE while the instance is not lost. */
   private readonly instanceLostBy: Int32Array;
   private readonly instanceLostAt: Times;
   private readonly isStranded: Uint8Array;
@@ -53,7 +58,7 @@ export class Incidents implements Partial<Events> {
     this.isStranded = engine.arrays.uint8(model.instances.length);
   }
 
-  /** Incidents opened so far in the history under way. */
+  /** The number of incidents opened so far in the current replication. */
   get count(): number {
     return this.opened[0];
   }
@@ -81,18 +86,22 @@ export class Incidents implements Partial<Events> {
     this.open[row] = 0;
   }
 
-  /** From here on things happen in a branch, until it ends: then all is as it was, and only its own incidents stay. */
+  /**
+   * Starts recording an importance-sampling branch. `endBranch` undoes the branch's changes to existing rows,
+   * but keeps the incidents that opened in the branch.
+   */
   beginBranch(): void {
-    this.kept.begin(this.rows.length);
+    this.undoLog.begin(this.rows.length);
   }
 
   endBranch(): void {
     const { weight, branch } = this.rows.columns;
-    // What they came to depends on all durations that were drawn.
-    for (let row = this.kept.first; row < this.rows.length; row++) {
+    // An incident's outcome depends on every length-biased duration drawn in its branch, so its weight must
+    // include the likelihood ratio of all those draws.
+    for (let row = this.undoLog.first; row < this.rows.length; row++) {
       if (branch[row] === this.path.branch) weight[row] *= this.path.ratio;
     }
-    this.kept.end();
+    this.undoLog.end();
   }
 
   copyOpen(): Int32Array {
@@ -113,11 +122,11 @@ export class Incidents implements Partial<Events> {
 
   processFailed(process: number): void {
     this.processFailedBy[process] = this.engine.queue.incident;
-    this.partTimes.began(this.failedWith(process));
+    this.partTimes.beginFailure(this.failedPartOf(process));
   }
 
   processRepaired(process: number): void {
-    this.partTimes.ended(this.failedWith(process));
+    this.partTimes.endFailure(this.failedPartOf(process));
     this.processFailedBy[process] = NONE;
   }
 
@@ -125,31 +134,31 @@ export class Incidents implements Partial<Events> {
     const { incident } = this.engine.queue;
     this.hostLostBy[host] = incident;
     if (incident === NONE) return;
-    // Losing power after the switch is one loss.
-    if (this.hostCutOffBy[host] !== incident) this.rows.columns.hosts_lost[this.changing(incident)]++;
-    this.tookDown(incident);
+    // A host that this incident has already cut off (its switch lost power first, say) is counted only once.
+    if (this.hostCutOffBy[host] !== incident) this.rows.columns.hosts_lost[this.rowForUpdate(incident)]++;
+    this.addLoss(incident);
   }
 
   hostReturned(host: number): void {
     const incident = this.hostLostBy[host];
     if (incident === NONE) return;
     this.hostLostBy[host] = NONE;
-    this.broughtBack(incident);
+    this.removeLoss(incident);
   }
 
   hostCutOff(host: number): void {
     const { incident } = this.engine.queue;
     if (incident === NONE || this.hostCutOffBy[host] !== NONE) return;
     this.hostCutOffBy[host] = incident;
-    this.rows.columns.hosts_lost[this.changing(incident)]++;
-    this.tookDown(incident);
+    this.rows.columns.hosts_lost[this.rowForUpdate(incident)]++;
+    this.addLoss(incident);
   }
 
   hostReconnected(host: number): void {
     const incident = this.hostCutOffBy[host];
     if (incident === NONE) return;
     this.hostCutOffBy[host] = NONE;
-    this.broughtBack(incident);
+    this.removeLoss(incident);
   }
 
   instanceLost(instance: number): void {
@@ -158,95 +167,101 @@ export class Incidents implements Partial<Events> {
     this.instanceLostBy[instance] = incident;
     this.instanceLostAt.set(instance, now);
     if (incident === NONE) return;
-    this.rows.columns.instances_lost[this.changing(incident)]++;
-    if (this.hasCrashed(instance, incident)) this.partTimes.began(this.partOf(incident));
-    this.tookDown(incident);
+    this.rows.columns.instances_lost[this.rowForUpdate(incident)]++;
+    if (this.hasCrashed(instance, incident)) this.partTimes.beginFailure(this.partOf(incident));
+    this.addLoss(incident);
   }
 
   instanceStranded(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE || this.isStranded[instance] === 1) return;
     this.isStranded[instance] = 1;
-    this.rows.columns.instances_stranded[this.changing(incident)]++;
+    this.rows.columns.instances_stranded[this.rowForUpdate(incident)]++;
   }
 
   instanceRunning(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE) return;
-    this.rows.columns.instances_restarted[this.changing(incident)]++;
+    this.rows.columns.instances_restarted[this.rowForUpdate(incident)]++;
     this.instanceBack(instance);
   }
 
   serviceLost(): void {
     const { incident } = this.engine.queue;
     if (incident === NONE) return;
-    this.rows.columns.services_lost[this.changing(incident)]++;
-    this.tookDown(incident);
+    this.rows.columns.services_lost[this.rowForUpdate(incident)]++;
+    this.addLoss(incident);
   }
 
-  /** A service that an incident took down is available again. */
+  /** Records that a service that `incident` took down is available again. */
   serviceBack(incident: number): void {
-    if (incident !== NONE) this.broughtBack(incident);
+    if (incident !== NONE) this.removeLoss(incident);
   }
 
-  /** The horizon is reached: what is still down has cost time up to now. */
+  /** Adds the downtime of the instances that are still lost at the simulation horizon to their incidents. */
   cutOff(): void {
     const { now } = this.engine.queue;
     for (let instance = 0; instance < this.instanceLostBy.length; instance++) {
       const incident = this.instanceLostBy[instance];
       if (incident === NONE) continue;
-      const row = this.changing(incident);
+      const row = this.rowForUpdate(incident);
       this.rows.columns.instance_lost_s[row] += now - this.instanceLostAt.of(instance);
     }
   }
 
-  /** Numbers the rows. */
+  /** Fills in the incident number of each row of the finished replication. */
   end(): void {
     const { columns } = this.rows;
     for (let row = this.firstRow; row < this.rows.length; row++) columns.incident[row] = row - this.firstRow;
   }
 
-  /** An instance that was lost is running again, or is lost anew by another incident. */
+  /**
+   * Removes a lost instance from its incident, because it runs again or another incident has taken it down.
+   */
   private instanceBack(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE) return;
     const { now } = this.engine.queue;
     this.instanceLostBy[instance] = NONE;
     this.isStranded[instance] = 0;
-    this.rows.columns.instance_lost_s[this.changing(incident)] += now - this.instanceLostAt.of(instance);
-    if (this.hasCrashed(instance, incident)) this.partTimes.ended(this.partOf(incident));
-    this.broughtBack(incident);
+    this.rows.columns.instance_lost_s[this.rowForUpdate(incident)] += now - this.instanceLostAt.of(instance);
+    if (this.hasCrashed(instance, incident)) this.partTimes.endFailure(this.partOf(incident));
+    this.removeLoss(incident);
   }
 
   /**
-   * The part that counts as failed while a process is: the one the incident began with, if the process is its own, or if it
-   * is a common cause or a cluster, which have none. -1: what follows from a failure is not that failure.
+   * Returns the component that counts as failed while `process` is failed. That is the incident's initiating
+   * component, if it owns the process or is a common cause or cluster (which own no processes). Otherwise
+   * returns -1, because the process failed only as a consequence of another failure.
    */
-  private failedWith(process: number): number {
+  private failedPartOf(process: number): number {
     const part = this.partOf(this.processFailedBy[process]);
     return part === this.ownerOf[process] || part >= this.parts.firstCommonCause ? part : NONE;
   }
 
-  /** Whether an instance was lost by itself. */
+  /**
+   * Returns whether `incident` began with the instance itself, rather than with its host or another
+   * component.
+   */
   private hasCrashed(instance: number, incident: number): boolean {
     return this.partOf(incident) === this.parts.firstInstance + instance;
   }
 
-  /** Row of an incident, which is about to change. */
-  private changing(incident: number): number {
+  /** Returns the row of `incident` for updating, after saving it so that the current branch can be undone. */
+  private rowForUpdate(incident: number): number {
     const row = this.firstRow + incident;
-    this.kept.changing(row);
+    this.undoLog.save(row);
     return row;
   }
 
-  private tookDown(incident: number): void {
-    const row = this.changing(incident);
+  private addLoss(incident: number): void {
+    const row = this.rowForUpdate(incident);
     this.open[row]++;
     this.rows.columns.recovery_s[row] = Number.NaN;
   }
 
-  private broughtBack(incident: number): void {
-    const row = this.changing(incident);
+  private removeLoss(incident: number): void {
+    const row = this.rowForUpdate(incident);
     if (--this.open[row] > 0) return;
     this.rows.columns.recovery_s[row] = this.engine.queue.now - this.rows.columns.start_s[row];
   }

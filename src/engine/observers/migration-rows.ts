@@ -1,4 +1,4 @@
-/** One row per live migration that had begun. */
+/** Records one table row for each live migration that started, whether or not it succeeded. */
 import type { Engine } from "../../kernel/engine.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { MIGRATIONS } from "../../tables/tables.ts";

@@ -1,10 +1,13 @@
-/** Everything that is measured in a replication: who listens, and the rows of all tables for whoever runs replications. */
+/**
+ * Creates the observers that measure a replication, and exposes their event listeners and the table rows that
+ * they record.
+ */
 
 import type { ColumnLog } from "../../tables/column-log.ts";
 import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
-import { Blame } from "../attribution/blame.ts";
+import { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { PartTimes } from "../attribution/part-times.ts";
-import { type Holders, Reasons } from "../attribution/reasons.ts";
+import { Reasons, type VolumeHolders } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { EVENT_NAMES, type Events } from "../mechanisms/events.ts";
 import { Activity } from "./activity.ts";
@@ -19,36 +22,39 @@ export interface ObservedSnapshot {
 }
 
 export class Observers {
-  /** In the order in which they are to be told. */
+  /** The observers' event listeners, in the order in which they must be notified. */
   readonly listeners: readonly Partial<Events>[];
   readonly reasons: Reasons;
   private readonly partTimes: PartTimes;
   private readonly incidents: Incidents;
-  private readonly blame: Blame;
+  private readonly attribution: OutageAttribution;
   private readonly availability: Availability;
   private readonly activity: Activity;
   private readonly violations: RuleViolations;
   private readonly logs: readonly ColumnLog<Table>[];
-  /** Logs that a branch leaves as they were, and their lengths when each of those under way began. */
-  private readonly ofOrdinary: readonly ColumnLog<Table>[];
+  /**
+   * The logs that record only the nominal path. Rows added in an importance-sampling branch are discarded.
+   */
+  private readonly nominalLogs: readonly ColumnLog<Table>[];
+  /** For each active branch, the lengths of `nominalLogs` when the branch began. */
   private readonly marks: number[][] = [];
   private replication = 0;
-  /** By log: its first row of the replication under way. */
+  /** For each log, the index of its first row in the current replication. */
   private firstRows: readonly number[] = [];
 
-  /** With `withMigrations` there is one row per live migration. */
-  constructor(context: Context, holders: Holders, withMigrations: boolean) {
+  /** Creates the observers. If `withMigrations` is true, they also record one row per live migration. */
+  constructor(context: Context, holders: VolumeHolders, withMigrations: boolean) {
     this.partTimes = new PartTimes(context);
     const reasons = new Reasons(context, holders);
     this.reasons = reasons;
     this.incidents = new Incidents(context, this.partTimes);
-    this.blame = new Blame(context, reasons, this.incidents, this.partTimes);
-    this.availability = new Availability(context, this.incidents, this.blame);
+    this.attribution = new OutageAttribution(context, reasons, this.incidents, this.partTimes);
+    this.availability = new Availability(context, this.incidents, this.attribution);
     this.activity = new Activity(context);
     this.violations = new RuleViolations(context, this.incidents);
     const migrations = withMigrations ? [new MigrationRows(context)] : [];
     this.listeners = [
-      this.bookingBefore(reasons),
+      this.attributeBefore(reasons),
       reasons,
       this.incidents,
       this.availability,
@@ -56,26 +62,29 @@ export class Observers {
       this.violations,
       ...migrations,
     ];
-    this.ofOrdinary = [this.violations.rows, ...migrations.map(({ rows }) => rows)] as ColumnLog<Table>[];
+    this.nominalLogs = [this.violations.rows, ...migrations.map(({ rows }) => rows)] as ColumnLog<Table>[];
     this.logs = [
       this.availability.totals,
       this.activity.rows,
       this.availability.outages,
-      this.blame.chains,
-      this.blame.parts,
+      this.attribution.chains,
+      this.attribution.parts,
       this.violations.rows,
       this.incidents.rows,
       ...migrations.map(({ rows }) => rows),
     ] as readonly ColumnLog<Table>[];
   }
 
-  /** Whatever changes the reasons why things are down, the time up to then is booked first to those that held. */
-  private bookingBefore(reasons: Reasons): Partial<Events> {
-    const settle = () => this.blame.settle();
+  /**
+   * Returns a listener for every event that `reasons` handles. It runs first, and attributes the elapsed
+   * downtime to the reasons that held before the event.
+   */
+  private attributeBefore(reasons: Reasons): Partial<Events> {
+    const settle = () => this.attribution.settle();
     return Object.fromEntries(EVENT_NAMES.filter((name) => name in reasons).map((name) => [name, settle]));
   }
 
-  /** A replication begins. */
+  /** Prepares the observers for a new replication. */
   begin(replication: number): void {
     this.replication = replication;
     this.firstRows = this.logs.map(({ length }) => length);
@@ -84,35 +93,43 @@ export class Observers {
     this.violations.begin();
   }
 
-  /** What is observed from here on happens in a branch of the history. */
+  /** Notifies the observers that the following events happen in an importance-sampling branch. */
   beginBranch(): void {
     this.incidents.beginBranch();
-    this.marks.push(this.ofOrdinary.map(({ length }) => length));
+    this.marks.push(this.nominalLogs.map(({ length }) => length));
   }
 
-  /** The branch is over, whose outages and incidents stay; all else that is recorded is of the ordinary history only. */
+  /**
+   * Ends the current importance-sampling branch. Its outages and incidents are kept, but its migrations and
+   * rule violations are discarded.
+   */
   endBranch(): void {
     this.reasons.changes.addAll();
     this.incidents.endBranch();
     const lengths = this.marks.pop() ?? [];
-    this.ofOrdinary.forEach((log, index) => {
+    this.nominalLogs.forEach((log, index) => {
       log.truncate(lengths[index]);
     });
   }
 
-  /** The history under way has reached the horizon, which cuts off what goes on. */
+  /**
+   * Censors the outages, incidents and failures that are ongoing when the sample path reaches the horizon.
+   */
   cutOff(): void {
-    this.blame.settle();
+    this.attribution.settle();
     this.availability.cutOff();
     this.incidents.cutOff();
     this.partTimes.cutOff();
   }
 
-  /** The replication has reached its horizon after so many events. */
+  /**
+   * Finishes the replication at its horizon and writes its totals. `events` is the number of events
+   * simulated.
+   */
   end(events: number): void {
     this.cutOff();
     this.availability.end();
-    this.blame.end();
+    this.attribution.end();
     this.violations.end();
     this.activity.end(events, this.incidents.count);
     this.incidents.end();
@@ -122,17 +139,20 @@ export class Observers {
     });
   }
 
-  /** Counted so far in the replication: the `FIGURES` of all services, one kind after the other. */
+  /**
+   * Returns the replication's weighted totals so far: all services' downtimes, then their outage counts, then
+   * their infrastructure downtimes.
+   */
   counted(): Float64Array {
     return this.availability.counted();
   }
 
-  /** The rows collected since the last call, and forgets them. */
+  /** Returns and clears the table rows recorded since the previous call. */
   take(): ColumnBatch[] {
     return this.logs.map((log) => log.take());
   }
 
-  /** What has been recorded so far and is not in the engine's arrays, for a snapshot. */
+  /** Returns a snapshot of the recorded data that is stored outside the engine's state arrays. */
   copy(): ObservedSnapshot {
     return {
       logs: this.logs.map((log) => log.table.columns.map((_, column) => log.view(column).slice())),
@@ -140,7 +160,7 @@ export class Observers {
     };
   }
 
-  /** Goes back to a copy. */
+  /** Restores the recorded data from a snapshot that `copy` returned. */
   restore({ logs, open }: ObservedSnapshot): void {
     this.logs.forEach((log, index) => {
       log.clear();

@@ -1,7 +1,7 @@
 /**
- * How long placement rules are broken: must rules that a restart may bend, and should rules when nothing else would do. A
- * rule is looked at when one of its instances changes host, is lost or is started, and a spread when a host joins; what
- * is broken and kept again at one instant was not broken.
+ * Records how long placement rules are violated. A restart may violate a hard rule, and a soft rule is
+ * violated when no other placement works. A rule is checked when one of its instances moves, is lost or
+ * starts, and a spread rule also when a host joins. A violation of zero duration is ignored.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -21,9 +21,11 @@ export class RuleViolations implements Partial<Events> {
   private readonly engine: Engine;
   private readonly incidents: Incidents;
   private readonly rules: Rules;
-  /** By rule: since when it is broken and until when it was, NEVER for what is not so; the incident it began in. */
+  /** The start of each rule's latest violation in seconds, or `NEVER` if the rule has not been violated. */
   private readonly since: Float64Array;
+  /** The end of each rule's latest violation in seconds, or `NEVER` if no such end has occurred yet. */
   private readonly until: Float64Array;
+  /** The incident in which each rule's latest violation began. */
   private readonly incident: Int32Array;
 
   constructor({ model, engine, state }: Context, incidents: Incidents) {
@@ -37,31 +39,31 @@ export class RuleViolations implements Partial<Events> {
     this.incident = engine.arrays.int32(rules);
   }
 
-  /** Everything is placed. */
+  /** Checks every rule against the initial placement of instances. */
   begin(): void {
-    for (let rule = 0; rule < this.since.length; rule++) this.look(rule);
+    for (let rule = 0; rule < this.since.length; rule++) this.check(rule);
   }
 
   instanceMoved(instance: number): void {
-    this.lookAtRulesOf(instance);
+    this.checkRulesOf(instance);
   }
 
   instanceLost(instance: number): void {
-    this.lookAtRulesOf(instance);
+    this.checkRulesOf(instance);
   }
 
   instanceStarting(instance: number): void {
-    this.lookAtRulesOf(instance);
+    this.checkRulesOf(instance);
   }
 
-  /** There may be a new place. */
+  /** Rechecks the spread rules, because the joining host may add a failure domain to spread over. */
   hostJoined(host: number): void {
     this.model.rules.forEach(({ kind, placeOfHost }, rule) => {
-      if (kind === "spread" && placeOfHost[host] >= 0) this.look(rule);
+      if (kind === "spread" && placeOfHost[host] >= 0) this.check(rule);
     });
   }
 
-  /** The replication has reached its horizon. */
+  /** Writes each rule's last violation at the horizon, marked as censored if it is still ongoing. */
   end(): void {
     for (let rule = 0; rule < this.since.length; rule++) {
       if (this.since[rule] === NEVER) continue;
@@ -71,23 +73,23 @@ export class RuleViolations implements Partial<Events> {
     }
   }
 
-  private lookAtRulesOf(instance: number): void {
-    const { start, items } = this.rules.of;
-    for (let i = start[instance]; i < start[instance + 1]; i++) this.look(items[i]);
+  private checkRulesOf(instance: number): void {
+    const { start, items } = this.rules.ofInstance;
+    for (let i = start[instance]; i < start[instance + 1]; i++) this.check(items[i]);
   }
 
-  private look(rule: number): void {
+  private check(rule: number): void {
     const { now, incident } = this.engine.queue;
-    const isBroken = !this.rules.isKept(rule);
+    const isBroken = !this.rules.isSatisfied(rule);
     const wasBroken = this.since[rule] !== NEVER && this.until[rule] === NEVER;
     if (isBroken === wasBroken) return;
     if (!isBroken) {
       this.until[rule] = now;
       return;
     }
-    const goesOn = this.until[rule] === now;
-    this.until[rule] = goesOn ? NEVER : this.until[rule];
-    if (goesOn) return;
+    const isContinued = this.until[rule] === now;
+    this.until[rule] = isContinued ? NEVER : this.until[rule];
+    if (isContinued) return;
     if (this.since[rule] !== NEVER) this.write(rule, false);
     this.since[rule] = now;
     this.until[rule] = NEVER;

@@ -1,9 +1,11 @@
 /**
- * The timeline of a replication: a row for all that happens, in the order in which it happens; used only when asked for.
+ * Records the timeline of a replication: one row per event, in chronological order. It is enabled only on
+ * request.
  *
- * What ends something belongs to the incident in which that began, and says how long it lasted. That an instance is
- * unavailable gets a row only while it runs (it hangs, or cannot be reached), since a row for its loss says the same;
- * what hosts suffer from domains is told by the effects, not once more by their availability.
+ * An event that ends a condition belongs to the incident in which the condition began, and carries its
+ * duration. An instance gets an "unavailable" row only while it is running (hung or unreachable), because an
+ * "instance lost" row already implies it. The impact of failure domains on hosts is recorded as effect rows,
+ * and not repeated as a change of host availability.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -24,7 +26,7 @@ import {
 } from "../mechanisms/migration/outcomes.ts";
 import { type ClusterState, HOST_UP, RUNNING } from "../state/state.ts";
 
-/** The dictionary of the "event" column. */
+/** The event names that the codes in the timeline's "event" column refer to. */
 export const TIMELINE_EVENTS = [
   "incident opened",
   "process failed",
@@ -76,28 +78,31 @@ export type TimelineEvent = (typeof TIMELINE_EVENTS)[number];
 
 export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
 
-/** Numbers of the events, by name. */
+/** Maps each timeline event name to its index in `TIMELINE_EVENTS`. */
 const EVENT = Object.fromEntries(TIMELINE_EVENTS.map((name, index) => [name, index])) as Record<
   TimelineEvent,
   number
 >;
 
-/** Why an instance that runs is not available: out of reach, storage of its host, its volume, its migration, itself. */
+/**
+ * The reasons why a running instance can be unavailable: its host is unreachable, its host has lost storage,
+ * its volume is down, it is paused for migration, or it has failed itself.
+ */
 export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
 export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
 
 /**
- * Why an instance runs no more: it went with its host, or was stopped; its guest hung for too long, crashed, or never came up; or it never
- * ran for want of room.
+ * The reasons why an instance can be lost: its host went down, it was stopped, no host had capacity for it,
+ * or its guest hung for too long, got stuck while starting, or crashed.
  */
 export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
 export type LostBy = (typeof REASONS_LOST)[number];
 
-/** `since` of what has not begun. */
+/** The placeholder timestamp for something that has not begun. */
 const NEVER = -1;
 
-/** Things that begin and end: when each began, and in which incident. */
-class Spans {
+/** Tracks the start time and incident of conditions that begin and end, such as a host being down. */
+class SpanTracker {
   private readonly engine: Engine;
   private readonly since: Float64Array;
   private readonly incident: Int32Array;
@@ -117,13 +122,13 @@ class Spans {
     return this.since[index] !== NEVER;
   }
 
-  /** The incident of what is open; otherwise the current one. */
+  /** Returns the incident in which span `index` began, or the current incident if the span is not open. */
   incidentOf(index: number): number {
     return this.isOpen(index) ? this.incident[index] : this.engine.queue.incident;
   }
 
-  /** How long it has been open, s; NaN if it is not. */
-  lasted(index: number): number {
+  /** Returns how long span `index` has been open, in seconds, or NaN if it is not open. */
+  elapsed(index: number): number {
     return this.isOpen(index) ? this.engine.queue.now - this.since[index] : Number.NaN;
   }
 
@@ -138,34 +143,42 @@ export class Timeline implements Partial<Events> {
   private readonly engine: Engine;
   private readonly state: ClusterState;
   private readonly parts: Parts;
-  /** Codes of details: causes, effects, reasons and outcomes of migrations, reasons for being unavailable or lost. */
+  /**
+   * The code in the "detail" column for each failure cause. The following fields hold the codes for effects,
+   * migration reasons and outcomes, and the reasons why an instance is unavailable or lost.
+   */
   private readonly causeDetails: Int32Array;
   private readonly effectDetails: ReadonlyMap<Effect, number>;
   private readonly reasonDetails: Int32Array;
   private readonly outcomeDetails: Int32Array;
   private readonly unavailableDetails: Int32Array;
   private readonly lostDetails: Int32Array;
-  /** Number of the first store among the parts. */
+  /** The code of the first datastore in the "part" column, where datastores follow all components. */
   private readonly firstStore: number;
   private replication = 0;
-  /** Causes of the incidents of this replication. */
+  /** The cause of each incident of the current replication, indexed by incident number. */
   private causes: number[] = [];
 
-  private readonly failed: Spans;
-  /** Hosts that are down or in maintenance, instances that are lost, and all other parts that are down. */
-  private readonly down: Spans;
-  /** Instances that run and are not available. */
-  private readonly unavailable: Spans;
-  /** By effect and host. */
-  private readonly effects: Spans;
-  /** 1 for an instance that no host can take: it is looked for one again and again, which is told once. */
+  private readonly failed: SpanTracker;
+  /**
+   * The spans in which a host is down or in maintenance, an instance is lost, or another component is down.
+   */
+  private readonly down: SpanTracker;
+  /** The spans in which an instance is running but unavailable. */
+  private readonly unavailable: SpanTracker;
+  /** The spans in which a host suffers an effect such as a partition, indexed by `effectOn`. */
+  private readonly effects: SpanTracker;
+  /**
+   * Holds 1 for each instance that no host can take, so that repeated placement attempts produce only one
+   * row.
+   */
   private readonly isStranded: Uint8Array;
-  /** What the guest has come to that is about to be told as lost. */
+  /** The guest failure that the next "instance lost" row will give as its reason. */
   private guestFailure: "hung" | "stuck" | "crashed" | undefined;
-  /** When an instance last began to run, s. */
+  /** The time at which each instance last entered the running state, in seconds. */
   private readonly ranAt: Float64Array;
 
-  /** To be called before the engine is sealed. */
+  /** Allocates state arrays, so it must be called before the engine is sealed. */
   constructor({ model, engine, state, parts }: Context) {
     this.model = model;
     this.engine = engine;
@@ -180,32 +193,32 @@ export class Timeline implements Partial<Events> {
     this.unavailableDetails = codes(REASONS_UNAVAILABLE);
     this.lostDetails = codes(REASONS_LOST);
     this.firstStore = parts.firstCluster + model.clusters.length;
-    this.failed = new Spans(engine, model.processes.length);
-    this.down = new Spans(engine, parts.count);
-    this.unavailable = new Spans(engine, model.instances.length);
-    this.effects = new Spans(engine, EFFECTS.length * model.hosts.length);
+    this.failed = new SpanTracker(engine, model.processes.length);
+    this.down = new SpanTracker(engine, parts.count);
+    this.unavailable = new SpanTracker(engine, model.instances.length);
+    this.effects = new SpanTracker(engine, EFFECTS.length * model.hosts.length);
     this.isStranded = engine.arrays.uint8(model.instances.length);
     this.ranAt = engine.arrays.float64(model.instances.length).fill(NEVER);
   }
 
-  /** A replication begins. */
+  /** Clears the timeline for a new replication. */
   begin(replication: number): void {
     this.replication = replication;
     this.causes = [];
     this.rows.clear();
   }
 
-  /** The rows since the last call, also in the middle of a replication, and forgets them. */
+  /** Returns and clears the rows recorded since the previous call. It may be called during a replication. */
   take(): ColumnBatch {
     return this.rows.take();
   }
 
-  /** What is not in the engine's arrays, for a snapshot. */
+  /** Returns a snapshot of the incident causes, the only state kept outside the engine's state arrays. */
   copy(): readonly number[] {
     return this.causes.slice();
   }
 
-  /** Goes back, or forth, to a copy; rows that were not taken are forgotten. */
+  /** Restores an earlier or later snapshot from `copy`, and discards the rows that were not taken yet. */
   restore(causes: readonly number[]): void {
     this.causes = causes.slice();
     this.rows.clear();
@@ -239,21 +252,21 @@ export class Timeline implements Partial<Events> {
 
   partChanged(part: number, up: boolean): void {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
-    if (part >= firstService) this.turned(part, up, EVENT["service up"], EVENT["service down"]);
-    else if (part >= firstQuorum) this.turned(part, up, EVENT["quorum up"], EVENT["quorum down"]);
-    else if (part >= firstDomain) this.turned(part, up, EVENT["domain up"], EVENT["domain down"]);
-    else if (part >= firstInstance) this.instanceTurned(part - firstInstance, up);
+    if (part >= firstService) this.recordTransition(part, up, EVENT["service up"], EVENT["service down"]);
+    else if (part >= firstQuorum) this.recordTransition(part, up, EVENT["quorum up"], EVENT["quorum down"]);
+    else if (part >= firstDomain) this.recordTransition(part, up, EVENT["domain up"], EVENT["domain down"]);
+    else if (part >= firstInstance) this.recordInstanceTransition(part - firstInstance, up);
   }
 
-  /** Domains, quorum groups and services; that they come up at the beginning is no event. */
-  private turned(part: number, up: boolean, wentUp: number, wentDown: number): void {
+  /** Records that a domain, quorum group or service went up or down. Coming up at time 0 is not recorded. */
+  private recordTransition(part: number, up: boolean, wentUp: number, wentDown: number): void {
     if (!up) {
       this.down.begin(part);
       this.add(wentDown, part);
     } else if (this.down.isOpen(part)) this.addEnd(wentUp, part, this.down, part);
   }
 
-  private instanceTurned(instance: number, up: boolean): void {
+  private recordInstanceTransition(instance: number, up: boolean): void {
     if (!up) {
       if (this.state.phase[instance] !== RUNNING) return;
       this.unavailable.begin(instance);
@@ -264,12 +277,12 @@ export class Timeline implements Partial<Events> {
       const row = this.addEnd(EVENT["instance available"], part, this.unavailable, instance);
       this.rows.columns.at[row] = this.state.hostOf[instance];
     } else if (this.ranAt[instance] !== this.engine.queue.now && this.engine.queue.now > 0) {
-      // It began to run when it could not be reached.
+      // The instance was unreachable when it started running, so it becomes available only now.
       this.addInstance(EVENT["instance available"], instance, this.engine.queue.incident);
     }
   }
 
-  /** Index of the reason for which a running instance is not available. */
+  /** Returns the index in `REASONS_UNAVAILABLE` of the reason why a running instance is unavailable. */
   private whyUnavailable(instance: number): number {
     const { hostOf, cutOff, partitioned, stalled, volumeDown, faults } = this.state;
     if (faults[instance] > 0) return REASONS_UNAVAILABLE.indexOf("fault");
@@ -316,7 +329,7 @@ export class Timeline implements Partial<Events> {
     this.add(EVENT["host declared dead"], host);
   }
 
-  hostGivenUp(host: number): void {
+  hostEvicted(host: number): void {
     this.add(EVENT["host given up"], host);
   }
 
@@ -351,7 +364,7 @@ export class Timeline implements Partial<Events> {
     this.unavailable.end(instance);
     this.isStranded[instance] = 0;
     this.down.begin(this.parts.firstInstance + instance);
-    const row = this.addOfLost(EVENT["instance lost"], instance);
+    const row = this.addLostInstance(EVENT["instance lost"], instance);
     const { detail } = this.rows.columns;
     const why =
       this.guestFailure === undefined ? this.whyLost(instance) : REASONS_LOST.indexOf(this.guestFailure);
@@ -360,25 +373,25 @@ export class Timeline implements Partial<Events> {
   }
 
   instanceWaiting(instance: number): void {
-    this.addOfLost(EVENT["instance waiting"], instance);
+    this.addLostInstance(EVENT["instance waiting"], instance);
   }
 
   instanceStranded(instance: number): void {
-    if (this.isStranded[instance] === 0) this.addOfLost(EVENT["instance stranded"], instance);
+    if (this.isStranded[instance] === 0) this.addLostInstance(EVENT["instance stranded"], instance);
     this.isStranded[instance] = 1;
   }
 
   instanceStarting(instance: number): void {
     this.isStranded[instance] = 0;
-    this.addOfLost(EVENT["instance starting"], instance);
+    this.addLostInstance(EVENT["instance starting"], instance);
   }
 
   restartFailed(instance: number): void {
-    this.addOfLost(EVENT["power-on failed"], instance);
+    this.addLostInstance(EVENT["power-on failed"], instance);
   }
 
   operatorCalled(instance: number): void {
-    this.addOfLost(EVENT["operator called"], instance);
+    this.addLostInstance(EVENT["operator called"], instance);
   }
 
   instanceRunning(instance: number): void {
@@ -396,12 +409,12 @@ export class Timeline implements Partial<Events> {
     this.add(EVENT["majority lost"], this.parts.firstQuorum + quorum);
   }
 
-  voterDiskLost(quorum: number, member: number): void {
+  memberDiskLost(quorum: number, member: number): void {
     const row = this.add(EVENT["voter disk lost"], this.parts.firstQuorum + quorum);
     this.rows.columns.at[row] = member;
   }
 
-  voterReplaced(quorum: number, member: number): void {
+  memberReplaced(quorum: number, member: number): void {
     const row = this.add(EVENT["voter replaced"], this.parts.firstQuorum + quorum);
     this.rows.columns.at[row] = member;
   }
@@ -454,7 +467,7 @@ export class Timeline implements Partial<Events> {
     columns.duration_s[row] = this.engine.queue.now - started;
   }
 
-  /** Adds a row of now; returns its index. */
+  /** Adds a timeline row at the current time and returns its index. */
   private add(event: number, part: number, incident = this.engine.queue.incident): number {
     const row = this.rows.add();
     const { columns } = this.rows;
@@ -468,16 +481,16 @@ export class Timeline implements Partial<Events> {
     return row;
   }
 
-  /** Adds the end of a span, with how long it lasted. */
-  private addEnd(event: number, part: number, spans: Spans, index: number): number {
+  /** Closes span `index`, adds a row with the span's duration, and returns the row's index. */
+  private addEnd(event: number, part: number, spans: SpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));
-    this.rows.columns.duration_s[row] = spans.lasted(index);
+    this.rows.columns.duration_s[row] = spans.elapsed(index);
     spans.end(index);
     return row;
   }
 
-  /** What happens to an instance that is lost belongs to the incident that took it. */
-  private addOfLost(event: number, instance: number): number {
+  /** Adds a row for a lost instance, assigned to the incident that took the instance down. */
+  private addLostInstance(event: number, instance: number): number {
     return this.addInstance(event, instance, this.down.incidentOf(this.parts.firstInstance + instance));
   }
 
@@ -496,7 +509,7 @@ export class Timeline implements Partial<Events> {
   }
 }
 
-/** The lists of names that the codes in the rows index. */
+/** Returns the dictionaries that decode the integer codes in timeline rows into names. */
 export function timelineDictionaries(model: Model): Record<string, readonly string[]> {
   return {
     variants: [model.name],

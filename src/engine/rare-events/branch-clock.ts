@@ -1,48 +1,67 @@
 /**
- * Says when the next branch leaves the history under way, and with the failure of what. Each class of sources has a rhythm and random
- * numbers of its own, so that branches are the same whatever else can fail: variants are compared by the same failures.
+ * Schedules the forced failures of importance sampling with splitting, by stratified systematic sampling. It
+ * decides when the next branch splits off the current sample path, and which source fails in it. Each class
+ * of failure sources has a separate schedule and random numbers, so its branches do not depend on what else
+ * can fail, and variants are compared under the same failures (common random numbers).
  *
- * What can go wrong at certain moments only has no clock: there such a moment stands for the time from one such failure to the next,
- * times its odds. A branch leaves where it did not go wrong by itself, and stands for where it did as well.
+ * A failure on demand has no timer. Each demand instead represents the class's mean time between failures
+ * multiplied by the odds of failing. A branch splits off at a demand that did not fail naturally, and also
+ * represents the demands that did.
  *
- * Branches that begin alike weigh alike. A path that weighs more leaves such failures to them: they leave it as often as such a
- * failure comes by itself, times what the path weighs over what they do; when one does come by itself, it is followed and does
- * not count. Where branches would be rarer than that, failures count as they come.
+ * Branches of the same class and stratum start with the same weight (likelihood ratio). They split off at the
+ * natural failure rate multiplied by the ratio of the path's weight to theirs. If such a failure occurs
+ * naturally, the path follows it with weight 0, because the branches already represent it. If branches would
+ * be much rarer than natural failures, the class is not forced and its natural failures count as usual.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
+import { type BranchPlan, firstPlan, frequencyOf } from "./branch-plan.ts";
 import { Episode, type IsSettled } from "./episode.ts";
-import { type EvenNumbers, later, USES } from "./even-numbers.ts";
-import { type BranchPlan, firstPlan, frequencyOf } from "./plan.ts";
-import { IN_MAINTENANCE, situationAfter, situationCount, UNDISTURBED } from "./situations.ts";
+import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
 import type { Sources } from "./sources.ts";
-
-/** Branches may weigh so many times the path they leave: they are better spread than what comes by itself. */
-const HEAVIEST = 2;
-
-/** So many times as frequent is much more frequent. */
-const MUCH = 10;
+import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
- * Each time so many of a class were to be expected off a branch, they leave half as often: it was not known how long that can last.
- * Not when so many have left: that is sooner or later by chance, and for the time right after it no branch would stand.
+ * A failure class is forced only if its branches weigh less than this multiple of their parent path. The
+ * limit exceeds 1 because branches are spread more evenly than natural failures.
  */
-const AS_PLANNED = 8;
+const MAX_WEIGHT_RATIO = 2;
 
-/** So many leave at a moment at most: it was not known how much the path there can weigh. */
-const AT_ONCE = 4;
+/**
+ * A failure class this many times more frequent than the rarest active failure is ignored when choosing the
+ * stratum.
+ */
+const BACKGROUND_RATE_RATIO = 10;
 
-/** With what a branch begins. */
-export interface Beginning {
-  /** Class of the source that fails, and how many branches of it have left the path before. */
-  readonly one: number;
+/**
+ * Within a branch, a class's branching frequency halves after this many expected sub-branches, because the
+ * plan cannot know how long the branch will last. The expected count is used because the actual count is
+ * reached at a random time, and no branch would represent the period right after it.
+ */
+const BRANCHES_PER_HALVING = 8;
+
+/**
+ * The maximum number of branches that split off at a single demand (one chance to fail, such as a generator
+ * start). The plan cannot know how large the path's weight will be there.
+ */
+const MAX_BRANCHES_PER_DEMAND = 4;
+
+/** The forced failure with which an importance-sampling branch starts. */
+export interface BranchStart {
+  /** The index of the failing source's class. */
+  readonly sourceClass: number;
+  /** The number of branches of this class that have already split off the same path. */
   readonly count: number;
-  /** In which situation; and what the branch weighs if the source is as likely to fail as on average. */
-  readonly situation: number;
+  /** The stratum that the parent path is in when the branch splits off. */
+  readonly stratum: number;
+  /**
+   * The branch's weight (likelihood ratio), assuming that the source's current hazard equals its mean rate.
+   */
   readonly weight: number;
-  /** Which source fails, and how long its repair takes: uniform over 0..1. */
+  /** The number of the failure source that is forced to fail. */
   readonly source: number;
+  /** A uniform variate in [0, 1) that determines the repair time. */
   readonly repair: number;
 }
 
@@ -51,256 +70,314 @@ export class BranchClock implements Partial<Events> {
   private readonly context: Context;
   private readonly sources: Sources;
   private readonly timer: number;
-  private readonly even: EvenNumbers;
-  /** By class: branches until the next leaves, at most 1; how many leave in a second; how many have left. */
-  private readonly left: Float64Array;
+  private readonly sequence: LowDiscrepancySequence;
+  /**
+   * For each source class, the expected number of branches (at most 1) that must accrue before the next one
+   * is due.
+   */
+  private readonly untilNext: Float64Array;
+  /** The current branching rate of each source class, in branches per second. */
   private readonly rates: Float64Array;
+  /** The number of branches of each source class that have split off the current path. */
   private readonly counts: Int32Array;
-  /** By class: branches to be expected until they leave half as often, and the part of the planned ones that leaves. */
+  /**
+   * For each source class, the expected number of branches that remain until its branching frequency halves.
+   */
   private readonly untilHalved: Float64Array;
-  private readonly parts: Float64Array;
-  /** By class, the first of its even numbers. */
-  private readonly members: Float64Array;
-  private readonly repairs: Float64Array;
-  /** By class: for how much time a moment stands at which it has a chance, s; 0 for what has a clock. */
-  private readonly moments: Float64Array;
-  /** Class of the next branch. Since when all that is so, s, and in which situation. */
-  private readonly next: Int32Array;
+  /** For each source class, the fraction of the planned branching frequency that remains after halvings. */
+  private readonly frequencyScales: Float64Array;
+  /** For each source class, the start of the low-discrepancy sequence that chooses the failing member. */
+  private readonly memberOffsets: Float64Array;
+  /** For each source class, the start of the low-discrepancy sequence that chooses the repair time. */
+  private readonly repairOffsets: Float64Array;
+  /**
+   * For each class that fails on demand, the exposure time that one demand represents, in seconds. It is 0
+   * for classes that fail in continuous time.
+   */
+  private readonly secondsPerDemand: Float64Array;
+  /** The source class of the next scheduled branch. */
+  private readonly nextClass: Int32Array;
+  /** The simulation time up to which exposure has been accumulated, in seconds. */
   private readonly since: Float64Array;
-  private readonly situation: Int32Array;
-  /** Weight of the path since then; and by situation, time on paths so far, as often as they count, s. */
+  private readonly stratum: Int32Array;
+  /** The path's weight during the period that began at `since`. */
   private readonly weight: Float64Array;
+  /**
+   * The weighted time in seconds during which failures could occur, indexed by stratum and then source class.
+   */
   readonly exposure: Float64Array;
-  /** Failures on this path of the rarest kind, and the class of the first of these. */
+  /** The number of failures on this path whose rate is comparable to that of the rarest one. */
   private readonly failures: Int32Array;
-  private readonly first: Int32Array;
-  /** Since when the path does not count, s; infinite while it does. */
-  private readonly idleFrom: Float64Array;
-  /** Hosts that are being emptied or worked on. */
-  private readonly out: Int32Array;
+  /** The source class of the first failure counted in `failures`. */
+  private readonly firstClass: Int32Array;
+  /** The time at which the path's weight became 0, in seconds, or Infinity while its weight is positive. */
+  private readonly zeroWeightFrom: Float64Array;
+  /** The number of hosts that are being drained or maintained. */
+  private readonly hostsInMaintenance: Int32Array;
   private plan: BranchPlan;
-  /** Branches that are to leave now: the simulation stops. */
-  private due: Beginning[] = [];
-  /** So it does when the branch under way is over. */
-  isOver = false;
-  /** No more branches leave in this replication. */
-  isSpent = false;
+  /** The branches that must split off now. The simulation loop pauses while this list is not empty. */
+  private due: BranchStart[] = [];
+  /** Whether the current branch has fully recovered, which stops the simulation loop. */
+  isBranchOver = false;
+  /** Whether the replication has used up its event budget, so that no more branches split off. */
+  isBudgetSpent = false;
 
-  constructor(context: Context, sources: Sources, even: EvenNumbers, isSettled: IsSettled) {
+  constructor(context: Context, sources: Sources, sequence: LowDiscrepancySequence, isSettled: IsSettled) {
     this.context = context;
-    this.even = even;
+    this.sequence = sequence;
     this.sources = sources;
     this.plan = firstPlan(sources.classes, context.model.horizon);
     const { engine } = context;
-    this.episode = new Episode(context, isSettled, () => this.whole());
-    context.path.weightChanged = () => this.changed();
-    this.timer = engine.timers.block(1, () => this.clockedDue());
+    this.episode = new Episode(context, isSettled, () => this.endEpisode());
+    context.path.weightChanged = () => this.reschedule();
+    this.timer = engine.timers.block(1, () => this.onTimer());
     const { classes } = sources;
-    this.left = engine.arrays.float64(classes.length);
+    this.untilNext = engine.arrays.float64(classes.length);
     this.rates = engine.arrays.float64(classes.length);
     this.counts = engine.arrays.int32(classes.length);
     this.untilHalved = engine.arrays.float64(classes.length);
-    this.parts = engine.arrays.float64(classes.length);
-    this.members = engine.arrays.float64(classes.length);
-    this.repairs = engine.arrays.float64(classes.length);
-    this.next = engine.arrays.int32(1);
+    this.frequencyScales = engine.arrays.float64(classes.length);
+    this.memberOffsets = engine.arrays.float64(classes.length);
+    this.repairOffsets = engine.arrays.float64(classes.length);
+    this.nextClass = engine.arrays.int32(1);
     this.since = engine.arrays.float64(1);
-    this.situation = engine.arrays.int32(1);
+    this.stratum = engine.arrays.int32(1);
     this.weight = engine.arrays.float64(1);
-    this.moments = Float64Array.from(classes, ({ odds = 0, rate }) => odds / rate);
-    this.exposure = engine.counts.float64(situationCount(classes.length) * classes.length);
+    this.secondsPerDemand = Float64Array.from(classes, ({ odds = 0, rate }) => odds / rate);
+    this.exposure = engine.counts.float64(stratumCount(classes.length) * classes.length);
     this.failures = engine.arrays.int32(1);
-    this.first = engine.arrays.int32(1);
-    this.idleFrom = engine.arrays.float64(1).fill(Infinity);
-    this.out = engine.arrays.int32(1);
+    this.firstClass = engine.arrays.int32(1);
+    this.zeroWeightFrom = engine.arrays.float64(1).fill(Infinity);
+    this.hostsInMaintenance = engine.arrays.int32(1);
   }
 
-  /** A replication begins; so have its even numbers. */
+  /**
+   * Starts scheduling branches for a new replication. The low-discrepancy sequence must already be seeded.
+   */
   begin(plan: BranchPlan): void {
     this.plan = plan;
-    this.isSpent = false;
-    this.leave();
-    this.drawRhythms();
-    this.changed();
+    this.isBudgetSpent = false;
+    this.clearPending();
+    this.drawOffsets();
+    this.reschedule();
   }
 
-  /** The first branch of each class leaves somewhere on the way to where the second would. */
-  private drawRhythms(): void {
-    for (let one = 0; one < this.left.length; one++) {
-      this.left[one] = this.even.draw(one, USES.leaving);
-      this.members[one] = this.even.draw(one, USES.member);
-      this.repairs[one] = this.even.draw(one, USES.repair);
+  /**
+   * Draws the random starts of systematic sampling for a new path. The first branch of each class falls at a
+   * uniform position within the regular spacing of its branches.
+   */
+  private drawOffsets(): void {
+    for (let sourceClass = 0; sourceClass < this.untilNext.length; sourceClass++) {
+      this.untilNext[sourceClass] = this.sequence.draw(sourceClass, DIMENSIONS.timing);
+      this.memberOffsets[sourceClass] = this.sequence.draw(sourceClass, DIMENSIONS.member);
+      this.repairOffsets[sourceClass] = this.sequence.draw(sourceClass, DIMENSIONS.repair);
     }
     this.counts.fill(0);
-    this.untilHalved.fill(this.context.path.branch === NONE ? Infinity : AS_PLANNED);
-    this.parts.fill(1);
+    this.untilHalved.fill(this.context.path.branch === NONE ? Infinity : BRANCHES_PER_HALVING);
+    this.frequencyScales.fill(1);
   }
 
-  /** Since when the path does not count, as branches stand for what is going on, s; infinite if it does. */
-  get idleSince(): number {
-    return this.idleFrom[0];
+  /**
+   * The time in seconds since which the path has had weight 0, because branches already represent its natural
+   * failure. It is Infinity while the weight is positive.
+   */
+  get zeroWeightSince(): number {
+    return this.zeroWeightFrom[0];
   }
 
-  private situationNow(): number {
+  private currentStratum(): number {
     if (this.failures[0] > 0)
-      return situationAfter(this.failures[0], this.first[0], this.sources.classes.length);
-    return this.out[0] > 0 ? IN_MAINTENANCE : UNDISTURBED;
+      return stratumAfter(this.failures[0], this.firstClass[0], this.sources.classes.length);
+    return this.hostsInMaintenance[0] > 0 ? IN_MAINTENANCE : UNDISTURBED;
   }
 
   get isDue(): boolean {
     return this.due.length > 0;
   }
 
-  /** The branches that are due. */
-  takeDue(): readonly Beginning[] {
+  /** Returns and clears the branches that must split off now. */
+  takeDue(): readonly BranchStart[] {
     const due = this.due;
     this.due = [];
     return due;
   }
 
-  /** The next of a class leaves when as many failures as a branch stands for have been expected again. */
-  private clockedDue(): void {
+  /**
+   * Handles the branch timer: queues the branch that is due, or halves its class's frequency if that comes
+   * first. A branch is due each time the expected number of failures grows by the number that one branch
+   * represents.
+   */
+  private onTimer(): void {
     this.settle();
-    const [one] = this.next;
-    if (this.untilHalved[one] < this.left[one]) this.halve(one);
+    const [sourceClass] = this.nextClass;
+    if (this.untilHalved[sourceClass] < this.untilNext[sourceClass]) this.halve(sourceClass);
     else {
-      const member = later(this.members[one], this.counts[one], USES.member);
-      this.left[one] = 0;
-      this.beginWith(one, this.sources.memberAt(one, member), this.weightOf(one));
+      const member = weylElement(
+        this.memberOffsets[sourceClass],
+        this.counts[sourceClass],
+        DIMENSIONS.member,
+      );
+      this.untilNext[sourceClass] = 0;
+      this.queueBranch(sourceClass, this.sources.memberAt(sourceClass, member), this.weightOf(sourceClass));
     }
     this.schedule();
   }
 
-  private halve(one: number): void {
-    this.parts[one] /= 2;
-    this.untilHalved[one] = AS_PLANNED;
+  private halve(sourceClass: number): void {
+    this.frequencyScales[sourceClass] /= 2;
+    this.untilHalved[sourceClass] = BRANCHES_PER_HALVING;
   }
 
-  private beginWith(one: number, source: number, weight: number): void {
-    const [situation] = this.situation;
-    const count = this.counts[one]++;
-    const repair = later(this.repairs[one], count, USES.repair);
-    this.left[one]++;
-    this.due.push({ one, count, situation, weight, source, repair });
+  private queueBranch(sourceClass: number, source: number, weight: number): void {
+    const [stratum] = this.stratum;
+    const count = this.counts[sourceClass]++;
+    const repair = weylElement(this.repairOffsets[sourceClass], count, DIMENSIONS.repair);
+    this.untilNext[sourceClass]++;
+    this.due.push({ sourceClass, count, stratum, weight, source, repair });
   }
 
-  /** Branches leave at once, before anything else happens: see `moments`. */
+  /**
+   * Handles a demand at which `source` could have failed but did not. Branches that force the failure split
+   * off immediately, before any other event; see `secondsPerDemand`.
+   */
   sourceSpared(source: number): void {
-    const one = this.sources.classOf[source];
-    if (one < 0) return;
+    const sourceClass = this.sources.classOf[source];
+    if (sourceClass < 0) return;
     const { weight } = this.context.path;
-    const time = weight * this.moments[one];
-    this.exposure[this.situation[0] * this.left.length + one] += time;
-    if (!this.areForced(one, weight)) return;
-    const frequency = Math.min(this.frequencyOf(one), AT_ONCE / time);
-    this.left[one] -= time * frequency;
-    while (this.left[one] <= 0) this.beginWith(one, source, this.sources.classes[one].rate / frequency);
-    this.untilHalved[one] -= time * frequency;
-    if (this.untilHalved[one] <= 0) this.halve(one);
+    const time = weight * this.secondsPerDemand[sourceClass];
+    this.exposure[this.stratum[0] * this.untilNext.length + sourceClass] += time;
+    if (!this.areForced(sourceClass, weight)) return;
+    const frequency = Math.min(this.frequencyOf(sourceClass), MAX_BRANCHES_PER_DEMAND / time);
+    this.untilNext[sourceClass] -= time * frequency;
+    while (this.untilNext[sourceClass] <= 0)
+      this.queueBranch(sourceClass, source, this.sources.classes[sourceClass].rate / frequency);
+    this.untilHalved[sourceClass] -= time * frequency;
+    if (this.untilHalved[sourceClass] <= 0) this.halve(sourceClass);
   }
 
-  /** A branch begins, and so have its even numbers: a source of this class fails, and it weighs so much. */
-  beginBranch(one: number, weight: number): void {
+  /**
+   * Starts a branch of the given `weight` in which a source of `sourceClass` fails. The low-discrepancy
+   * sequence must already be seeded for the branch.
+   */
+  beginBranch(sourceClass: number, weight: number): void {
     this.settle();
-    this.drawRhythms();
-    this.enter(one, weight);
+    this.drawOffsets();
+    this.recordFailure(sourceClass, weight);
   }
 
-  /** A source of this class fails on the path, which weighs so much from now on. */
-  private enter(one: number, weight: number): void {
+  /**
+   * Records that a source of `sourceClass` fails on the current path, and sets the path's weight to `weight`.
+   */
+  private recordFailure(sourceClass: number, weight: number): void {
     this.settle();
     this.context.path.weight = weight;
-    if (weight === 0) this.idleFrom[0] = Math.min(this.idleFrom[0], this.context.engine.queue.now);
-    this.count(one);
+    if (weight === 0)
+      this.zeroWeightFrom[0] = Math.min(this.zeroWeightFrom[0], this.context.engine.queue.now);
+    this.countFailure(sourceClass);
     this.episode.join();
     this.schedule();
   }
 
-  /** What is much more frequent than the rarest that has failed says little of what can follow: it happens anyway. */
-  private count(one: number): void {
+  /**
+   * Counts a failure toward the path's stratum. A failure that is much more frequent than the rarest active
+   * one is ignored, because it is routine and says little about what may follow.
+   */
+  private countFailure(sourceClass: number): void {
     const { classes } = this.sources;
-    const first = this.failures[0] === 0 ? Infinity : classes[this.first[0]].rate;
-    const { rate } = classes[one];
-    if (rate * MUCH < first) {
-      this.first[0] = one;
+    const first = this.failures[0] === 0 ? Infinity : classes[this.firstClass[0]].rate;
+    const { rate } = classes[sourceClass];
+    if (rate * BACKGROUND_RATE_RATIO < first) {
+      this.firstClass[0] = sourceClass;
       this.failures[0] = 1;
-    } else if (rate < first * MUCH) this.failures[0]++;
+    } else if (rate < first * BACKGROUND_RATE_RATIO) this.failures[0]++;
   }
 
-  /** The branch is left, and all is as it was when it began. */
-  leave(): void {
+  /**
+   * Clears the pending branches and the end-of-branch flag, which a rollback of the engine state does not
+   * reset.
+   */
+  clearPending(): void {
     this.due = [];
-    this.isOver = false;
+    this.isBranchOver = false;
   }
 
-  /** From now on failures count as they come. To be said on each path that goes on. */
-  spent(): void {
-    this.isSpent = true;
-    this.changed();
+  /**
+   * Stops forcing failures, so that natural failures count from now on. It must be called on every path that
+   * continues, because rolling back restores that path's branch timer.
+   */
+  stopBranching(): void {
+    this.isBudgetSpent = true;
+    this.reschedule();
   }
 
   sourceFailing(source: number): void {
-    const one = this.sources.classOf[source];
-    if (one < 0) return;
+    const sourceClass = this.sources.classOf[source];
+    if (sourceClass < 0) return;
     const { weight } = this.context.path;
-    this.enter(one, this.areForced(one, weight) ? 0 : weight);
+    this.recordFailure(sourceClass, this.areForced(sourceClass, weight) ? 0 : weight);
   }
 
-  /** Whether failures of a class are left to branches on a path of this weight. */
-  private areForced(one: number, weight: number): boolean {
-    return !this.isSpent && this.weightOf(one) < HEAVIEST * weight;
+  /**
+   * Returns whether failures of `sourceClass` are represented by forced branches on a path of the given
+   * `weight`.
+   */
+  private areForced(sourceClass: number, weight: number): boolean {
+    return !this.isBudgetSpent && this.weightOf(sourceClass) < MAX_WEIGHT_RATIO * weight;
   }
 
-  /** What branches with the failure of a source of this class weigh now. */
-  private weightOf(one: number): number {
-    return this.sources.classes[one].rate / this.frequencyOf(one);
+  /** Returns the current weight (likelihood ratio) of a branch that forces a failure of `sourceClass`. */
+  private weightOf(sourceClass: number): number {
+    return this.sources.classes[sourceClass].rate / this.frequencyOf(sourceClass);
   }
 
-  /** Branches that leave a path of weight 1 in a second with the failure of a source of this class. */
-  private frequencyOf(one: number): number {
-    return this.parts[one] * frequencyOf(this.plan, this.situation[0], one);
+  /** Returns the number of branches per second that force `sourceClass` on a path of weight 1. */
+  private frequencyOf(sourceClass: number): number {
+    return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
   }
 
   maintenanceBegan(): void {
-    if (this.out[0]++ === 0) this.changed();
+    if (this.hostsInMaintenance[0]++ === 0) this.reschedule();
   }
 
   maintenanceEnded(): void {
-    if (--this.out[0] === 0) this.changed();
+    if (--this.hostsInMaintenance[0] === 0) this.reschedule();
   }
 
-  /** An episode is over: a branch with it; the ordinary history goes on and counts again. */
-  private whole(): void {
+  /**
+   * Handles full recovery from a failure episode. A branch ends here, whereas the nominal path continues with
+   * its weight reset to 1.
+   */
+  private endEpisode(): void {
     const { path } = this.context;
     if (path.branch >= 0) {
-      this.isOver = true;
+      this.isBranchOver = true;
       return;
     }
     this.settle();
     path.weight = 1;
-    this.idleFrom[0] = Infinity;
+    this.zeroWeightFrom[0] = Infinity;
     this.failures[0] = 0;
     this.schedule();
   }
 
-  /** Counts the time on this path up to now. */
+  /** Accumulates the current path's exposure time and expected branches up to the present. */
   settle(): void {
     const { now } = this.context.engine.queue;
     const elapsed = now - this.since[0];
     if (elapsed === 0) return;
-    const first = this.situation[0] * this.left.length;
-    for (let one = 0; one < this.left.length; one++) {
-      if (this.moments[one] > 0) continue;
-      const expected = this.rates[one] * elapsed;
-      this.left[one] = Math.max(0, this.left[one] - expected);
-      this.untilHalved[one] = Math.max(0, this.untilHalved[one] - expected);
-      this.exposure[first + one] += this.weight[0] * elapsed;
+    const first = this.stratum[0] * this.untilNext.length;
+    for (let sourceClass = 0; sourceClass < this.untilNext.length; sourceClass++) {
+      if (this.secondsPerDemand[sourceClass] > 0) continue;
+      const expected = this.rates[sourceClass] * elapsed;
+      this.untilNext[sourceClass] = Math.max(0, this.untilNext[sourceClass] - expected);
+      this.untilHalved[sourceClass] = Math.max(0, this.untilHalved[sourceClass] - expected);
+      this.exposure[first + sourceClass] += this.weight[0] * elapsed;
     }
     this.since[0] = now;
   }
 
-  /** Situation or weight may be others: branches leave in another rhythm from now on. */
-  private changed(): void {
+  /** Reschedules the next branch after the path's stratum or weight may have changed. */
+  private reschedule(): void {
     this.settle();
     this.schedule();
   }
@@ -308,17 +385,18 @@ export class BranchClock implements Partial<Events> {
   private schedule(): void {
     const { engine, path } = this.context;
     const { queue } = engine;
-    this.situation[0] = this.situationNow();
+    this.stratum[0] = this.currentStratum();
     this.weight[0] = path.weight;
     let soonest = Infinity;
-    for (let one = 0; one < this.rates.length; one++) {
-      const isClocked = this.moments[one] === 0 && this.areForced(one, path.weight);
-      const rate = isClocked ? path.weight * this.frequencyOf(one) : 0;
-      this.rates[one] = rate;
-      const wait = rate > 0 ? Math.min(this.left[one], this.untilHalved[one]) / rate : Infinity;
+    for (let sourceClass = 0; sourceClass < this.rates.length; sourceClass++) {
+      const isClocked = this.secondsPerDemand[sourceClass] === 0 && this.areForced(sourceClass, path.weight);
+      const rate = isClocked ? path.weight * this.frequencyOf(sourceClass) : 0;
+      this.rates[sourceClass] = rate;
+      const wait =
+        rate > 0 ? Math.min(this.untilNext[sourceClass], this.untilHalved[sourceClass]) / rate : Infinity;
       if (wait < soonest) {
         soonest = wait;
-        this.next[0] = one;
+        this.nextClass[0] = sourceClass;
       }
     }
     if (soonest < Infinity) queue.schedule(this.timer, queue.now + soonest);

@@ -1,199 +1,230 @@
 /**
- * Simulates histories off which branches leave: copies of the state as it is, in which something is made to fail, followed
- * until all is well again. So what is rare is seen often, and counts as seldom as it comes. See docs/methods/rare-events.md.
+ * Rare-event simulation by splitting and importance sampling with forced failures. A branch is a copy of the
+ * current state in which one failure is forced, and it runs until everything has recovered. Each branch is
+ * weighted by its likelihood ratio, so rare failures are sampled often while estimates stay unbiased. See
+ * docs/methods/rare-events.md.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { type Extension, Simulation, type SimulationOptions } from "../simulation.ts";
-import { type Beginning, BranchClock } from "./branch-clock.ts";
-import { EvenNumbers } from "./even-numbers.ts";
-import { type Findings, noFindings } from "./findings.ts";
-import { type BranchPlan, EVENTS_OF_A_COPY, firstPlan } from "./plan.ts";
+import { BranchClock, type BranchStart } from "./branch-clock.ts";
+import { type BranchPath, type BranchPoint, enterBranch } from "./branch-path.ts";
+import { type BranchPlan, COPY_COST_IN_EVENTS, firstPlan } from "./branch-plan.ts";
+import { LowDiscrepancySequence } from "./low-discrepancy-sequence.ts";
+import { emptyPilotStatistics, type PilotStatistics } from "./pilot-statistics.ts";
 import { Sources } from "./sources.ts";
-import { type Departure, depart, type Way } from "./way.ts";
 
-/** A moment that is early enough for what then happens not to have happened, s. */
+/** The offset in seconds by which a replay stops short of an event that it must not include. */
 const JUST_BEFORE = 1e-6;
 
 /**
- * Events in the branches of a replication, ten times what is planned: so many, and so many times those of its ordinary history. Where
- * something is nearly always broken branches do not end, and would multiply.
+ * The event budget of one replication with its branches: `base` plus `perNominalEvent` for each event of the
+ * nominal path, which is ten times the planned effort. Without a budget, branches would multiply endlessly in
+ * models where something is nearly always failed.
  */
-const EVENTS_MOST = { anyway: 500_000, times: 10 };
+const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 
 export class BranchingSimulation {
   private readonly model: Model;
   private readonly simulation: Simulation;
   private readonly sources: Sources;
-  private readonly even: EvenNumbers;
+  private readonly sequence: LowDiscrepancySequence;
   private readonly clock: BranchClock;
-  /** Of the replication under way. */
+  /** The branching plan of the current replication. */
   private plan: BranchPlan;
   private seed = "";
   private replication = 0;
   private branches = 0;
   private events = 0;
-  private ordinaryEvents = 0;
-  private findings: Findings;
-  /** Of the branches under way; and the branch that is looked for, with the way into it once it is over. */
-  private readonly departures: Departure[] = [];
-  private wanted = NONE;
-  private way: Way | undefined;
-  /** By depth, then figure: squares of what branches off the path there have found, summed. */
+  private nominalEvents = 0;
+  private statistics: PilotStatistics;
+  /** The branch points of all active branches, outermost first. */
+  private readonly branchPoints: BranchPoint[] = [];
+  /** The number of the branch that `findBranchPath` is searching for, or NONE. */
+  private wantedBranch = NONE;
+  /** The path to `wantedBranch`, set when that branch ends. */
+  private wantedPath: BranchPath | undefined;
+  /**
+   * The summed squared outcomes of the sub-branches of each active path, indexed by depth and then statistic.
+   */
   private readonly squares: Float64Array[] = [];
-  /** The same: what had been counted when the path there began. */
+  /** The replication's totals when each active path began, indexed by depth and then statistic. */
   private readonly before: Float64Array[] = [];
 
   constructor(model: Model, options: SimulationOptions = {}) {
     this.model = model;
-    const parts: { sources?: Sources; even?: EvenNumbers; clock?: BranchClock } = {};
+    const parts: { sources?: Sources; even?: LowDiscrepancySequence; clock?: BranchClock } = {};
     const extension: SimulationOptions["extension"] = (context, mechanisms): Extension => {
-      const { quorums, volumes, failures, commonCauses, flaws, mistakes } = mechanisms;
+      const { quorums, volumes, failures, commonCauses, badChanges, operatorErrors } = mechanisms;
       const isSettled = () =>
-        quorums.areWhole &&
+        quorums.areIntact &&
         volumes.areWhole &&
-        !failures.isAnyLate &&
+        !failures.isPowerUpFailurePending &&
         !commonCauses.isSpreading &&
-        !flaws.isAnyPending &&
-        !mistakes.isAnyPending;
+        !badChanges.isAnyPending &&
+        !operatorErrors.isAnyPending;
       const sources = new Sources(context, mechanisms);
-      const even = new EvenNumbers(sources.classes);
-      const clock = new BranchClock(context, sources, even, isSettled);
-      Object.assign(parts, { sources, even, clock });
-      return { listeners: [clock.episode, clock], isStopped: () => clock.isDue || clock.isOver };
+      const sequence = new LowDiscrepancySequence(sources.classes);
+      const clock = new BranchClock(context, sources, sequence, isSettled);
+      Object.assign(parts, { sources, even: sequence, clock });
+      return { listeners: [clock.episode, clock], isStopped: () => clock.isDue || clock.isBranchOver };
     };
     this.simulation = new Simulation(model, { ...options, extension });
     this.sources = parts.sources as Sources;
-    this.even = parts.even as EvenNumbers;
+    this.sequence = parts.even as LowDiscrepancySequence;
     this.clock = parts.clock as BranchClock;
     this.plan = firstPlan(this.sources.classes, model.horizon);
-    this.findings = noFindings(model.services.length, this.sources.classes.length);
+    this.statistics = emptyPilotStatistics(model.services.length, this.sources.classes.length);
   }
 
-  /** Simulates one replication by a plan, the first one unless given; returns the number of events, branches included. */
+  /**
+   * Simulates one replication with its branches, and returns the total number of events. Without `plan`, it
+   * uses the initial plan from `firstPlan`.
+   */
   run(seed: string, replication: number, plan?: BranchPlan): number {
     this.plan = plan ?? firstPlan(this.sources.classes, this.model.horizon);
     this.seed = seed;
     this.replication = replication;
     this.branches = 0;
     this.events = 0;
-    this.squares[0] = new Float64Array(this.findings.figures.length);
+    this.squares[0] = new Float64Array(this.statistics.figures.length);
     this.simulation.begin(seed, replication);
-    this.even.begin(seed, replication, []);
+    this.sequence.begin(seed, replication, []);
     this.clock.begin(this.plan);
-    const ordinary = this.follow(0);
+    const nominalEvents = this.follow(0);
     this.clock.settle();
     this.simulation.end(this.events);
-    this.findings.histories++;
-    this.findings.ordinaryEvents += ordinary;
-    this.findings.events += this.events;
-    this.findings.exposure.forEach((_, cell, all) => {
-      all[cell] += this.clock.exposure[cell];
+    this.statistics.replications++;
+    this.statistics.nominalEvents += nominalEvents;
+    this.statistics.events += this.events;
+    this.statistics.exposure.forEach((_, cell, exposure) => {
+      exposure[cell] += this.clock.exposure[cell];
     });
-    this.simulation.counted().forEach((value, figure) => {
-      this.findings.figures[figure] += value;
+    this.simulation.runningTotals().forEach((value, statistic) => {
+      this.statistics.figures[statistic] += value;
     });
     return this.events;
   }
 
-  /** Simulates a replication to find the way into one of its branches; undefined when it has no such branch. */
-  wayInto(branch: number, seed: string, replication: number, plan: BranchPlan): Way | undefined {
-    this.wanted = branch;
-    this.way = undefined;
+  /**
+   * Simulates a replication again and returns the forced failures that lead to its branch number `branch`, or
+   * undefined if it has no such branch.
+   */
+  findBranchPath(
+    branch: number,
+    seed: string,
+    replication: number,
+    plan: BranchPlan,
+  ): BranchPath | undefined {
+    this.wantedBranch = branch;
+    this.wantedPath = undefined;
     this.run(seed, replication, plan);
-    this.wanted = NONE;
-    return this.way;
+    this.wantedBranch = NONE;
+    return this.wantedPath;
   }
 
-  /** The rows of all replications since the last call. */
+  /** Returns and clears the table rows of all replications since the previous call. */
   take(): ColumnBatch[] {
     return this.simulation.take();
   }
 
-  /** What was found in the replications since the last call. */
-  takeFindings(): Findings {
-    const findings = this.findings;
-    this.findings = noFindings(this.model.services.length, this.sources.classes.length);
-    return findings;
+  /** Returns and resets the branching statistics of all replications since the previous call. */
+  takePilotStatistics(): PilotStatistics {
+    const statistics = this.statistics;
+    this.statistics = emptyPilotStatistics(this.model.services.length, this.sources.classes.length);
+    return statistics;
   }
 
-  /** Of what is made to fail. */
+  /** The classes of failure sources that can be forced to fail. */
   get classes(): Sources["classes"] {
     return this.sources.classes;
   }
 
-  /** Simulates a path until it is over, with all branches off it; returns its own events. */
+  /**
+   * Simulates the current path to its end, including all branches that split off it. Returns the number of
+   * events on the path itself.
+   */
   private follow(depth: number): number {
     let events = 0;
     for (;;) {
-      if (this.isSpent()) this.clock.spent();
+      if (this.isBudgetSpent()) this.clock.stopBranching();
       const more = this.simulation.advance(this.model.horizon);
       events += more;
       this.events += more;
-      if (depth === 0) this.ordinaryEvents = events;
+      if (depth === 0) this.nominalEvents = events;
       const due = this.clock.takeDue();
       if (due.length === 0) break;
-      for (const beginning of due) this.branchOff(depth, beginning);
+      for (const start of due) this.branchOff(depth, start);
     }
     return events;
   }
 
-  private isSpent(): boolean {
-    const events = this.events + EVENTS_OF_A_COPY * this.branches;
-    return this.clock.isSpent || events > EVENTS_MOST.anyway + EVENTS_MOST.times * this.ordinaryEvents;
+  private isBudgetSpent(): boolean {
+    const events = this.events + COPY_COST_IN_EVENTS * this.branches;
+    return (
+      this.clock.isBudgetSpent ||
+      events > EVENT_BUDGET.base + EVENT_BUDGET.perNominalEvent * this.nominalEvents
+    );
   }
 
-  private branchOff(depth: number, beginning: Beginning): void {
-    const weight = beginning.weight * this.sources.readiness(beginning.source);
+  private branchOff(depth: number, start: BranchStart): void {
+    const weight = start.weight * this.sources.hazardRatio(start.source);
     if (weight === 0) return;
-    this.simulation.aside(() => this.branch(depth + 1, { ...beginning, weight }));
-    this.clock.leave();
+    this.simulation.withRollback(() => this.branch(depth + 1, { ...start, weight }));
+    this.clock.clearPending();
   }
 
-  private branch(depth: number, beginning: Beginning): void {
-    const { one, count, source, repair, weight } = beginning;
+  private branch(depth: number, start: BranchStart): void {
+    const { sourceClass, count, source, repair, weight } = start;
     const { context } = this.simulation;
     const { queue } = context.engine;
-    const counted = this.simulation.counted();
+    const counted = this.simulation.runningTotals();
     this.before[depth] ??= new Float64Array(counted.length);
     this.squares[depth] ??= new Float64Array(counted.length);
     this.before[depth].set(counted);
     this.squares[depth].fill(0);
-    const what = this.sources.classes[one].name;
-    const departure = { time: queue.now, branch: this.branches++, what, count, source, repair };
-    this.departures.push(departure);
-    depart(context, this.departures, this.seed, this.replication);
-    this.even.begin(this.seed, this.replication, this.departures);
-    this.clock.beginBranch(one, weight * this.sources.drawRepair(source, repair));
+    const what = this.sources.classes[sourceClass].name;
+    const branchPoint = { time: queue.now, branch: this.branches++, what, count, source, repair };
+    this.branchPoints.push(branchPoint);
+    enterBranch(context, this.branchPoints, this.seed, this.replication);
+    this.sequence.begin(this.seed, this.replication, this.branchPoints);
+    this.clock.beginBranch(sourceClass, weight * this.sources.drawRepair(source, repair));
     this.sources.fail(source);
     queue.incident = NONE;
     const events = this.follow(depth);
     this.clock.settle();
-    this.simulation.cutOff();
-    if (departure.branch === this.wanted) this.way = this.wayHere();
-    this.departures.pop();
-    this.learn(depth, beginning, events, queue.now - departure.time);
+    this.simulation.censorAtHorizon();
+    if (branchPoint.branch === this.wantedBranch) this.wantedPath = this.currentBranchPath();
+    this.branchPoints.pop();
+    this.recordBranch(depth, start, events, queue.now - branchPoint.time);
   }
 
-  private wayHere(): Way {
-    const end = Math.min(this.simulation.context.engine.queue.now, this.clock.idleSince - JUST_BEFORE);
-    return { number: this.wanted, departures: [...this.departures], end };
+  private currentBranchPath(): BranchPath {
+    const end = Math.min(this.simulation.context.engine.queue.now, this.clock.zeroWeightSince - JUST_BEFORE);
+    return { number: this.wantedBranch, branchPoints: [...this.branchPoints], end };
   }
 
   /**
-   * What a branch found: the squares of its figures, less those of the branches off it. That is on average the square of what it
-   * would find with ever more of these.
+   * Adds a finished branch to the pilot statistics. It records the square of each outcome minus the squares
+   * of the sub-branches' outcomes, which is an unbiased estimate of the squared outcome with infinitely many
+   * sub-branches.
    */
-  private learn(depth: number, { situation, one, weight }: Beginning, events: number, seconds: number): void {
-    const cell = situation * this.sources.classes.length + one;
-    this.findings.branches[cell]++;
-    this.findings.branchEvents[cell] += events;
-    this.findings.branchSeconds[cell] += seconds;
-    this.simulation.counted().forEach((value, figure) => {
-      const square = (value - this.before[depth][figure]) ** 2;
-      this.findings.squares[figure][cell] += (square - this.squares[depth][figure]) / (weight * weight);
-      this.squares[depth - 1][figure] += square;
+  private recordBranch(
+    depth: number,
+    { stratum, sourceClass, weight }: BranchStart,
+    events: number,
+    seconds: number,
+  ): void {
+    const cell = stratum * this.sources.classes.length + sourceClass;
+    this.statistics.branches[cell]++;
+    this.statistics.branchEvents[cell] += events;
+    this.statistics.branchSeconds[cell] += seconds;
+    this.simulation.runningTotals().forEach((value, statistic) => {
+      const square = (value - this.before[depth][statistic]) ** 2;
+      this.statistics.squares[statistic][cell] +=
+        (square - this.squares[depth][statistic]) / (weight * weight);
+      this.squares[depth - 1][statistic] += square;
     });
   }
 }

@@ -1,70 +1,80 @@
 /**
- * An episode: from a failure until nothing that it made fail or took down is failed or down, and all that was redundant is so
- * again. Further failures may join it; others come and go meanwhile. When exactly it ends is free, as long as it depends on
- * nothing that is still to come.
+ * Detects the end of a failure episode, which lasts until everything that the failure affected is back and
+ * redundancy is restored. Further failures may join an episode, while unrelated ones come and go. The exact
+ * end does not bias the estimates, provided that it is a stopping time (it does not depend on the future).
  */
 import type { Context } from "../mechanisms/context.ts";
 import type { Events } from "../mechanisms/events.ts";
 
-/** Whether all that works in the background is done: it is looked at again after a while if not. */
+/**
+ * Returns whether all background work, such as rebuilding replicas, is done. It is polled until it returns
+ * true.
+ */
 export type IsSettled = () => boolean;
 
-/** Incidents that can join; of more it is not waited for the end. */
+/**
+ * The maximum number of incidents tracked per episode. The episode does not wait for further ones to recover.
+ */
 const INCIDENTS_MAX = 16;
 
-/** Until the next look: this part of how long the episode has lasted, and so many seconds at least. */
-const LOOK_AFTER = 0.1;
-const LOOK_AFTER_LEAST = 60;
+/** The delay until `isSettled` is polled again, as a fraction of the episode's duration so far. */
+const POLL_FRACTION = 0.1;
+/** The minimum delay until `isSettled` is polled again, in seconds. */
+const MIN_POLL_SECONDS = 60;
 
 export class Episode implements Partial<Events> {
   private readonly context: Context;
   private readonly isSettled: IsSettled;
   private readonly onEnd: () => void;
   private readonly timer: number;
-  private readonly isUnderWay: Uint8Array;
-  /** Incidents that belong to it, and how many. 1 when the next does. */
+  private readonly isActive: Uint8Array;
+  /** The incidents that belong to the episode. Only the first `count` entries are valid. */
   private readonly incidents: Int32Array;
   private readonly count: Int32Array;
-  private readonly isNextOurs: Uint8Array;
-  /** Causes whose incidents open a while after they were drawn. */
+  /** Holds 1 if the next incident to open will belong to the episode. */
+  private readonly claimsNextIncident: Uint8Array;
+  /**
+   * The causes (bad changes and operator errors) whose incidents open some time after the failure is sampled.
+   */
   private readonly lateCauses: ReadonlySet<number>;
   private readonly since: Float64Array;
-  /** By part, then by failure process: 1 for what is to become well again; and how many there are. */
-  private readonly isHurt: Uint8Array;
-  private readonly hurt: Int32Array;
+  /** Holds 1 for each component, and then each failure process, that must recover before the episode ends. */
+  private readonly isAffected: Uint8Array;
+  /** The number of entries of `isAffected` that are 1. */
+  private readonly affectedCount: Int32Array;
 
   constructor(context: Context, isSettled: IsSettled, onEnd: () => void) {
     this.context = context;
     this.isSettled = isSettled;
     this.onEnd = onEnd;
     const { model, engine, parts } = context;
-    this.timer = engine.timers.block(1, () => this.look());
-    this.isUnderWay = engine.arrays.uint8(1);
+    this.timer = engine.timers.block(1, () => this.checkForEnd());
+    this.isActive = engine.arrays.uint8(1);
     this.incidents = engine.arrays.int32(INCIDENTS_MAX);
     this.count = engine.arrays.int32(1);
-    this.isNextOurs = engine.arrays.uint8(1);
-    this.lateCauses = new Set([...model.flaws, ...model.mistakes].map(({ cause }) => cause));
+    this.claimsNextIncident = engine.arrays.uint8(1);
+    this.lateCauses = new Set([...model.badChanges, ...model.operatorErrors].map(({ cause }) => cause));
     this.since = engine.arrays.float64(1);
-    this.isHurt = engine.arrays.uint8(parts.count + model.processes.length);
-    this.hurt = engine.arrays.int32(1);
+    this.isAffected = engine.arrays.uint8(parts.count + model.processes.length);
+    this.affectedCount = engine.arrays.int32(1);
   }
 
-  /** What fails next belongs to it; if none is under way, one begins with it. */
+  /** Adds the next incident to the current episode, starting a new episode if none is active. */
   join(): void {
     const { queue } = this.context.engine;
-    this.isNextOurs[0] = 1;
-    if (this.isUnderWay[0] === 0) {
-      this.isUnderWay[0] = 1;
+    this.claimsNextIncident[0] = 1;
+    if (this.isActive[0] === 0) {
+      this.isActive[0] = 1;
       this.since[0] = queue.now;
     }
-    // It may hurt nothing.
+    // Check for the end right away, because the failure may affect nothing.
     queue.schedule(this.timer, queue.now);
   }
 
   incidentOpened(cause: number): void {
-    const isLate = this.isUnderWay[0] === 1 && this.lateCauses.has(cause);
-    if (this.isNextOurs[0] === 0 && !isLate) return;
-    this.isNextOurs[0] = 0;
+    const isLate = this.isActive[0] === 1 && this.lateCauses.has(cause);
+    if (this.claimsNextIncident[0] === 0 && !isLate) return;
+    this.claimsNextIncident[0] = 0;
     if (this.count[0] < INCIDENTS_MAX) this.incidents[this.count[0]++] = this.context.engine.queue.incident;
   }
 
@@ -80,30 +90,30 @@ export class Episode implements Partial<Events> {
     this.set(this.context.parts.count + process, true);
   }
 
-  private set(index: number, isWell: boolean): void {
-    if (this.isUnderWay[0] === 0 || (this.isHurt[index] === 0) === isWell) return;
-    if (!isWell && !this.isOurs(this.context.engine.queue.incident)) return;
-    this.isHurt[index] = isWell ? 0 : 1;
-    this.hurt[0] += isWell ? -1 : 1;
-    // All that happens at this instant comes first.
+  private set(index: number, isHealthy: boolean): void {
+    if (this.isActive[0] === 0 || (this.isAffected[index] === 0) === isHealthy) return;
+    if (!isHealthy && !this.includes(this.context.engine.queue.incident)) return;
+    this.isAffected[index] = isHealthy ? 0 : 1;
+    this.affectedCount[0] += isHealthy ? -1 : 1;
+    // Use a timer, so that the other events of this instant run before the check.
     const { queue } = this.context.engine;
-    if (this.hurt[0] === 0) queue.schedule(this.timer, queue.now);
+    if (this.affectedCount[0] === 0) queue.schedule(this.timer, queue.now);
   }
 
-  private isOurs(incident: number): boolean {
+  private includes(incident: number): boolean {
     for (let i = 0; i < this.count[0]; i++) if (this.incidents[i] === incident) return true;
     return false;
   }
 
-  private look(): void {
-    if (this.hurt[0] > 0) return;
+  private checkForEnd(): void {
+    if (this.affectedCount[0] > 0) return;
     const { queue } = this.context.engine;
     if (!this.isSettled()) {
       const lasted = queue.now - this.since[0];
-      queue.schedule(this.timer, queue.now + Math.max(LOOK_AFTER_LEAST, LOOK_AFTER * lasted));
+      queue.schedule(this.timer, queue.now + Math.max(MIN_POLL_SECONDS, POLL_FRACTION * lasted));
       return;
     }
-    this.isUnderWay[0] = 0;
+    this.isActive[0] = 0;
     this.count[0] = 0;
     this.onEnd();
   }

@@ -1,4 +1,7 @@
-/** Sources of incidents whose chances are known. Those alike are a class: they are expected to do alike. */
+/**
+ * Groups the failure sources with known rates into classes for importance sampling. The sources of a class
+ * are similar, and are expected to have similar consequences.
+ */
 import { isNever, mean } from "../../kernel/distributions.ts";
 import { hasHazard } from "../../kernel/hazard.ts";
 import type { Change } from "../../model/changes.ts";
@@ -8,27 +11,31 @@ import type { Model } from "../../model/model.ts";
 export interface SourceClass {
   readonly name: string;
   readonly members: readonly number[];
-  /** Failures of each member to be expected in a second, and of all. */
+  /** The mean failure rate of each member of the class, per second. */
   readonly rates: readonly number[];
+  /** The total mean failure rate of the class, per second. */
   readonly rate: number;
-  /** Of what has a chance at certain moments only: how much likelier it is to fail there than not. */
+  /** The odds p / (1 - p) of failing at each demand. Present only for sources that fail on demand. */
   readonly odds?: number;
-  /** For how long one that comes by itself keeps branches from leaving, about, s. */
+  /**
+   * The approximate time in seconds for which a natural failure of this class keeps branches from splitting
+   * off.
+   */
   readonly lasts: number;
 }
 
-type Source = Pick<SourceClass, "name" | "rate" | "odds" | "lasts">;
+type FailureSource = Pick<SourceClass, "name" | "rate" | "odds" | "lasts">;
 
 export function sourceClasses(model: Model): SourceClass[] {
-  const found = new Map<string, { members: number[]; rates: number[]; odds?: number; lasts: number }>();
+  const groups = new Map<string, { members: number[]; rates: number[]; odds?: number; lasts: number }>();
   sourcesOf(model).forEach(({ name, rate, odds, lasts }, source) => {
     if (!(rate > 0)) return;
-    const alike = found.get(name) ?? { members: [], rates: [], lasts, ...(odds !== undefined && { odds }) };
-    alike.members.push(source);
-    alike.rates.push(rate);
-    found.set(name, alike);
+    const group = groups.get(name) ?? { members: [], rates: [], lasts, ...(odds !== undefined && { odds }) };
+    group.members.push(source);
+    group.rates.push(rate);
+    groups.set(name, group);
   });
-  return [...found].map(([name, { rates, ...others }]) => ({
+  return [...groups].map(([name, { rates, ...others }]) => ({
     name,
     ...others,
     rates,
@@ -37,55 +44,65 @@ export function sourceClasses(model: Model): SourceClass[] {
 }
 
 /**
- * While a failure that came by itself lasts, a history counts nothing; on average that is right. But so many histories may all be
- * without one, and agree on too much: by this share at most. It matters for what lasts for months, such as a hidden fault.
+ * Returns an upper bound on the share by which a run of `replications` may overestimate downtime. A path has
+ * weight 0 while a natural failure lasts, which is unbiased on average, but a run may happen to contain no
+ * such failure. This matters for failures that last for months, such as hidden faults. `horizon` is in
+ * seconds.
  */
-export function unseenShare(classes: readonly SourceClass[], horizon: number, histories: number): number {
-  // Of more than three that are expected one is seen, 19 times in 20.
-  const unseen = classes.filter(({ rate }) => rate * horizon * histories < 3);
+export function unseenShare(classes: readonly SourceClass[], horizon: number, replications: number): number {
+  // By the rule of three, a failure expected three times or more is seen at least once with 95 % probability.
+  const unseen = classes.filter(({ rate }) => rate * horizon * replications < 3);
   const shares = unseen.map(({ rate, lasts, odds = Infinity }) =>
     Math.min(odds, rate * Math.min(lasts, horizon)),
   );
   return Math.min(
     shares.reduce((sum, share) => sum + share, 0),
-    3 / histories,
+    3 / replications,
     1,
   );
 }
 
-/** What differs in its number only is alike. */
+/** Replaces the digits in a name with "#", so that sources that differ only in their number share a class. */
 const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
 
-/** Less than this part of a cluster's hosts are few: two of them would hardly ever be made to fail together. */
-const FEW = 1 / 6;
+/**
+ * Quorum members or required hosts get a separate source class if they make up less than this share of their
+ * cluster. Otherwise two of them would hardly ever be forced to fail together.
+ */
+const SMALL_GROUP_SHARE = 1 / 6;
 
-/** By host, what those alike are called: all of its cluster, but for a few that vote, or that a service needs. */
+/**
+ * Returns a class name for each host. The hosts of a cluster share one name, except for small groups that are
+ * quorum members or that a service requires.
+ */
 function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
   const needed = services.flatMap(({ terms }) => terms.map(({ parts }) => parts));
   const few = [...quorums.map(({ members }) => members), ...needed].flatMap((parts) =>
     parts.filter(
       ({ kind, index }) =>
-        kind === "host" && parts.length < FEW * clusters[hosts[index].cluster].hosts.length,
+        kind === "host" && parts.length < SMALL_GROUP_SHARE * clusters[hosts[index].cluster].hosts.length,
     ),
   );
   for (const host of new Set(few.map(({ index }) => index))) kinds[host] += " (few)";
   return kinds;
 }
 
-/** All sources, as they are numbered (../../model/source-numbers.ts). */
-function sourcesOf(model: Model): Source[] {
-  const { processes, commonCauses, causes, changes, flaws, mistakes } = model;
+/** Returns all failure sources of the model, in the order defined by ../../model/source-numbers.ts. */
+function sourcesOf(model: Model): FailureSource[] {
+  const { processes, commonCauses, causes, changes, badChanges, operatorErrors } = model;
   const kinds = kindsOfHosts(model);
   const clocked = processes.map(
     ({ name, owner, subject, cause, lifetime, warning, aged, tested = 0, repair }) => ({
       name: owner === "host" ? `${kinds[subject]} ${causes[cause]}` : withoutNumbers(name),
-      // A failure that is announced begins before it happens, as does one that follows ageing.
+      // Announced failures and failures that follow aging cannot be forced, because they begin before they
+      // occur.
       rate: warning === undefined && aged === undefined ? rateOf(lifetime) : 0,
       lasts: tested / 2 + (isNever(repair) ? 0 : mean(repair)),
     }),
   );
-  // Only its order of magnitude matters. Without chance there are no demands but those of a script.
+  // Only the order of magnitude of the demand rate matters. Without random failures, all demands are
+  // scripted.
   const demands = clocked.some(({ rate }) => rate > 0) ? 1 / model.horizon : 0;
   return [
     ...clocked,
@@ -95,43 +112,50 @@ function sourcesOf(model: Model): Source[] {
       lasts: clocked[first].lasts,
     })),
     ...processes.map(({ diskLoss, lifetime }, i) =>
-      atMoments(`${clocked[i].name}, disks lost`, diskLoss, rateOf(lifetime)),
+      onDemandSource(`${clocked[i].name}, disks lost`, diskLoss, rateOf(lifetime)),
     ),
-    ...flaws.map(({ name, probability, change }) =>
-      atMoments(name, probability, roundsOf(changes[change], probability)),
+    ...badChanges.map(({ name, probability, change }) =>
+      onDemandSource(name, probability, rolloutRate(changes[change], probability)),
     ),
-    ...mistakes.map(({ processes: [hit], probability, change }) =>
-      atMoments(`${clocked[hit].name}, mistake`, probability, roundsOf(changes[change], probability)),
+    ...operatorErrors.map(({ processes: [hit], probability, change }) =>
+      onDemandSource(`${clocked[hit].name}, mistake`, probability, rolloutRate(changes[change], probability)),
     ),
     ...commonCauses.map((cause) =>
-      atMoments(withoutNumbers(cause.name), cause.probability, isOnDemand(cause) ? demands : 0),
+      onDemandSource(withoutNumbers(cause.name), cause.probability, isOnDemand(cause) ? demands : 0),
     ),
   ];
 }
 
 /**
- * Years are put together from branches as if their failures came at random times. Of a round that goes wrong with probability p that
- * gives 1 - exp(-p): so what is likelier than this comes by itself.
+ * The highest failure probability per rollout for which failures are still forced. Years are synthesized from
+ * branches as if failures were a Poisson process, which turns a probability p into 1 - exp(-p). Likelier
+ * failures are therefore left to occur naturally.
  */
-const LIKELIEST = 0.1;
+const MAX_FORCED_PROBABILITY = 0.1;
 
-/** Per second, in which something can be made to go wrong. */
-function roundsOf({ every }: Change, probability: number): number {
-  return probability > LIKELIEST ? 0 : 1 / every;
+/**
+ * Returns the rollouts per second in which a failure can be forced, or 0 if `probability` is too high for
+ * forcing.
+ */
+function rolloutRate({ every }: Change, probability: number): number {
+  return probability > MAX_FORCED_PROBABILITY ? 0 : 1 / every;
 }
 
-/** 0 where the hazard is not known. */
+/** Returns the mean failure rate per second, or 0 if the lifetime distribution has no hazard function. */
 function rateOf(lifetime: Model["processes"][number]["lifetime"]): number {
   return hasHazard(lifetime) ? 1 / mean(lifetime) : 0;
 }
 
-/** What comes with a probability at moments that come so often, per second. What always comes is no chance. */
-function atMoments(name: string, probability: number, moments: number): Source {
-  const rate = probability < 1 ? probability * moments : 0;
+/**
+ * Returns a source that fails with `probability` at each demand, given `demandRate` demands per second. A
+ * certain failure gets rate 0, because it need not be forced.
+ */
+function onDemandSource(name: string, probability: number, demandRate: number): FailureSource {
+  const rate = probability < 1 ? probability * demandRate : 0;
   return {
     name: `${name} (${Number(probability.toPrecision(12))})`,
     rate,
     odds: probability / (1 - probability),
-    lasts: 1 / moments,
+    lasts: 1 / demandRate,
   };
 }

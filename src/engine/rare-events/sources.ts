@@ -1,24 +1,24 @@
-/** The sources of a model, which can be made to fail. */
+/** Chooses among a model's failure sources and forces them to fail, for importance sampling. */
 import type { Distribution } from "../../kernel/distributions.ts";
-import { Lengths } from "../../kernel/lengths.ts";
+import { LengthBiasedSampler } from "../../kernel/length-biased-sampler.ts";
 import type { SourceNumbers } from "../../model/source-numbers.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
-type Failing = Pick<Mechanisms, "failures" | "commonCauses" | "flaws" | "mistakes">;
+type FailureMechanisms = Pick<Mechanisms, "failures" | "commonCauses" | "badChanges" | "operatorErrors">;
 
 export class Sources {
   readonly classes: readonly SourceClass[];
-  /** By source: its class, or -1 for what fails as it does, and is never made to. */
+  /** The class index of each failure source, or -1 for a source that is never forced to fail. */
   readonly classOf: Int32Array;
   private readonly numbers: SourceNumbers;
-  private readonly mechanisms: Failing;
-  /** By source: failures to be expected in a second. */
+  private readonly mechanisms: FailureMechanisms;
+  /** The mean failure rate of each source, per second. */
   private readonly rates: Float64Array;
-  private readonly repairs: readonly (Lengths | undefined)[];
+  private readonly repairs: readonly (LengthBiasedSampler | undefined)[];
 
-  constructor({ model, sources }: Context, mechanisms: Failing) {
+  constructor({ model, sources }: Context, mechanisms: FailureMechanisms) {
     this.mechanisms = mechanisms;
     this.numbers = sources;
     this.classes = sourceClasses(model);
@@ -30,19 +30,22 @@ export class Sources {
         this.rates[source] = rates[i];
       });
     });
-    const known = new Map<Distribution, Lengths>();
+    const known = new Map<Distribution, LengthBiasedSampler>();
     this.repairs = model.processes.map(({ repair }, process) => {
       if (this.classOf[process] < 0) return undefined;
-      const lengths = known.get(repair) ?? new Lengths(repair);
+      const lengths = known.get(repair) ?? new LengthBiasedSampler(repair);
       known.set(repair, lengths);
       return lengths;
     });
   }
 
-  /** The source of a class that fails, from a number that is uniform over 0..1: each as often as it is expected to. */
-  memberAt(one: number, number: number): number {
-    const { members, rates, rate } = this.classes[one];
-    let left = number * rate;
+  /**
+   * Returns a member of `sourceClass`, chosen in proportion to its mean failure rate by the variate `uniform`
+   * in [0, 1).
+   */
+  memberAt(sourceClass: number, uniform: number): number {
+    const { members, rates, rate } = this.classes[sourceClass];
+    let left = uniform * rate;
     let i = 0;
     for (; i < members.length - 1; i++) {
       left -= rates[i];
@@ -51,8 +54,11 @@ export class Sources {
     return members[i];
   }
 
-  /** How much likelier than on average a source is to fail now; 0 while it is failed. */
-  readiness(source: number): number {
+  /**
+   * Returns the ratio of a source's current hazard to its mean failure rate. It is 0 while the source is
+   * failed.
+   */
+  hazardRatio(source: number): number {
     const { failures, commonCauses } = this.mechanisms;
     const { firstCommonCause, firstDiskLoss } = this.numbers;
     if (source >= firstDiskLoss) return 1;
@@ -62,25 +68,26 @@ export class Sources {
   }
 
   /**
-   * Draws how long the repair of a source would take that failed now, from a number that is uniform over 0..1, and returns how
-   * often that counts.
+   * Draws a length-biased repair time for `source` from the variate `uniform` in [0, 1), and stores it for
+   * `fail`. Returns the likelihood ratio of the draw.
    */
-  drawRepair(source: number, number: number): number {
+  drawRepair(source: number, uniform: number): number {
     const lengths = this.repairs[source];
     if (lengths === undefined) return 1;
-    lengths.draw(number);
+    lengths.draw(uniform);
     return lengths.weight;
   }
 
-  /** Makes a source fail now, with the repair drawn last. */
+  /** Forces `source` to fail now, with the repair time from the latest `drawRepair` call. */
   fail(source: number): void {
-    const { failures, commonCauses, flaws, mistakes } = this.mechanisms;
-    const { firstCommonCause, firstDiskLoss, firstFlaw, firstMistake, firstOnDemand } = this.numbers;
+    const { failures, commonCauses, badChanges, operatorErrors } = this.mechanisms;
+    const { firstCommonCause, firstDiskLoss, firstBadChange, firstOperatorError, firstOnDemand } =
+      this.numbers;
     if (source < firstCommonCause) failures.failNow(source, this.repairs[source]?.duration ?? Number.NaN);
     else if (source < firstDiskLoss) commonCauses.occur(source - firstCommonCause);
-    else if (source < firstFlaw) failures.loseDisks(source - firstDiskLoss);
-    else if (source < firstMistake) flaws.spoil(source - firstFlaw);
-    else if (source < firstOnDemand) mistakes.make(source - firstMistake);
+    else if (source < firstBadChange) failures.loseDisks(source - firstDiskLoss);
+    else if (source < firstOperatorError) badChanges.activate(source - firstBadChange);
+    else if (source < firstOnDemand) operatorErrors.force(source - firstOperatorError);
     else commonCauses.failOnDemand(source - firstOnDemand);
   }
 }

@@ -1,43 +1,53 @@
 /**
- * Finds the host with the best score that still has enough free capacity, without looking at all of them: a binary
- * tree over some hosts whose nodes hold the most free CPU, the most free memory and the best score
- * below them. An update costs log2(hosts) steps; a search visits few nodes, since it goes for the better half first
- * and leaves out any half that has too little or cannot beat what was found.
+ * A segment tree with branch-and-bound search, which finds the best-scoring host that has enough free
+ * capacity without scanning all hosts. Each node holds the maximum free CPU, free memory and score in its
+ * subtree. An update takes log2(hosts) steps. A search visits few nodes, because it descends into the better
+ * half first and prunes any half that has too little capacity or cannot beat the best host so far.
  */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
- * Slack for sums of reservations that differ from the capacity by rounding only: cores or bytes, and a fraction of the
- * reservation, since a host of 1e12 bytes counts in steps of 1e-4.
+ * The absolute tolerance, in cores or bytes, for sums of reservations that exceed a capacity only by
+ * rounding.
  */
 const ROUNDING = 1e-6;
+/**
+ * An additional tolerance relative to the reservation, because doubles near 1e12 bytes are about 1e-4 apart.
+ */
 const ROUNDING_SHARE = 1e-9;
 
-/** Whether a reservation fits into what is free, both in cores or both in bytes. */
+/**
+ * Returns whether `reservation` fits into `free`, allowing for rounding. Both are in cores, or both in bytes.
+ */
 export function fitsInto(free: number, reservation: number): boolean {
-  return free >= leastFor(reservation);
+  return free >= minFreeFor(reservation);
 }
 
-/** What reserves nothing fits everywhere, also where rounding has left a little less than nothing. */
-function leastFor(reservation: number): number {
+/**
+ * Returns the minimum free capacity that `reservation` needs. A reservation of 0 fits everywhere, even where
+ * rounding has left the free capacity slightly negative.
+ */
+function minFreeFor(reservation: number): number {
   if (reservation === 0) return Number.NEGATIVE_INFINITY;
   return reservation - ROUNDING - ROUNDING_SHARE * reservation;
 }
 
-/** In place of all that a host has free, and of its score: it takes nothing. */
-export const OUT = Number.NEGATIVE_INFINITY;
+/** The free capacity and score that exclude a host from all searches. */
+export const EXCLUDED = Number.NEGATIVE_INFINITY;
 
-export type Accepts = (host: number) => boolean;
+export type HostFilter = (host: number) => boolean;
 
-/** What a host with so many cores and bytes free is worth: more if it has more of either. */
-export type Weigh = (cpu: number, memory: number) => number;
+/**
+ * A function that scores a host by its free cores and free bytes. It must not decrease when either increases.
+ */
+export type CapacityScorer = (cpu: number, memory: number) => number;
 
 export class CapacityIndex {
-  /** Ascending; a host's position is its place here. */
+  /** The indexed hosts in ascending order. A host's position is its index in this array. */
   readonly hosts: Int32Array;
-  /** Node 1 is the root, node `leaves` the first host. */
+  /** The number of leaves, a power of two. Node 1 is the root, and node `leaves` is the first host. */
   readonly leaves: number;
   readonly cpu: Float64Array;
   readonly memory: Float64Array;
@@ -46,17 +56,19 @@ export class CapacityIndex {
   constructor(arrays: StateArrays, hosts: readonly number[]) {
     this.hosts = Int32Array.from(hosts);
     this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts.length) - 1));
-    this.cpu = arrays.float64(2 * this.leaves).fill(OUT);
-    this.memory = arrays.float64(2 * this.leaves).fill(OUT);
-    this.score = arrays.float64(2 * this.leaves).fill(OUT);
+    this.cpu = arrays.float64(2 * this.leaves).fill(EXCLUDED);
+    this.memory = arrays.float64(2 * this.leaves).fill(EXCLUDED);
+    this.score = arrays.float64(2 * this.leaves).fill(EXCLUDED);
   }
 
-  /** Whether all its hosts are out. */
+  /** Whether every host in this index is excluded from searches. */
   get isEmpty(): boolean {
-    return this.score[1] === OUT;
+    return this.score[1] === EXCLUDED;
   }
 
-  /** Sets what the host at a position has free, and its score; OUT takes it out. */
+  /**
+   * Sets the free cores, free bytes and score of the host at `position`. Pass `EXCLUDED` to exclude the host.
+   */
   update(position: number, cpu: number, memory: number, score: number): void {
     const leaf = this.leaves + position;
     setLeaf(this.cpu, leaf, cpu);
@@ -64,17 +76,20 @@ export class CapacityIndex {
     setLeaf(this.score, leaf, score);
   }
 
-  /** The first host below a node, if there is any. */
+  /** Returns the lowest-numbered host in the subtree of `node`, which must contain at least one host. */
   firstBelow(node: number): number {
     return this.hosts[(node << (Math.clz32(node) - Math.clz32(this.leaves))) - this.leaves];
   }
 }
 
-/** Indexes over sets of hosts that may overlap, kept up to date together. */
+/** A collection of capacity indexes over possibly overlapping sets of hosts, which are updated together. */
 export class CapacityIndexes {
   private readonly arrays: StateArrays;
   private readonly known = new Map<string, CapacityIndex>();
-  /** By host: the first of its entries. By entry: an index, the host's position there, and its next entry or -1. */
+  /**
+   * For each host, the head of a linked list with one entry per index that contains the host. An entry has
+   * its index in `index`, the host's position in `position`, and its successor or -1 in `next`.
+   */
   private readonly first: Int32Array;
   private readonly index: CapacityIndex[] = [];
   private readonly position: number[] = [];
@@ -85,7 +100,10 @@ export class CapacityIndexes {
     this.first = new Int32Array(hosts).fill(NONE);
   }
 
-  /** That of some hosts in ascending order; to be asked for before the first update. */
+  /**
+   * Returns the index over `hosts` (in ascending order), creating it if necessary. Request all indexes before
+   * the first `update`.
+   */
   of(hosts: readonly number[]): CapacityIndex {
     const key = hosts.join();
     const known = this.known.get(key);
@@ -100,7 +118,9 @@ export class CapacityIndexes {
     return index;
   }
 
-  /** Sets what a host has free, cores and bytes, and its score; OUT takes it out. */
+  /**
+   * Sets the free cores, free bytes and score of `host` in every index. Pass `EXCLUDED` to exclude the host.
+   */
   update(host: number, cpu: number, memory: number, score: number): void {
     for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])
       this.index[entry].update(this.position[entry], cpu, memory, score);
@@ -108,28 +128,29 @@ export class CapacityIndexes {
 }
 
 export class HostSearch {
-  // The search under way.
+  // These fields hold the arguments and the best result so far of the current `best` call.
   private cpu = 0;
   private memory = 0;
-  private accepts: Accepts = () => true;
-  private weigh: Weigh | undefined = undefined;
+  private accepts: HostFilter = () => true;
+  private weigh: CapacityScorer | undefined = undefined;
   private host = NONE;
-  private score = OUT;
+  private score = EXCLUDED;
 
   /**
-   * Of the hosts in some indexes with at least `cpu` cores and `memory` bytes free for which `accepts` holds, that with the best score; of
-   * equals the first; -1 when there is none. With `weigh` the score is what that says. It must be more than `least`.
+   * Returns the best-scoring host in `indexes` that has at least `cpu` cores and `memory` bytes free and
+   * passes `accepts`, or -1 if there is none. Ties go to the lowest-numbered host. `weigh`, if given,
+   * replaces the stored scores. Only scores above `least` qualify.
    */
   best(
     indexes: readonly CapacityIndex[],
     cpu: number,
     memory: number,
-    accepts: Accepts,
-    weigh?: Weigh,
-    least = OUT,
+    accepts: HostFilter,
+    weigh?: CapacityScorer,
+    least = EXCLUDED,
   ): number {
-    this.cpu = leastFor(cpu);
-    this.memory = leastFor(memory);
+    this.cpu = minFreeFor(cpu);
+    this.memory = minFreeFor(memory);
     this.accepts = accepts;
     this.weigh = weigh;
     this.host = NONE;
@@ -138,16 +159,23 @@ export class HostSearch {
     return this.host;
   }
 
-  /** The best score below a node, or more; OUT where no host can have enough. */
+  /**
+   * Returns an upper bound on the scores in the subtree of `node`, or `EXCLUDED` if no host there can have
+   * enough free capacity.
+   */
   private scoreOf(index: CapacityIndex, node: number): number {
-    if (index.score[node] === OUT || index.cpu[node] < this.cpu || index.memory[node] < this.memory)
-      return OUT;
+    if (index.score[node] === EXCLUDED || index.cpu[node] < this.cpu || index.memory[node] < this.memory)
+      return EXCLUDED;
     return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
-  /** Below a node that has this score. */
+  /** Searches the subtree of `node`, whose scores are at most `score`, and records any better host. */
   private search(index: CapacityIndex, node: number, score: number): void {
-    if (score === OUT || score < this.score || (score === this.score && index.firstBelow(node) >= this.host))
+    if (
+      score === EXCLUDED ||
+      score < this.score ||
+      (score === this.score && index.firstBelow(node) >= this.host)
+    )
       return;
     if (node >= index.leaves) {
       const host = index.hosts[node - index.leaves];
@@ -164,7 +192,7 @@ export class HostSearch {
   }
 }
 
-/** Sets a leaf and the nodes above it, as far up as that changes them. */
+/** Sets a leaf of a max tree and updates its ancestors, stopping at the first that does not change. */
 function setLeaf(tree: Float64Array, leaf: number, value: number): void {
   let most = value;
   for (let node = leaf; node >= 1 && tree[node] !== most; node >>= 1) {

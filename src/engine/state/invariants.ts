@@ -1,16 +1,19 @@
 /**
- * Conservation: what must hold after every event, whatever happened. Tests run with it; it costs as much as there are
- * instances and hosts, so production runs leave it out.
+ * Consistency checks of the cluster state that must hold after every event. They take time linear in the
+ * number of hosts and instances, so only tests run them.
  */
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
-import { type NumaNodes, nodeOfHost } from "./numa.ts";
+import { type NumaNodes, nodeSizeOf } from "./numa.ts";
 import { type ClusterState, HOST_UP, LOST, OFF, RUNNING, STARTING } from "./state.ts";
 
-/** Rounding allowed in sums of reservations, relative to a host's capacity. */
+/** The rounding error allowed in sums of reservations, relative to a host's capacity. */
 const ROUNDING = 1e-9;
 
-/** Throws an Error that says what does not add up. */
+/**
+ * Checks the state of all hosts and instances, and throws an Error that describes the first violated
+ * invariant.
+ */
 export function checkInvariants({
   model,
   state,
@@ -77,7 +80,7 @@ export function checkInvariants({
   check(engine.queue.peekTime() >= engine.queue.now, "an event lies in the past");
 }
 
-/** What a cluster adds up to is the sum of its hosts and instances. */
+/** Checks that the cached totals of each cluster match the sums over its hosts and instances. */
 function checkTotals(model: Model, state: ClusterState): void {
   const { totals } = state;
   model.clusters.forEach(({ name, hosts, instances }, cluster) => {
@@ -92,16 +95,19 @@ function checkTotals(model: Model, state: ClusterState): void {
     check(near(totals.cores[cluster], sumOf("cores"), 1 + sumOf("cores")), `cores in service in ${name}`);
     check(near(totals.memory[cluster], sumOf("memory"), 1 + sumOf("memory")), `memory in service in ${name}`);
     check(totals.closed[cluster] === closed.length, `hosts of ${name} that take nothing`);
-    const inTouch = hosts.filter((host) => state.isInTouch(host));
-    check(totals.inTouch[cluster] === inTouch.length, `hosts of ${name} that are in touch`);
+    const connected = hosts.filter((host) => state.isConnected(host));
+    check(totals.connected[cluster] === connected.length, `hosts of ${name} that are in touch`);
     for (const phase of [OFF, LOST, STARTING, RUNNING]) {
-      const count = instances.reduce((sum, one) => sum + (state.phase[one] === phase ? 1 : 0), 0);
+      const count = instances.reduce((sum, instance) => sum + (state.phase[instance] === phase ? 1 : 0), 0);
       check(totals.ofCluster(cluster, phase) === count, `instances of ${name} in phase ${phase}`);
     }
   });
 }
 
-/** Each bound instance is in one node of each of its hosts, and no node or stock of huge pages holds more than it has. */
+/**
+ * Checks that each NUMA-bound instance occupies one node on its host and on its migration target, and that no
+ * node or huge-page pool is overcommitted.
+ */
 function checkNodes(model: Model, state: ClusterState, numa: NumaNodes): void {
   const cpu = new Float64Array(numa.cpu.length);
   const memory = new Float64Array(numa.cpu.length);
@@ -129,7 +135,7 @@ function checkNodes(model: Model, state: ClusterState, numa: NumaNodes): void {
   }
   model.hosts.forEach((host, index) => {
     const { name, cores, memory: bytes, numaNodes } = host;
-    const size = nodeOfHost(host);
+    const size = nodeSizeOf(host);
     const ordinaryBytes = (bytes - host.hugePages) * (1 + ROUNDING);
     check(ordinary[index] <= ordinaryBytes, `${name} has more memory reserved than is not huge pages`);
     for (let node = 0; node < numaNodes; node++) {
@@ -152,6 +158,6 @@ function near(a: number, b: number, scale: number): boolean {
   return Math.abs(a - b) <= ROUNDING * scale;
 }
 
-function check(holds: boolean, complaint: string): void {
-  if (!holds) throw new Error(`invariant broken: ${complaint}`);
+function check(holds: boolean, message: string): void {
+  if (!holds) throw new Error(`invariant broken: ${message}`);
 }

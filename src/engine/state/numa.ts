@@ -1,11 +1,11 @@
 /**
- * NUMA nodes: a host consists of alike parts, each with its share of the cores, of the memory and of the huge pages. A
- * bound instance has all it claims in one of them; the others float over all nodes and only count for the host as a
- * whole, since they can be squeezed in wherever something is left. Where a host sets huge pages aside they are for
- * instances with huge pages only, and these use nothing else.
+ * Tracks reservations on NUMA nodes. A host consists of identical nodes that split its cores, memory and huge
+ * pages equally. A NUMA-bound instance must fit in a single node. Other instances float across nodes and
+ * count only against the whole host, because they can use whatever is left on any node. If a host reserves
+ * huge pages, only instances with huge pages use them, and those instances use no other memory.
  *
- * A bound instance goes to the node with the most free cores among those it fits into, of equals the first: Nova's
- * default since 2022 (release notes of 26.0.0, `packing_host_numa_cells_allocation_strategy` false).
+ * A bound instance goes to the fitting node with the most free cores, and ties go to the first. This has been
+ * Nova's default since 2022 (26.0.0 release notes, `packing_host_numa_cells_allocation_strategy` false).
  */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
@@ -15,15 +15,15 @@ import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { fitsInto } from "./capacity-index.ts";
 
-/** What bound instances can have of one node: cores, bytes of ordinary memory, bytes of huge pages. */
+/** The capacity of one NUMA node: its cores, its bytes of regular memory and its bytes of huge pages. */
 export interface NodeSize {
   readonly cores: number;
   readonly memory: number;
   readonly hugePages: number;
 }
 
-/** One of the nodes of a host; all are alike. */
-export function nodeOfHost({ cores, memory, hugePages, numaNodes }: Host): NodeSize {
+/** Returns the capacity of each of a host's identical NUMA nodes. */
+export function nodeSizeOf({ cores, memory, hugePages, numaNodes }: Host): NodeSize {
   return {
     cores: cores / numaNodes,
     memory: (memory - hugePages) / numaNodes,
@@ -31,16 +31,20 @@ export function nodeOfHost({ cores, memory, hugePages, numaNodes }: Host): NodeS
   };
 }
 
-/** Whether any host or instance of the model makes nodes matter. */
+/**
+ * Returns whether the model has NUMA-bound instances or reserved huge pages, so that nodes must be tracked.
+ */
 export function needsNuma({ hosts, groups }: Model): boolean {
   return groups.some(({ numaBound }) => numaBound) || hosts.some(({ hugePages }) => hugePages > 0);
 }
 
-/** Whether an instance would fit on the host if it were empty, as far as nodes and huge pages go. */
+/**
+ * Returns whether NUMA nodes and huge pages would let an instance of `group` fit on `host` if it were empty.
+ */
 export function fitsEmptyHost(host: Host, group: InstanceGroup): boolean {
   const { reservedCpu, reservedMemory, numaBound, hugePages } = group;
   if (!numaBound) return fitsInto(host.memory - host.hugePages, reservedMemory);
-  const node = nodeOfHost(host);
+  const node = nodeSizeOf(host);
   const memory = hugePages && host.hugePages > 0 ? node.hugePages : node.memory;
   return fitsInto(node.cores, reservedCpu) && fitsInto(memory, reservedMemory);
 }
@@ -49,23 +53,31 @@ export class NumaNodes {
   private readonly model: Model;
   private readonly reservedMemory: Float64Array;
   private readonly sizes: readonly NodeSize[];
-  /** By host: its first node in the arrays below. */
+  /** For each host, the index of its first NUMA node in the arrays `cpu`, `memory` and `hugePages`. */
   readonly first: Int32Array;
-  /** By node: what bound instances claim there, targets of migrations included: cores, ordinary memory, huge pages. */
+  /** The cores that bound instances reserve on each NUMA node, including incoming migrations. */
   readonly cpu: Float64Array;
+  /**
+   * The bytes of regular memory that bound instances reserve on each NUMA node, including incoming
+   * migrations.
+   */
   readonly memory: Float64Array;
+  /**
+   * The bytes of huge pages that bound instances reserve on each NUMA node, including incoming migrations.
+   */
   readonly hugePages: Float64Array;
-  /** By host: bytes claimed of the huge pages set aside. */
+  /** For each host, the bytes of its huge-page pool that instances have reserved. */
   private readonly hugeTaken: Float64Array;
-  /** By instance: the node of its host, and of the host it is being migrated to, counted from 0; -1: none. */
+  /** For each instance, the zero-based NUMA node that it occupies on its host, or -1. */
   readonly nodeOf: Int32Array;
+  /** For each instance, the zero-based NUMA node that it has reserved on its migration target, or -1. */
   readonly targetNodeOf: Int32Array;
 
-  /** `reservedMemory`: by host, what all instances on it claim. */
+  /** `reservedMemory` is the live array of the bytes that all instances reserve on each host. */
   constructor(model: Model, arrays: StateArrays, reservedMemory: Float64Array) {
     this.model = model;
     this.reservedMemory = reservedMemory;
-    this.sizes = model.hosts.map(nodeOfHost);
+    this.sizes = model.hosts.map(nodeSizeOf);
     this.first = new Int32Array(model.hosts.length);
     let count = 0;
     model.hosts.forEach(({ numaNodes }, host) => {
@@ -80,7 +92,10 @@ export class NumaNodes {
     this.targetNodeOf = arrays.int32(model.instances.length).fill(NONE);
   }
 
-  /** Whether an instance that fits on the host as a whole also finds its kind of memory there, and a node if bound. */
+  /**
+   * Returns whether `host` has the right kind of memory for an instance of `group`, and a fitting NUMA node
+   * if the instance is bound. The caller must check the capacity of the host as a whole.
+   */
   fits(group: InstanceGroup, host: number): boolean {
     const { memory, hugePages } = this.model.hosts[host];
     if (hugePages > 0 && !group.hugePages) {
@@ -90,42 +105,48 @@ export class NumaNodes {
     return !group.numaBound || this.nodeFor(group, host) !== NONE;
   }
 
-  /** The instance has been put on a host. */
+  /** Reserves a NUMA node for a bound instance that has just been placed on `host`. */
   attached(instance: number, host: number): void {
     const group = this.groupOf(instance);
     if (!group.numaBound) return;
-    this.nodeOf[instance] = this.take(group, host);
+    this.nodeOf[instance] = this.reserveBestNode(group, host);
   }
 
-  /** The instance has been taken off its host. */
+  /** Releases the NUMA node of an instance that has just been removed from `host`. */
   detached(instance: number, host: number): void {
     if (this.nodeOf[instance] === NONE) return;
     this.claim(this.groupOf(instance), host, this.nodeOf[instance], -1);
     this.nodeOf[instance] = NONE;
   }
 
-  /** Room has been reserved where the instance is being migrated to. */
+  /** Reserves a NUMA node on `host`, the migration target of a bound instance. */
   targetReserved(instance: number, host: number): void {
     const group = this.groupOf(instance);
     if (!group.numaBound) return;
-    this.targetNodeOf[instance] = this.take(group, host);
+    this.targetNodeOf[instance] = this.reserveBestNode(group, host);
   }
 
-  /** The room at the target has been given back. */
+  /** Releases the NUMA node that an instance had reserved on its migration target `host`. */
   targetReleased(instance: number, host: number): void {
     if (this.targetNodeOf[instance] === NONE) return;
     this.claim(this.groupOf(instance), host, this.targetNodeOf[instance], -1);
     this.targetNodeOf[instance] = NONE;
   }
 
-  /** The instance, already taken off its source, has become its target's own. */
+  /**
+   * Makes the NUMA node reserved on the migration target the instance's current node. The instance must
+   * already be detached from its source.
+   */
   switchedToTarget(instance: number): void {
     this.nodeOf[instance] = this.targetNodeOf[instance];
     this.targetNodeOf[instance] = NONE;
   }
 
-  /** Claims room in the best node; in the first if there is room in none, which placement never lets happen. */
-  private take(group: InstanceGroup, host: number): number {
+  /**
+   * Reserves the best NUMA node of `host` and returns it. Falls back to node 0 if none fits, which placement
+   * prevents.
+   */
+  private reserveBestNode(group: InstanceGroup, host: number): number {
     const node = Math.max(0, this.nodeFor(group, host));
     this.claim(group, host, node, 1);
     return node;
@@ -140,7 +161,10 @@ export class NumaNodes {
     } else this.memory[at] += sign * group.reservedMemory;
   }
 
-  /** The node with the most free cores that has room for a bound instance, of equals the first; -1: none. */
+  /**
+   * Returns the NUMA node with the most free cores that fits a bound instance of `group`, or -1. Ties go to
+   * the first node.
+   */
   private nodeFor(group: InstanceGroup, host: number): number {
     const size = this.sizes[host];
     const usesHugePages = group.hugePages && size.hugePages > 0;

@@ -1,35 +1,42 @@
 /**
- * The history under way: the ordinary one of a replication, or a branch off it, in which a failure was made to happen.
+ * Tracks the sample path being simulated and its importance-sampling weight (likelihood ratio). The path is
+ * either the nominal path of a replication or a branch that starts with a forced failure.
  *
- * What ends is counted where it ends, as often as the path stands for: once in the ordinary history, seldom in a branch, and
- * not at all while branches stand for what is going on.
+ * An outage is counted with the weight of the path on which it ends. That weight is 1 on the nominal path,
+ * small in a branch, and 0 during a natural failure that branches already represent.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
-import { Lengths } from "../../kernel/lengths.ts";
+import { LengthBiasedSampler } from "../../kernel/length-biased-sampler.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Streams } from "../../kernel/streams.ts";
 
-/** Durations on a path that are drawn by length: the product of many weights is nearly always far below its mean. */
-const BY_LENGTH = 3;
+/**
+ * The maximum number of length-biased durations on a path. It is small because a product of many likelihood
+ * ratios is nearly always far below its mean, which inflates the variance.
+ */
+const MAX_BIASED_DRAWS = 3;
 
 export class Path {
   private readonly weightNow: Float64Array;
   private readonly branchNow: Int32Array;
   private readonly ratioNow: Float64Array;
-  private readonly drawn: Int32Array;
-  private readonly lengths = new Map<Distribution, Lengths>();
-  /** To be told when a duration has changed the weight. */
+  private readonly branchDraws: Int32Array;
+  private readonly samplers = new Map<Distribution, LengthBiasedSampler>();
+  /** A callback that runs after a length-biased duration has changed the path's weight. */
   weightChanged = (): void => {};
 
   constructor(arrays: StateArrays) {
     this.weightNow = arrays.float64(1).fill(1);
     this.branchNow = arrays.int32(1).fill(NONE);
-    this.drawn = arrays.int32(1);
+    this.branchDraws = arrays.int32(1);
     this.ratioNow = arrays.float64(1).fill(1);
   }
 
-  /** How often in a replication something like this happens, by expectation. */
+  /**
+   * The importance-sampling weight of the path: the expected number of occurrences per replication that it
+   * represents.
+   */
   get weight(): number {
     return this.weightNow[0];
   }
@@ -39,24 +46,28 @@ export class Path {
   }
 
   /**
-   * Draws a duration that decides how long things are down: in a branch long ones more often, for which the path weighs less.
+   * Draws a duration that determines how long components stay down. The first few draws in a rare-event
+   * branch favor long durations, and multiply the path's weight by their likelihood ratio to compensate.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
-    if (this.branch === NONE || this.drawn[0]++ >= BY_LENGTH) return sample(distribution, streams, stream);
-    let lengths = this.lengths.get(distribution);
-    if (lengths === undefined) {
-      lengths = new Lengths(distribution);
-      this.lengths.set(distribution, lengths);
+    if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
+      return sample(distribution, streams, stream);
+    let sampler = this.samplers.get(distribution);
+    if (sampler === undefined) {
+      sampler = new LengthBiasedSampler(distribution);
+      this.samplers.set(distribution, sampler);
     }
-    lengths.draw(streams.uniform(stream));
-    if (Number.isNaN(lengths.duration)) return sample(distribution, streams, stream);
-    this.weight *= lengths.weight;
-    this.ratioNow[0] *= lengths.weight;
+    sampler.draw(streams.uniform(stream));
+    if (Number.isNaN(sampler.duration)) return sample(distribution, streams, stream);
+    this.weight *= sampler.weight;
+    this.ratioNow[0] *= sampler.weight;
     this.weightChanged();
-    return lengths.duration;
+    return sampler.duration;
   }
 
-  /** Number of the branch within its replication, from 0; -1 in the ordinary history. */
+  /**
+   * The zero-based index of the current rare-event branch within its replication, or -1 on the nominal path.
+   */
   get branch(): number {
     return this.branchNow[0];
   }
@@ -66,7 +77,9 @@ export class Path {
     this.ratioNow[0] = 1;
   }
 
-  /** How often the durations drawn since the branch began come, over how often they are drawn. */
+  /**
+   * The product of the likelihood ratios of the length-biased durations drawn since the current branch began.
+   */
   get ratio(): number {
     return this.ratioNow[0];
   }

@@ -1,46 +1,62 @@
 /**
- * Whether placement rules are kept, and where they allow an instance, by counts of their instances at each place: no answer takes
- * a look at others. What does not run, nor is being started, is nowhere. Rules go by their numbers in the model.
+ * Tracks whether placement rules are satisfied and where they allow an instance. It counts each rule's
+ * instances per place (a host or failure domain), so no query has to scan other instances. Only running and
+ * starting instances count. Rules are identified by their index in the model.
  *
- * The skew of a place is what it has more than the place with the least, of those that have a host at all, up or not (Kubernetes:
- * nodes that are down are still nodes; topologySpreadConstraints, nodeTaintsPolicy Ignore).
+ * The skew of a place is its count minus the lowest count among places that have any host, whether up or
+ * down. This matches Kubernetes topologySpreadConstraints with nodeTaintsPolicy Ignore, where failed nodes
+ * still count.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import { Bits } from "../../kernel/bits.ts";
+import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
-import { Queues } from "../../kernel/queues.ts";
+import { QueueSet } from "../../kernel/queue-set.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import { Tallies } from "./tallies.ts";
 
-/** For a pin all hosts that it forbids are one place, and the others none. */
+/**
+ * The place that stands for all hosts that a pin (host affinity) rule forbids. Allowed hosts have no place.
+ */
 const FORBIDDEN = 0;
 
-/** A look at all hosts of a cluster with so many costs less than keeping account of where rules allow what. */
+/** The cluster size up to which scanning all hosts is cheaper than maintaining extra search indexes. */
 export const FEW_HOSTS = 64;
 
 export class Rules {
-  /** Those that will not be kept when all migrations are over. */
-  readonly broken: Bits;
+  /** The placement rules that will be violated once all pending migrations have finished. */
+  readonly broken: BitSet;
   /**
-   * By rule: its places by how many of its instances are there or on their way. Only of rules that can forbid most places, in clusters with more
-   * than a few hosts.
+   * For each rule, its places grouped by how many of its instances are there or migrating there. Defined only
+   * for rules that can forbid most places, in clusters with more than `FEW_HOSTS` hosts.
    */
-  readonly byCount: readonly (Queues | undefined)[];
-  /** The rules of each instance. */
-  readonly of: Lists;
+  readonly byCount: readonly (QueueSet | undefined)[];
+  /**
+   * The placement rules of each instance. A `position` argument is an index into `items`, and so identifies
+   * an instance together with one of its rules.
+   */
+  readonly ofInstance: Lists;
   private readonly rules: readonly Rule[];
-  /** By rule, then host. */
+  /** For each rule, the place that each host belongs to, or -1. */
   private readonly placeOfHost: readonly Int32Array[];
-  /** By rule, with what is being migrated counted at its source, at its target, and at both. */
-  private readonly now: Tallies;
-  private readonly soon: Tallies;
-  private readonly taken: Tallies;
-  /** By position in `of`: the place at which the instance is counted now, and that at which it is soon. */
+  /** Each rule's instance counts per place, with migrating instances counted at their source. */
+  private readonly atSource: Tallies;
+  /** Each rule's instance counts per place, with migrating instances counted at their target. */
+  private readonly atTarget: Tallies;
+  /** Each rule's instance counts per place, with migrating instances counted at both source and target. */
+  private readonly atBoth: Tallies;
+  /** For each position in `ofInstance`, the place where that rule currently counts the instance, or -1. */
   readonly at: Int32Array;
+  /**
+   * For each position in `ofInstance`, the instance's place after its pending migration, or else its current
+   * place.
+   */
   readonly to: Int32Array;
-  /** By the places of hosts: which are there yet, and the rules to which that matters. */
+  /**
+   * For each host-to-place mapping, which of its places have a host yet, and the rules to update when a place
+   * gets its first host.
+   */
   private readonly awaiting = new Map<
     Int32Array,
     { readonly isThere: Uint8Array; readonly rules: number[] }
@@ -52,128 +68,151 @@ export class Rules {
     rules.forEach((rule, index) => {
       for (const instance of rule.instances) rulesOf[instance].push(index);
     });
-    this.of = flatten(rulesOf);
+    this.ofInstance = flatten(rulesOf);
     this.rules = rules;
     this.placeOfHost = placesOf(rules);
     const sizes = (times: number) =>
-      rules.map(({ kind, places, instances: own }) => ({
+      rules.map(({ kind, places, instances: members }) => ({
         places: kind === "pin" ? 1 : places,
-        things: times * own.length + 1,
+        things: times * members.length + 1,
         hasFewest: kind === "spread",
       }));
-    this.now = new Tallies(arrays, sizes(1));
-    this.soon = new Tallies(arrays, sizes(1));
-    this.taken = new Tallies(arrays, sizes(2));
-    this.broken = new Bits(rules.length, (length) => arrays.int32(length));
+    this.atSource = new Tallies(arrays, sizes(1));
+    this.atTarget = new Tallies(arrays, sizes(1));
+    this.atBoth = new Tallies(arrays, sizes(2));
+    this.broken = new BitSet(rules.length, (length) => arrays.int32(length));
     this.byCount = rules.map((rule) => {
       const isCrowded =
         rule.kind === "spread" || (rule.kind === "separate" && 2 * rule.instances.length > rule.places);
       if (!isCrowded || hostsOf(model, rule).length <= FEW_HOSTS) return undefined;
-      return new Queues(arrays, rule.instances.length + 2, rule.places);
+      return new QueueSet(arrays, rule.instances.length + 2, rule.places);
     });
     rules.forEach(({ kind, placeOfHost, places }, rule) => {
       if (kind !== "spread" && this.byCount[rule] === undefined) return;
-      const alike = this.awaiting.get(placeOfHost) ?? { isThere: arrays.uint8(places), rules: [] };
-      alike.rules.push(rule);
-      this.awaiting.set(placeOfHost, alike);
+      const entry = this.awaiting.get(placeOfHost) ?? { isThere: arrays.uint8(places), rules: [] };
+      entry.rules.push(rule);
+      this.awaiting.set(placeOfHost, entry);
     });
-    this.at = arrays.int32(this.of.items.length).fill(NONE);
-    this.to = arrays.int32(this.of.items.length).fill(NONE);
+    this.at = arrays.int32(this.ofInstance.items.length).fill(NONE);
+    this.to = arrays.int32(this.ofInstance.items.length).fill(NONE);
   }
 
-  /** A host is there from now on, and so is its place. */
+  /**
+   * Records that `host` has joined its cluster, so that its place now counts toward the skew of spread rules.
+   */
   hostJoined(host: number): void {
     for (const [placeOfHost, { isThere, rules }] of this.awaiting) {
       const place = placeOfHost[host];
       if (place === NONE || isThere[place] === 1) continue;
       isThere[place] = 1;
       for (const rule of rules) {
-        for (const tallies of [this.now, this.soon, this.taken]) tallies.open(rule);
-        this.recounted(rule, place);
-        this.broken.set(rule, !this.willBeKept(rule));
+        for (const tallies of [this.atSource, this.atTarget, this.atBoth]) tallies.open(rule);
+        this.regroupPlace(rule, place);
+        this.broken.set(rule, !this.willBeSatisfied(rule));
       }
     }
   }
 
-  /** An instance counts at a host from now on, and is on its way to another; -1: none. */
+  /**
+   * Updates the counts of all rules of `instance`, which is now on `host` and migrating to `target`. Either
+   * may be -1 for none.
+   */
   instanceIsAt(instance: number, host: number, target: number): void {
-    const { start, items } = this.of;
+    const { start, items } = this.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
       const rule = items[i];
       const at = host === NONE ? NONE : this.placeOfHost[rule][host];
       const to = host === NONE || target === NONE ? at : this.placeOfHost[rule][target];
       if (at === this.at[i] && to === this.to[i]) continue;
-      this.now.move(rule, this.at[i], at);
-      this.soon.move(rule, this.to[i], to);
-      this.taken.move(rule, this.at[i], at);
-      this.taken.move(rule, this.to[i] === this.at[i] ? NONE : this.to[i], to === at ? NONE : to);
+      this.atSource.move(rule, this.at[i], at);
+      this.atTarget.move(rule, this.to[i], to);
+      this.atBoth.move(rule, this.at[i], at);
+      this.atBoth.move(rule, this.to[i] === this.at[i] ? NONE : this.to[i], to === at ? NONE : to);
       if (this.byCount[rule] !== undefined) {
-        for (const place of [this.at[i], this.to[i], at, to]) this.recounted(rule, place);
+        for (const place of [this.at[i], this.to[i], at, to]) this.regroupPlace(rule, place);
       }
-      this.broken.set(rule, !this.willBeKept(rule));
+      this.broken.set(rule, !this.willBeSatisfied(rule));
       this.at[i] = at;
       this.to[i] = to;
     }
   }
 
-  isKept(rule: number): boolean {
-    return this.now.most[rule] <= this.mostAllowed(rule, this.now.fewest[rule]);
+  isSatisfied(rule: number): boolean {
+    return this.atSource.most[rule] <= this.mostAllowed(rule, this.atSource.fewest[rule]);
   }
 
-  /** Whether a rule is kept when all migrations are over. */
-  private willBeKept(rule: number): boolean {
-    return this.soon.most[rule] <= this.mostAllowed(rule, this.soon.fewest[rule]);
+  /** Returns whether `rule` will be satisfied once all pending migrations have finished. */
+  private willBeSatisfied(rule: number): boolean {
+    return this.atTarget.most[rule] <= this.mostAllowed(rule, this.atTarget.fewest[rule]);
   }
 
-  /** Whether too many will be at the place of a host then, of a spread nowhere more: one of them has to go. */
+  /**
+   * Returns whether the place of `host` will hold more instances than `rule` allows after pending migrations,
+   * so that one must move. For a spread rule, this holds only for the fullest places.
+   */
   willBeTooManyAt(rule: number, host: number): boolean {
     const place = this.placeOfHost[rule][host];
     if (place === NONE) return false;
-    const count = this.soon.at(rule, place);
-    if (this.rules[rule].kind === "spread" && count < this.soon.most[rule]) return false;
-    return count > this.mostAllowed(rule, this.soon.fewest[rule]);
+    const count = this.atTarget.at(rule, place);
+    if (this.rules[rule].kind === "spread" && count < this.atTarget.most[rule]) return false;
+    return count > this.mostAllowed(rule, this.atTarget.fewest[rule]);
   }
 
-  /** Whether the rule at a position of `of` allows its instance on a host, wherever that is now. */
+  /**
+   * Returns whether a rule allows an instance on `host`, regardless of where the instance is now. `position`
+   * selects the instance and rule in `ofInstance`.
+   */
   allows(position: number, host: number): boolean {
-    const rule = this.of.items[position];
+    const rule = this.ofInstance.items[position];
     if (this.placeOfHost[rule][host] === NONE) return this.rules[rule].kind !== "spread";
     return this.othersAt(position, host) < this.limitFor(position);
   }
 
-  /** The rule at a position of `of` allows its instance where fewer others are than this. */
+  /**
+   * Returns the exclusive upper limit on the number of other instances that may share a place with an
+   * instance under a rule. `position` selects the instance and rule in `ofInstance`.
+   */
   limitFor(position: number): number {
-    const rule = this.of.items[position];
+    const rule = this.ofInstance.items[position];
     const at = this.at[position];
     const to = this.to[position];
-    let fewest = this.taken.fewest[rule];
-    if (at !== NONE) fewest = Math.min(fewest, this.taken.at(rule, at) - 1);
-    if (to !== NONE) fewest = Math.min(fewest, this.taken.at(rule, to) - 1);
+    let fewest = this.atBoth.fewest[rule];
+    if (at !== NONE) fewest = Math.min(fewest, this.atBoth.at(rule, at) - 1);
+    if (to !== NONE) fewest = Math.min(fewest, this.atBoth.at(rule, to) - 1);
     return this.mostAllowed(rule, fewest);
   }
 
-  /** Of the rule at a position of `of`: how many other instances are at the place of a host, or on their way there. */
+  /**
+   * Returns how many other instances of a rule are at, or migrating to, the place of `host`. `position`
+   * selects the instance and rule in `ofInstance`.
+   */
   othersAt(position: number, host: number): number {
-    const rule = this.of.items[position];
+    const rule = this.ofInstance.items[position];
     const place = this.placeOfHost[rule][host];
     if (place === NONE) return 0;
-    return this.taken.at(rule, place) - (place === this.at[position] || place === this.to[position] ? 1 : 0);
+    return this.atBoth.at(rule, place) - (place === this.at[position] || place === this.to[position] ? 1 : 0);
   }
 
-  /** All that `othersAt` can say of a position, and perhaps more, ascending; its rule's places must be listed. */
-  othersSomewhere(position: number): number[] {
-    const rule = this.of.items[position];
-    const counts = (this.byCount[rule] as Queues).owners.between(0, this.taken.most[rule] + 1);
-    const own = [this.at[position], this.to[position]].flatMap((place) =>
-      place === NONE ? [] : this.taken.at(rule, place) - 1,
+  /**
+   * Returns, in ascending order, a superset of the values that `othersAt` can return for `position`. The rule
+   * must be tracked in `byCount`.
+   */
+  possibleOtherCounts(position: number): number[] {
+    const rule = this.ofInstance.items[position];
+    const counts = (this.byCount[rule] as QueueSet).owners.between(0, this.atBoth.most[rule] + 1);
+    const withoutSelf = [this.at[position], this.to[position]].flatMap((place) =>
+      place === NONE ? [] : this.atBoth.at(rule, place) - 1,
     );
-    return [...new Set([0, ...own, ...counts])].sort((a, b) => a - b);
+    return [...new Set([0, ...withoutSelf, ...counts])].sort((a, b) => a - b);
   }
 
-  /** How many places of such a rule have `least` of its instances or more, and fewer than `limit`. */
+  /**
+   * Returns how many places hold at least `least` and fewer than `limit` instances of `rule`, which must be
+   * tracked in `byCount`.
+   */
   placesBetween(rule: number, least: number, limit: number): number {
-    const places = this.byCount[rule] as Queues;
-    const end = Math.min(limit, this.taken.most[rule] + 1);
+    const places = this.byCount[rule] as QueueSet;
+    const end = Math.min(limit, this.atBoth.most[rule] + 1);
     let sum = 0;
     for (
       let count = places.owners.next(least, end);
@@ -184,19 +223,21 @@ export class Rules {
     return sum;
   }
 
-  /** No place has more instances of a rule, with those on their way there. */
+  /** Returns the largest number of instances of `rule` at any one place, including incoming migrations. */
   mostAtOnePlace(rule: number): number {
-    return this.taken.most[rule];
+    return this.atBoth.most[rule];
   }
 
-  private recounted(rule: number, place: number): void {
+  private regroupPlace(rule: number, place: number): void {
     const places = this.byCount[rule];
     if (places === undefined || place === NONE) return;
     places.remove(place);
-    places.add(place, this.taken.at(rule, place));
+    places.add(place, this.atBoth.at(rule, place));
   }
 
-  /** At one place, if that with the fewest has so many. */
+  /**
+   * Returns the most instances that `rule` allows at one place, given that its emptiest place holds `fewest`.
+   */
   private mostAllowed(rule: number, fewest: number): number {
     const { kind, maxSkew } = this.rules[rule];
     if (maxSkew !== undefined) return fewest + maxSkew;
@@ -204,7 +245,7 @@ export class Rules {
   }
 }
 
-/** Those of the cluster in which a rule holds. */
+/** Returns all hosts of the cluster that `rule` applies to, or an empty list if the rule has no instances. */
 export function hostsOf({ clusters, groups, instances }: Model, rule: Rule): readonly number[] {
   return rule.instances.length === 0
     ? []

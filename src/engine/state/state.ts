@@ -1,40 +1,42 @@
 /**
- * The mutable state of hosts and instances during one replication, in flat arrays: where everything is, what it is
- * doing, and what capacity is taken. Only the functions here change who is on which host, so that what a host has
- * committed always equals the sum of what is on it (see invariants.ts).
+ * The mutable state of hosts and instances during a replication, in flat arrays: their phases, their
+ * placement and the capacity in use. Only this module moves instances between hosts, so a host's committed
+ * capacity always equals the sum over its instances, as invariants.ts checks.
  */
 
-import { Bits } from "../../kernel/bits.ts";
+import { BitSet } from "../../kernel/bit-set.ts";
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import { Piles } from "../../kernel/piles.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
+import { StackSet } from "../../kernel/stack-set.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { OUT } from "./capacity-index.ts";
+import { EXCLUDED } from "./capacity-index.ts";
+import { FreeCapacity } from "./free-capacity.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
-import { Room } from "./room.ts";
 import { Rules } from "./rules.ts";
 import { Totals } from "./totals.ts";
 
-/** What a host is doing. */
+/** The phase of a host that is running. The `HOST_*` constants are the values of `ClusterState.hostPhase`. */
 export const HOST_UP = 0;
 export const HOST_DOWN = 1;
 export const HOST_BOOTING = 2;
 export const HOST_IN_MAINTENANCE = 3;
-/** Not yet part of its cluster. */
+/** The phase of a host that has not joined its cluster yet. */
 export const HOST_ABSENT = 4;
 
-/** Restart priorities are 0 (highest) to 4. */
+/** The number of restart priorities, which range from 0 (highest) to 4. */
 export const RESTART_PRIORITIES = 5;
 
-/** What an instance is doing. */
-/** Powered off on purpose (maintenance without migration), or never yet started. */
+/**
+ * The phase of an instance that was never started, or was powered off deliberately, as for maintenance
+ * without migration.
+ */
 export const OFF = 0;
-/** Lost with its host or killed; waits to be restarted. */
+/** The phase of an instance that was lost with its host or killed, and is waiting to be restarted. */
 export const LOST = 1;
-/** Being powered on at its host. */
+/** The phase of an instance that is being powered on at its host. */
 export const STARTING = 2;
 export const RUNNING = 3;
 
@@ -42,82 +44,115 @@ export class ClusterState {
   readonly model: Model;
 
   readonly hostPhase: Uint8Array;
-  /** How many backups work; where the model describes none, one always does. */
+  /** A single element with the number of working backup domains. It is always 1 if the model has none. */
   readonly backups: Int32Array;
-  /** 1 for a host of a cluster without instances and maintenance: its failure has no further consequence (fixed). */
+  /**
+   * 1 for each host whose cluster has no instances and no maintenance, so that most consequences of its
+   * failure can be skipped. These flags never change.
+   */
   readonly isBare: Uint8Array;
-  /** How many want the host emptied, for maintenance or because of a warning: nothing new is placed there. */
+  /**
+   * For each host, the number of active drain requests, from maintenance or a failure warning. Nothing new is
+   * placed on a draining host.
+   */
   readonly draining: Uint8Array;
-  /** Hosts that are avoided because of a warning: nothing new is placed there as long as there is anything else. */
-  readonly quarantined: Bits;
-  /** Failures of the host that are announced and have not struck yet. */
+  /**
+   * The hosts that are avoided because of a failure warning. They receive an instance only as a last resort.
+   */
+  readonly quarantined: BitSet;
+  /** For each host, the number of failures that a warning has announced but that have not occurred yet. */
   readonly announced: Uint8Array;
-  /** 1 when all networks of the host are gone. */
+  /** 1 for each host that has lost all its networks. */
   readonly cutOff: Uint8Array;
-  /** How many of its failed domains leave the host alone without management network. */
+  /** For each host, the number of active effects that disconnect it from its cluster's management network. */
   readonly isolated: Uint8Array;
-  /** 1 when the host is in a part of the network that is separated from the rest. */
+  /** 1 for each host that is in a network partition separated from the rest of its cluster. */
   readonly partitioned: Uint8Array;
-  /** 1 while the host has lost its shared storage. */
+  /** 1 for each host that has lost access to its shared storage. */
   readonly stalled: Uint8Array;
 
-  /** 1 while the platform's agent on the host is dead. */
+  /** 1 for each host whose platform agent (such as the kubelet) is dead. */
   readonly isAgentDead: Uint8Array;
 
-  /** What is left of the network and the cores of a host that is slowed; 1: all. */
+  /** The fraction of each host's network bandwidth that remains during a slowdown, normally 1. */
   readonly networkShare: Float64Array;
+  /** The fraction of each host's cores that remains during a slowdown, normally 1. */
   readonly cpuShare: Float64Array;
 
-  /** 1 when a host is up and can be reached. */
+  /** 1 for each host that is up and reachable. */
   readonly hostAvailable: Uint8Array;
 
-  /** Reservations (cores, bytes) and configured sizes of the instances on a host, targets of migrations included. */
+  /**
+   * The cores reserved on each host. Like the memory reservations (in bytes) and the `allocated` arrays, this
+   * includes incoming migrations.
+   */
   readonly reservedCpu: Float64Array;
   readonly reservedMemory: Float64Array;
+  /** The configured vCPUs of all instances on each host. `allocatedMemory` holds their configured bytes. */
   readonly allocatedCpu: Float64Array;
   readonly allocatedMemory: Float64Array;
-  /** What is claimed of the NUMA nodes; undefined when nodes do not matter to anything in the model. */
+  /**
+   * The reservations on each NUMA node, or undefined if the model has no NUMA-bound instances or huge pages.
+   */
   readonly numa: NumaNodes | undefined;
 
+  /** The phase of each instance: `OFF`, `LOST`, `STARTING` or `RUNNING`. */
   readonly phase: Uint8Array;
-  /** Host an instance is on, or was lost with; -1 before it was ever placed, and while it waits for another host. */
+  /**
+   * The host that each instance is on or was lost with. It is -1 before the first placement and while the
+   * instance waits for a new host.
+   */
   readonly hostOf: Int32Array;
-  /** Host an instance is being migrated to, or -1. */
+  /** The host that each instance is migrating to, or -1. */
   readonly targetOf: Int32Array;
-  /** 1 while the instance's volume cannot serve it: too few pieces reachable, or lost. */
+  /**
+   * 1 for each instance whose volume cannot serve I/O, for example because too few replicas are reachable or
+   * its data is lost.
+   */
   readonly volumeDown: Uint8Array;
-  /** 1 while the disks of a running instance stand still; and when they are back, until its guest goes on. */
+  /** 1 for each running instance whose disk I/O is stalled. */
   readonly hangs: Uint8Array;
+  /** 1 for each instance whose storage has returned after a stall but whose guest has not resumed yet. */
   readonly isResuming: Uint8Array;
-  /** 1 while the guest is paused for so long that its clients notice. */
+  /** 1 for each instance that a migration has paused for long enough that clients notice. */
   readonly paused: Uint8Array;
-  /** How many failure processes of the instance itself are failed: it does no work then, wherever it runs. */
+  /**
+   * For each instance, the number of its failure processes that are currently failed. While this is positive,
+   * the instance does no work on any host.
+   */
   readonly faults: Int32Array;
-  /** 1 when an instance is running, reachable, and has its storage. */
+  /** 1 for each instance that is running, is reachable and has its storage. */
   readonly available: Uint8Array;
 
-  /** Doubly linked list of the instances on each host (targets of migrations are not in it). */
+  /**
+   * For each host, the head of a doubly linked list of its instances, which continues in `nextOn` and ends
+   * with -1. Incoming migrations are not in the list.
+   */
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
   private readonly previousOn: Int32Array;
-  /** By host: how many are in its list. */
+  /** The number of instances on each host, excluding incoming migrations. */
   readonly countOn: Int32Array;
-  /** By host: the instances that are being migrated to it, and how many are from it. */
+  /** For each host, the instances that are migrating to it. */
   readonly arriving: ShortLists;
+  /** For each host, the number of instances that are migrating away from it. */
   readonly departing: Int32Array;
-  /** By cluster: hosts whose state or instances have changed since the rebalancer took them off. */
-  readonly changedHosts: Piles;
-  /** To be told of each such change. */
+  /**
+   * For each cluster, the hosts whose state or instances have changed since the rebalancer last measured
+   * them.
+   */
+  readonly changedHosts: StackSet;
+  /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
   clusterChanged = (_cluster: number): void => {};
-  /** And of each change of `draining`. */
+  /** A callback that runs whenever the `draining` count of the given host changes. */
   drainingChanged = (_host: number): void => {};
 
-  /** By cluster: 1 while the service that manages it is down. */
+  /** 1 for each cluster whose management service is down. */
   readonly unmanaged: Uint8Array;
-  readonly room: Room;
+  readonly freeCapacity: FreeCapacity;
   readonly totals: Totals;
   readonly rules: Rules;
-  /** As the model has it, in fewer steps. */
+  /** The group of each instance, cached from the model to save a lookup. */
   private readonly groups: readonly InstanceGroup[];
   private readonly positionOfHost: Int32Array;
 
@@ -134,12 +169,13 @@ export class ClusterState {
       ),
     ]);
     const isBare = model.clusters.map(
-      ({ hosts: members, instances: own }) => own.length === 0 && !members.some((host) => workedOn.has(host)),
+      ({ hosts: members, instances: guests }) =>
+        guests.length === 0 && !members.some((host) => workedOn.has(host)),
     );
     this.backups = arrays.int32(1).fill(model.domains.some(({ level }) => level === "backup") ? 0 : 1);
     this.isBare = Uint8Array.from(model.hosts, ({ cluster }) => (isBare[cluster] ? 1 : 0));
     this.draining = arrays.uint8(hosts);
-    this.quarantined = new Bits(hosts, (length) => arrays.int32(length));
+    this.quarantined = new BitSet(hosts, (length) => arrays.int32(length));
     this.announced = arrays.uint8(hosts);
     this.cutOff = arrays.uint8(hosts);
     this.isolated = arrays.uint8(hosts);
@@ -169,11 +205,11 @@ export class ClusterState {
     this.countOn = arrays.int32(hosts);
     this.arriving = new ShortLists(arrays, hosts, instances);
     this.departing = arrays.int32(hosts);
-    this.changedHosts = new Piles(arrays, model.clusters.length, hosts);
+    this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
     this.rules = new Rules(model, arrays);
     this.groups = model.instances.map(({ group }) => model.groups[group]);
     this.unmanaged = arrays.uint8(model.clusters.length);
-    this.room = new Room(model, arrays, this.rules);
+    this.freeCapacity = new FreeCapacity(model, arrays, this.rules);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
@@ -200,13 +236,13 @@ export class ClusterState {
     this.hostChanged(host);
   }
 
-  /** A host is avoided from now on, or no more. */
+  /** Starts or ends the quarantine of `host`, during which placement avoids it. */
   setQuarantined(host: number, isQuarantined: boolean): void {
     this.quarantined.set(host, isQuarantined);
     this.hostChanged(host);
   }
 
-  /** Whether a host is part of its cluster, in whatever state. */
+  /** Returns whether `host` has joined its cluster, whether or not it is up. */
   hasJoined(host: number): boolean {
     return this.hostPhase[host] !== HOST_ABSENT;
   }
@@ -219,26 +255,32 @@ export class ClusterState {
     return this.groups[instance];
   }
 
-  /** The instances on a host as they are now, for whoever changes them on the way. */
+  /** Returns a copy of the list of instances on `host`, which is safe to iterate over while they move. */
   instancesOn(host: number): number[] {
     const instances: number[] = [];
-    for (let one = this.firstOn[host]; one !== NONE; one = this.nextOn[one]) instances.push(one);
+    for (let instance = this.firstOn[host]; instance !== NONE; instance = this.nextOn[instance])
+      instances.push(instance);
     return instances;
   }
 
-  /** Who starts an instance that was lost, and whether its host does so when it is back. */
+  /**
+   * Returns the restart policy of `instance`: that of its group if set, and otherwise that of its cluster.
+   */
   recoveryOf(instance: number): GroupRecovery {
     const { recovery, cluster } = this.groupOf(instance);
     return recovery ?? this.model.clusters[cluster].recovery;
   }
 
-  /** Whether a cluster has the management it needs to notice, move or maintain anything. */
+  /**
+   * Returns whether the management plane of `cluster` is up, as migration, rebalancing and maintenance
+   * require.
+   */
   isManaged(cluster: number): boolean {
     return this.unmanaged[cluster] === 0;
   }
 
-  /** Whether a host is up and reaches the others: it takes part in its cluster. */
-  isInTouch(host: number): boolean {
+  /** Returns whether `host` is up and connected to the rest of its cluster. */
+  isConnected(host: number): boolean {
     return (
       this.hostPhase[host] === HOST_UP &&
       this.cutOff[host] === 0 &&
@@ -247,7 +289,9 @@ export class ClusterState {
     );
   }
 
-  /** Whether a host can run instances: up, in touch with management and storage. */
+  /**
+   * Returns whether `host` can run instances: it is up, and connected to its management network and storage.
+   */
   isServing(host: number): boolean {
     return (
       this.hostPhase[host] === HOST_UP &&
@@ -257,7 +301,10 @@ export class ClusterState {
     );
   }
 
-  /** Whether a host can take instances: it can run them, is told to, and is neither being emptied nor avoided. */
+  /**
+   * Returns whether `host` accepts new instances: it can run them, its agent is alive, and it is neither
+   * draining nor quarantined.
+   */
   isOpen(host: number): boolean {
     return (
       this.draining[host] === 0 &&
@@ -267,19 +314,22 @@ export class ClusterState {
     );
   }
 
-  /** Whether a host, up or not, is out of everybody's reach. */
+  /** Returns whether a network failure or partition makes `host` unreachable, whether or not it is up. */
   isCutOff(host: number): boolean {
     return this.cutOff[host] === 1 || this.partitioned[host] === 1;
   }
 
-  /** Whether an effect takes a host out of touch with its cluster, which may know it by its agent alone. */
+  /**
+   * Returns whether `effect` disconnects `host` from its cluster. A dead agent does so only on platforms
+   * where the agent sends the heartbeats.
+   */
   isolates(host: number, effect: Effect): boolean {
     if (effect === "unmanage")
       return this.model.clusters[this.model.hosts[host].cluster].recovery.agentIsHeartbeat;
     return effect === "cut-off" || effect === "isolate";
   }
 
-  /** A host begins to suffer from an effect on its networks or its storage, or does so no more. */
+  /** Applies a failure `effect` to the network, storage or agent of `host` until `endEffect` is called. */
   beginEffect(host: number, effect: Effect): void {
     this.setEffect(host, effect, 1);
   }
@@ -297,21 +347,21 @@ export class ClusterState {
     this.hostChanged(host);
   }
 
-  /** One more wants the host emptied. */
+  /** Adds a request to drain `host`. Requests are counted, because maintenance and warnings can overlap. */
   beginDraining(host: number): void {
     this.draining[host]++;
     this.drainingChanged(host);
     this.hostChanged(host);
   }
 
-  /** One less wants the host emptied. */
+  /** Withdraws one request to drain `host`. */
   endDraining(host: number): void {
     this.draining[host]--;
     this.drainingChanged(host);
     this.hostChanged(host);
   }
 
-  /** Puts an instance on a host (it must not be on one), taking its reservation there. */
+  /** Places `instance`, which must not be on a host, on `host` and reserves its capacity there. */
   attach(instance: number, host: number): void {
     this.link(instance, host);
     this.commit(instance, host, 1);
@@ -319,7 +369,7 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** Takes an instance off its host, if it is on one. */
+  /** Removes `instance` from its host, if it has one, and releases its capacity. */
   detach(instance: number): void {
     const host = this.hostOf[instance];
     if (host === NONE) return;
@@ -327,7 +377,7 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** Reserves room at the host an instance is about to be migrated to. */
+  /** Reserves capacity for `instance` on `host`, the target of its upcoming migration. */
   reserveTarget(instance: number, host: number): void {
     this.targetOf[instance] = host;
     this.arriving.add(host, instance);
@@ -337,7 +387,7 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** Gives the room at the target back. */
+  /** Releases the capacity that `instance` has reserved on its migration target, if it has one. */
   releaseTarget(instance: number): void {
     const host = this.targetOf[instance];
     if (host === NONE) return;
@@ -347,7 +397,9 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** The instance moves to its target for good: what was reserved for it there is now its own. */
+  /**
+   * Moves `instance` to its migration target, keeping the reservation there and releasing that on the source.
+   */
   switchToTarget(instance: number): void {
     const host = this.targetOf[instance];
     this.dropTarget(instance);
@@ -357,21 +409,27 @@ export class ClusterState {
     this.instanceChanged(instance);
   }
 
-  /** Position of a host in its cluster; the inverse of `model.clusters[c].hosts`. */
+  /** Returns the index of `host` in the `hosts` list of its cluster. */
   positionOf(host: number): number {
     return this.positionOfHost[host];
   }
 
-  /** Free share of what is scarcer on a host, counted by configured sizes: 1 empty, 0 full, below 0 overcommitted. */
+  /**
+   * Returns the unallocated fraction of the scarcer of a host's CPU and memory, by configured instance sizes.
+   * It is 1 for an empty host, 0 for a full one, and negative under overcommitment.
+   */
   freeShare(host: number): number {
     const { cores, memory } = this.model.hosts[host];
     return 1 - Math.max(this.allocatedCpu[host] / cores, this.allocatedMemory[host] / memory);
   }
 
-  /** An instance is in another phase, on another host, or has another target. */
+  /**
+   * Notifies the rebalancer and updates the rule counts after the phase, host or target of `instance` has
+   * changed.
+   */
   private instanceChanged(instance: number): void {
     const host = this.hostOf[instance];
-    if (host !== NONE) this.tell(this.clusterOf(instance), host);
+    if (host !== NONE) this.notifyChange(this.clusterOf(instance), host);
     this.rules.instanceIsAt(instance, this.phase[instance] < STARTING ? NONE : host, this.targetOf[instance]);
   }
 
@@ -380,9 +438,12 @@ export class ClusterState {
     this.totals.hostJoined(host);
   }
 
-  /** A host is in another phase, under another effect, or wanted for something else. */
+  /**
+   * Updates the cluster totals and capacity indexes after the phase, effects, draining or quarantine of
+   * `host` have changed.
+   */
   private hostChanged(host: number): void {
-    this.totals.setInTouch(host, this.isInTouch(host));
+    this.totals.setConnected(host, this.isConnected(host));
     if (this.isBare[host] === 1) return;
     this.totals.hostChanged(host, {
       isInService: this.hostPhase[host] === HOST_UP && this.draining[host] === 0,
@@ -391,18 +452,21 @@ export class ClusterState {
     this.updateCapacity(host);
   }
 
-  private tell(cluster: number, host: number): void {
-    this.changedHosts.put(cluster, host);
+  private notifyChange(cluster: number, host: number): void {
+    this.changedHosts.push(cluster, host);
     this.clusterChanged(cluster);
   }
 
-  /** Tells the capacity indexes what a host has free now. */
+  /**
+   * Writes the current free capacity of `host` to the capacity indexes, or excludes the host if it is not
+   * open.
+   */
   private updateCapacity(host: number): void {
     const { cluster, cores, memory } = this.model.hosts[host];
-    this.tell(cluster, host);
-    if (!this.isOpen(host)) this.room.indexes.update(host, OUT, OUT, OUT);
+    this.notifyChange(cluster, host);
+    if (!this.isOpen(host)) this.freeCapacity.indexes.update(host, EXCLUDED, EXCLUDED, EXCLUDED);
     else
-      this.room.indexes.update(
+      this.freeCapacity.indexes.update(
         host,
         cores - this.reservedCpu[host],
         memory - this.reservedMemory[host],
@@ -410,7 +474,7 @@ export class ClusterState {
       );
   }
 
-  /** Puts an instance on the list of a host. */
+  /** Adds `instance` to the linked list of `host`, without reserving capacity. */
   private link(instance: number, host: number): void {
     this.hostOf[instance] = host;
     const first = this.firstOn[host];
@@ -421,7 +485,7 @@ export class ClusterState {
     this.countOn[host]++;
   }
 
-  /** Takes an instance off the list and the books of its host. */
+  /** Removes `instance` from the linked list of `host`, and releases its capacity there. */
   private leave(instance: number, host: number): void {
     const previous = this.previousOn[instance];
     const next = this.nextOn[instance];

@@ -1,28 +1,43 @@
-/** How many of something are at each of some places, and the fewest and the most at any: all kept in a time that does not grow with the places. */
+/**
+ * A set of tallies, each of which counts items per place and tracks the minimum and maximum count. Updates
+ * take time independent of the number of places.
+ */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
-/** So few things among many more places are sought sooner than a count for each place is paid for. */
-const FEW = 32;
+/**
+ * The item count up to which a tally with many places is stored sparsely, because a short linear search is
+ * cheaper than a counter per place.
+ */
+const SPARSE_ITEMS_MAX = 32;
 
-/** Of one tally: how many places there can be, and how many things in all, one more than there ever are; whether anybody asks for the fewest. */
+/** The dimensions of one tally of items per place. */
 export interface TallySize {
   readonly places: number;
+  /** One more than the largest total number of items that the tally will ever hold. */
   readonly things: number;
+  /** Whether the minimum count per place must be tracked, which rules out sparse storage. */
   readonly hasFewest: boolean;
 }
 
 export class Tallies {
-  /** By tally: of the places that are open. */
+  /** For each tally, the minimum item count among the places that have been added with `open`. */
   readonly fewest: Int32Array;
+  /** For each tally, the maximum item count at any place. */
   readonly most: Int32Array;
-  /** Of each tally the things at each place, then the places with 0, 1, ... things; by tally, where either begin. */
+  /**
+   * The storage of all tallies. Each has its item count per place, starting at `firstPlace`, followed by a
+   * histogram of how many places hold 0, 1, 2, ... items, starting at `firstLevel`.
+   */
   private readonly counts: Int32Array;
   private readonly journal: Journal;
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
-  /** By tally: 1 if it has a pair for each thing instead of a count for each place: a count, and the place it is of unless it is 0. */
+  /**
+   * 1 for each tally that stores a (count, place) pair per item instead of a count per place. A pair with
+   * count 0 is free.
+   */
   private readonly isSparse: Uint8Array;
 
   constructor(arrays: StateArrays, sizes: readonly TallySize[]) {
@@ -31,7 +46,7 @@ export class Tallies {
     this.firstPlace = new Int32Array(sizes.length);
     this.firstLevel = new Int32Array(sizes.length);
     this.isSparse = Uint8Array.from(sizes, ({ places, things, hasFewest }) =>
-      !hasFewest && things <= FEW && places > 8 * FEW ? 1 : 0,
+      !hasFewest && things <= SPARSE_ITEMS_MAX && places > 8 * SPARSE_ITEMS_MAX ? 1 : 0,
     );
     let end = 0;
     sizes.forEach(({ places, things }, tally) => {
@@ -47,13 +62,15 @@ export class Tallies {
     return this.counts[this.indexOf(tally, place)];
   }
 
-  /** One more place counts for the fewest from now on; nothing can have been there before. */
+  /** Includes one more place in the minimum of `tally`. The place must not have held any item before. */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
     this.fewest[tally] = 0;
   }
 
-  /** One thing goes from a place to another; -1 is nowhere. */
+  /**
+   * Moves one item of `tally` from place `from` to place `to`. Pass -1 for either to add or remove an item.
+   */
   move(tally: number, from: number, to: number): void {
     if (from === to) return;
     if (from !== NONE) this.change(tally, from, -1);
@@ -72,7 +89,9 @@ export class Tallies {
     if (now > most[tally] || (wasLast && before === most[tally])) most[tally] = now;
   }
 
-  /** Where the count of a place is, or is to be. */
+  /**
+   * Returns the index in `counts` of the counter for `place`, or of a free pair if a sparse tally has none.
+   */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;
     let free = NONE;

@@ -1,45 +1,57 @@
-/** What the hosts and instances of a cluster add up to, kept as they change, so that nobody has to look at all of them. */
+/**
+ * Per-cluster totals of hosts and instances, updated incrementally so that queries do not have to scan them.
+ */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import { numbered } from "../../model/lists.ts";
+import { denseIds } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 
-/** Phases of an instance: see state.ts. */
+/** The number of instance phases: off, lost, starting and running. */
 const PHASES = 4;
 
-/** Of a host, what counts here. */
+/** The properties of a host that affect the totals of its cluster. */
 interface HostState {
-  /** Up, and not being emptied. */
+  /** Whether the host is up and not being drained. */
   readonly isInService: boolean;
-  /** There, but it takes nothing. */
+  /** Whether the host has joined its cluster but currently accepts no new instances. */
   readonly isClosed: boolean;
 }
 
 export class Totals {
   private readonly model: Model;
-  /** By group: which claim it has; those of a cluster that reserve the same have one. */
+  /**
+   * The claim class of each instance group. Groups in one cluster with equal CPU and memory reservations
+   * share a class.
+   */
   readonly claimOf: Int32Array;
-  /** By claim or cluster, then phase: instances. */
+  /**
+   * The number of instances per claim class and phase. `byCluster` holds the number per cluster and phase.
+   */
   private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;
-  /** By cluster: cores and bytes of the hosts in service. */
+  /**
+   * For each cluster, the total cores of the hosts that are up and not draining. `memory` holds their bytes.
+   */
   readonly cores: Float64Array;
   readonly memory: Float64Array;
-  /** By host: which size it is of, within its cluster. By size: hosts in service. */
+  /** The size class of each host. Hosts in one cluster with equal cores and memory share a class. */
   readonly sizeOf: Int32Array;
+  /** For each size class, the number of hosts that are up and not draining. */
   readonly ofSize: Int32Array;
-  /** By cluster: hosts that are there; that are in touch; that are there but take nothing. */
+  /** For each cluster, the number of hosts that have joined it. */
   readonly joined: Int32Array;
-  readonly inTouch: Int32Array;
+  /** For each cluster, the number of hosts that are up and connected to the others. */
+  readonly connected: Int32Array;
+  /** For each cluster, the number of hosts that have joined it but accept no new instances. */
   readonly closed: Int32Array;
-  /** By cluster: how often the state of a host has changed. */
+  /** For each cluster, a counter that increases whenever the state of one of its hosts changes. */
   readonly hostChanges: Int32Array;
   private readonly isInService: Uint8Array;
   private readonly isClosed: Uint8Array;
-  private readonly isInTouch: Uint8Array;
+  private readonly isConnected: Uint8Array;
 
   constructor(model: Model, arrays: StateArrays) {
     this.model = model;
-    this.claimOf = numbered(
+    this.claimOf = denseIds(
       model.groups.map(
         ({ cluster, reservedCpu, reservedMemory }) => `${cluster} ${reservedCpu} ${reservedMemory}`,
       ),
@@ -48,24 +60,24 @@ export class Totals {
     this.byCluster = arrays.int32(PHASES * model.clusters.length);
     this.cores = arrays.float64(model.clusters.length);
     this.memory = arrays.float64(model.clusters.length);
-    this.sizeOf = numbered(model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`));
+    this.sizeOf = denseIds(model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`));
     this.ofSize = arrays.int32(new Set(this.sizeOf).size);
     this.joined = arrays.int32(model.clusters.length);
-    this.inTouch = arrays.int32(model.clusters.length);
+    this.connected = arrays.int32(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
     this.hostChanges = arrays.int32(model.clusters.length);
     this.isInService = arrays.uint8(model.hosts.length);
     this.isClosed = arrays.uint8(model.hosts.length);
-    this.isInTouch = arrays.uint8(model.hosts.length);
+    this.isConnected = arrays.uint8(model.hosts.length);
     for (const { group } of model.instances) this.count(group, 0, 1);
   }
 
-  /** How many instances with a claim are in a phase. */
+  /** Returns the number of instances of the claim class `claim` (see `claimOf`) that are in `phase`. */
   ofClaim(claim: number, phase: number): number {
     return this.byClaim[PHASES * claim + phase];
   }
 
-  /** How many instances of a cluster are in a phase. */
+  /** Returns the number of instances of `cluster` that are in `phase`. */
   ofCluster(cluster: number, phase: number): number {
     return this.byCluster[PHASES * cluster + phase];
   }
@@ -85,23 +97,23 @@ export class Totals {
     this.joined[this.model.hosts[host].cluster]++;
   }
 
-  setInTouch(host: number, isInTouch: boolean): void {
-    this.inTouch[this.model.hosts[host].cluster] += set(this.isInTouch, host, isInTouch);
+  setConnected(host: number, isConnected: boolean): void {
+    this.connected[this.model.hosts[host].cluster] += setFlag(this.isConnected, host, isConnected);
   }
 
   hostChanged(host: number, { isInService, isClosed }: HostState): void {
     const { cluster, cores, memory } = this.model.hosts[host];
     this.hostChanges[cluster]++;
-    const more = set(this.isInService, host, isInService);
-    this.cores[cluster] += more * cores;
-    this.memory[cluster] += more * memory;
-    this.ofSize[this.sizeOf[host]] += more;
-    this.closed[cluster] += set(this.isClosed, host, isClosed);
+    const delta = setFlag(this.isInService, host, isInService);
+    this.cores[cluster] += delta * cores;
+    this.memory[cluster] += delta * memory;
+    this.ofSize[this.sizeOf[host]] += delta;
+    this.closed[cluster] += setFlag(this.isClosed, host, isClosed);
   }
 }
 
-/** Sets a flag, and says how many more are set now: 1, 0 or -1. */
-function set(flags: Uint8Array, index: number, isSet: boolean): number {
+/** Sets or clears `flags[index]`, and returns the change in the number of set flags: 1, 0 or -1. */
+function setFlag(flags: Uint8Array, index: number, isSet: boolean): number {
   const before = flags[index];
   flags[index] = isSet ? 1 : 0;
   return flags[index] - before;

@@ -1,36 +1,38 @@
-/** A JSON file that lists things, as command lines and APIs answer. */
+/** Reads a JSON file that contains a list of objects, as command-line tools and APIs return it. */
 import { isNode, LineCounter, parseDocument } from "yaml";
 import type { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { positionIn } from "../../text/csv.ts";
 import { UsageError } from "../../usage-error.ts";
-import { asShown } from "./table.ts";
+import { forDisplay } from "./table.ts";
 
 export interface Listing {
   readonly file: string;
   readonly text: string;
   readonly items: readonly RawMap[];
-  /** What is around the items: `{kind: NodeList, items}`; empty for a bare list. */
+  /** The object that wraps the items, such as `{kind: NodeList, items}`. It is empty for a bare list. */
   readonly envelope: RawMap;
-  /** Where an item is in the file. */
+  /** Returns the JSON path of the item with the index `item`. */
   readonly pathOf: (item: number) => (string | number)[];
 }
 
-/** Where kubectl, NetBox, and Proxmox and Nutanix have the list. */
-const LISTS = ["items", "results", "data"];
+/**
+ * The keys that hold the list: `items` for kubectl, `results` for NetBox, and `data` for Proxmox and Nutanix.
+ */
+const LIST_KEYS = ["items", "results", "data"];
 
-/** UsageError when it is no JSON. */
+/** Parses `text` as a list of objects. Throws a UsageError if it is not valid JSON. */
 export function listingOf(file: string, text: string): Listing {
-  const json = parsed(file, text);
+  const json = parseJson(file, text);
   const envelope = isMap(json) ? json : {};
-  const key = LISTS.find((one) => Array.isArray(envelope[one]));
+  const key = LIST_KEYS.find((listKey) => Array.isArray(envelope[listKey]));
   const list = key === undefined ? json : envelope[key];
   if (!Array.isArray(list)) return { file, text, items: [envelope], envelope: {}, pathOf: () => [] };
   const items = list.map((item) => (isMap(item) ? item : {}));
   return { file, text, items, envelope, pathOf: (item) => (key === undefined ? [item] : [key, item]) };
 }
 
-function parsed(file: string, text: string): unknown {
+function parseJson(file: string, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
@@ -44,29 +46,37 @@ function parsed(file: string, text: string): unknown {
   }
 }
 
-/** The items of some files that `isMeant` takes. UsageError with the place of what is not as `shape` says. */
+/**
+ * Returns the items that `isWanted` accepts, parsed with the schema `shape`. Throws a UsageError with the
+ * position of the first value that does not match the schema.
+ */
 export function itemsOf<T>(
   listings: readonly Listing[],
-  isMeant: (item: RawMap, listing: Listing) => boolean,
+  isWanted: (item: RawMap, listing: Listing) => boolean,
   shape: z.ZodType<T>,
 ): T[] {
   return listings.flatMap((listing) =>
     listing.items.flatMap((item, i) => {
-      if (!isMeant(item, listing)) return [];
+      if (!isWanted(item, listing)) return [];
       const { data, error } = shape.safeParse(item);
       if (error === undefined) return [data];
       const [{ path: inner, message }] = error.issues;
       const path = [...listing.pathOf(i), ...(inner as (string | number)[])];
       const what = message.replace(/^Invalid input: /, "").replace("received undefined", "but it is missing");
-      throw new UsageError(`${whereIn(listing, path)} ${asShown(path.join("."))}: ${what}`);
+      throw new UsageError(`${whereIn(listing, path)} ${forDisplay(path.join("."))}: ${what}`);
     }),
   );
 }
 
-/** In larger files finding a position takes longer than people wait; the path says it too. */
+/**
+ * The maximum length of a file, in characters, for which errors give a line and column. Finding the position
+ * in a larger file takes too long, and the JSON path locates the error anyway.
+ */
 const SEARCHED_MAX = 2e6;
 
-/** Of what is missing, the place of what should hold it. */
+/**
+ * Returns `file:line:column` for the value at `path` or, if that value is missing, for its nearest ancestor.
+ */
 function whereIn({ file, text }: Listing, path: readonly (string | number)[]): string {
   if (text.length > SEARCHED_MAX) return `${file}:`;
   const lineCounter = new LineCounter();

@@ -1,4 +1,4 @@
-/** What is used of saxen, which has no types of its own. */
+/** Declares the parts of the saxen XML parser that the import uses, because the package ships no types. */
 declare module "saxen" {
   type Decode = (text: string) => string;
 

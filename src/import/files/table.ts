@@ -1,57 +1,68 @@
-/** A sheet or a CSV file, and its rows by what the columns mean. */
+/**
+ * Represents a worksheet or CSV file as a table, and gives access to its cells by the meaning of their
+ * column.
+ */
 import { shortened } from "../../text/visible.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export type Cell = string | number;
+export type InputCell = string | number;
 
-export interface Table {
+export interface InputTable {
   readonly file: string;
-  /** Its name, if it is one of a workbook. */
+  /** The name of the worksheet, if the table comes from a workbook. */
   readonly sheet?: string;
   readonly header: readonly string[];
-  /** Those below the header. UsageError if they cannot be read. */
-  readonly rows: () => readonly Row[];
+  /** Returns the rows below the header. Throws a UsageError if they cannot be read. */
+  readonly rows: () => readonly InputRow[];
 }
 
-export interface Row {
-  /** Undefined where it is empty. */
-  readonly cell: (column: number) => Cell | undefined;
-  /** `file:line:column`, or `file:sheet!C7`. */
+export interface InputRow {
+  /** Returns the value in `column`, or undefined if the cell is empty. */
+  readonly cell: (column: number) => InputCell | undefined;
+  /** Returns the position of a cell for messages: `file:line:column` or `file:sheet!C7`. */
   readonly where: (column: number) => string;
 }
 
-/** Tells the header from titles above it. */
+/** A predicate that distinguishes the header row from any title rows above it. */
 export type IsHeader = (cells: readonly string[]) => boolean;
 
-/** Characters of a cell that are read: the longer ones are notes. */
+/** The number of characters that are read from a cell. Longer cells hold only free-text notes. */
 const CELL_MAX = 1000;
 
-/** The text of a cell such that what looks the same is the same: one kind of blank, one way to write é. */
-export function asCell(text: string): string {
+/**
+ * Trims and truncates a cell's text, and normalizes its white space and Unicode form (NFKC), so that texts
+ * that look the same compare equal.
+ */
+export function normalizeCell(text: string): string {
   const short = text.trim().slice(0, CELL_MAX);
   return /[^ -~]| {2}/.test(short) ? short.normalize("NFKC").replace(/[^\S\n]+/g, " ") : short;
 }
 
-/** By what a column means the headings it goes by, the usual one first. */
-export type Columns<K extends string> = Readonly<Record<K, readonly string[]>>;
+/** Maps the meaning of each column to the headings that it may have, the most common one first. */
+export type ColumnHeadings<K extends string> = Readonly<Record<K, readonly string[]>>;
 
-/** Headings are the same whatever their case, blanks and punctuation. */
-export function asHeading(text: string): string {
+/** Normalizes a heading so that comparisons ignore case, white space and punctuation. */
+export function normalizeHeading(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{N}#%]/gu, "");
 }
 
-/** The column that has the first of these headings, or -1. */
+/** Returns the index of the column with the first of `headings` that `header` contains, or -1. */
 export function columnOf(header: readonly string[], headings: readonly string[]): number {
-  const all = header.map(asHeading);
-  return headings.map((heading) => all.indexOf(asHeading(heading))).find((column) => column >= 0) ?? -1;
+  const normalized = header.map(normalizeHeading);
+  return (
+    headings.map((heading) => normalized.indexOf(normalizeHeading(heading))).find((column) => column >= 0) ??
+    -1
+  );
 }
 
-/** UsageError when one of the `needed` columns is missing. */
-export function fieldsOf<K extends string>(
-  table: Table,
-  columns: Columns<K>,
+/**
+ * Returns a reader for each row of `table`. Throws a UsageError if one of the `needed` columns is missing.
+ */
+export function rowReadersOf<K extends string>(
+  table: InputTable,
+  columns: ColumnHeadings<K>,
   needed: readonly NoInfer<K>[] = [],
-): Fields<K>[] {
+): RowReader<K>[] {
   const keys = Object.keys(columns) as K[];
   const at = new Map(keys.map((key) => [key, columnOf(table.header, columns[key])]));
   const missing = needed.filter((key) => at.get(key) === -1).map((key) => JSON.stringify(columns[key][0]));
@@ -61,19 +72,22 @@ export function fieldsOf<K extends string>(
       `${table.file}: ${what} no column ${missing.join(" or ")}; export it with all columns`,
     );
   }
-  return table.rows().map((row) => new Fields(table, row, at));
+  return table.rows().map((row) => new RowReader(table, row, at));
 }
 
 const YES = /^(true|yes|1|wahr|vrai|verdadero|vero|waar)$/i;
 const NO = /^(false|no|0|falsch|faux|falso|onwaar)$/i;
 
-/** One row. What is empty, or has no column, is undefined; UsageError for what a cell cannot be. */
-export class Fields<K extends string> {
-  readonly #table: Table;
-  readonly #row: Row;
+/**
+ * Reads the cells of one row by the meaning of their column. An empty cell or a missing column gives
+ * undefined, and an invalid value throws a UsageError.
+ */
+export class RowReader<K extends string> {
+  readonly #table: InputTable;
+  readonly #row: InputRow;
   readonly #at: ReadonlyMap<K, number>;
 
-  constructor(table: Table, row: Row, at: ReadonlyMap<K, number>) {
+  constructor(table: InputTable, row: InputRow, at: ReadonlyMap<K, number>) {
     this.#table = table;
     this.#row = row;
     this.#at = at;
@@ -83,29 +97,33 @@ export class Fields<K extends string> {
     return this.#row.cell(this.#column(key))?.toString();
   }
 
-  /** Of a column of whole numbers, so that 8,192 and 8.192 are thousands in whatever country. */
+  /**
+   * Reads a column of whole numbers. Both 8,192 and 8.192 mean 8192, so the export's locale does not matter.
+   */
   number(key: K): number | undefined {
     const cell = this.#row.cell(this.#column(key));
     if (cell === undefined || /^(-|n\/a|null)$/i.test(String(cell))) return undefined;
     const number = typeof cell === "number" ? cell : numberIn(cell);
     if (!(number >= 0 && number < 1e12))
-      throw this.wrong(key, "is not a valid number; use a value such as 4 or 8192");
+      throw this.errorAt(key, "is not a valid number; use a value such as 4 or 8192");
     return number;
   }
 
   flag(key: K): boolean | undefined {
     const text = this.text(key);
     if (text !== undefined && !YES.test(text) && !NO.test(text))
-      throw this.wrong(key, "is neither True nor False");
+      throw this.errorAt(key, "is neither True nor False");
     return text === undefined ? undefined : YES.test(text);
   }
 
-  /** `what` follows the cell's text. */
-  wrong(key: K, what: string): UsageError {
+  /**
+   * Returns an error that quotes the cell in column `key` with its position, followed by the text `problem`.
+   */
+  errorAt(key: K, problem: string): UsageError {
     const column = this.#column(key);
     const text = JSON.stringify(this.text(key)?.slice(0, 40) ?? "");
     return new UsageError(
-      `${this.#row.where(column)} ${asShown(this.#table.header[column])}: ${text} ${what}`,
+      `${this.#row.where(column)} ${forDisplay(this.#table.header[column])}: ${text} ${problem}`,
     );
   }
 
@@ -122,7 +140,9 @@ function numberIn(text: string): number {
   return whole === undefined ? Number.NaN : Number(`${whole.replace(/\D/g, "")}.${fraction}`);
 }
 
-/** Text from a file, for a terminal or a comment: on one line, and short. */
-export function asShown(text: string): string {
+/**
+ * Makes text from an input file safe for a terminal or a YAML comment: one escaped line of limited length.
+ */
+export function forDisplay(text: string): string {
   return shortened(text, 60);
 }

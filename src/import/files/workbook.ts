@@ -1,39 +1,46 @@
 /**
- * The values in the sheets of an .xlsx file (ECMA-376 part 1, chapter 18). Four kinds of parts of the archive are read, and nothing
- * outside it: the list of sheets, where these are, the shared texts, and the sheets that are wanted. Of a formula there is the value
- * that was saved with it. Time and memory are bounded by the cells there are, wherever they claim to be.
+ * Reads the cell values of an .xlsx workbook (ECMA-376 part 1, chapter 18). It reads only four kinds of
+ * archive entries, and nothing outside the archive: the list of sheets, their paths, the shared strings and
+ * the requested sheets. A formula gives the value that was saved with it. Time and memory are bounded by the
+ * number of cells that exist, whatever coordinates they claim.
  */
 import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { Parser } from "saxen";
 import { type Entry, fromBufferPromise } from "yauzl";
 import { UsageError } from "../../usage-error.ts";
-import { asCell, asShown, type Cell, type IsHeader, type Table } from "./table.ts";
+import { forDisplay, type InputCell, type InputTable, type IsHeader, normalizeCell } from "./table.ts";
 
-/** Of all that is read of a workbook: some five times what 10,000 VMs take. */
+/** The limits on the bytes, values and rows read from a workbook: about five times what 10,000 VMs need. */
 const BYTES_MAX = 300e6;
 const VALUES_MAX = 8e6;
 const ROWS_MAX = 200_000;
-/** Sheets shrink to a tenth or twentieth; Apache POI takes a hundredth for a bomb, too. Small parts may do as they like. */
-const PACKING_MAX = 100;
-const SMALL = 1e6;
+/**
+ * The highest accepted compression ratio. Real sheets reach 10 to 20, and Apache POI also treats 100 as a zip
+ * bomb. Entries of up to `SMALL_ENTRY_BYTES` are exempt.
+ */
+const COMPRESSION_MAX = 100;
+const SMALL_ENTRY_BYTES = 1e6;
 
-/** The sheets that `choose` takes, given the names of all. UsageError when it is no workbook, or too large. */
+/**
+ * Returns the sheets that `choose` selects from the list of all sheet names. Throws a UsageError if the file
+ * is not a valid workbook or is too large.
+ */
 export async function readWorkbook(
   file: string,
   bytes: Buffer,
   choose: (names: readonly string[]) => readonly string[],
   isHeader: IsHeader,
-): Promise<Table[]> {
+): Promise<InputTable[]> {
   try {
-    const part = await partsOf(bytes);
-    const { sheets, shared } = await contentsOf(part);
+    const readEntry = await openArchive(bytes);
+    const { sheets, shared } = await contentsOf(readEntry);
     const budget = { values: VALUES_MAX, rows: ROWS_MAX };
-    const texts = shared === undefined ? [] : sharedTexts(await part(shared), budget);
-    const tables: Table[] = [];
+    const texts = shared === undefined ? [] : sharedTexts(await readEntry(shared), budget);
+    const tables: InputTable[] = [];
     for (const sheet of choose([...sheets.keys()])) {
-      const rows = rowsIn(await part(sheets.get(sheet) ?? ""), texts, budget);
-      tables.push(tableOf(file, asShown(sheet), rows, isHeader));
+      const rows = rowsIn(await readEntry(sheets.get(sheet) ?? ""), texts, budget);
+      tables.push(tableOf(file, forDisplay(sheet), rows, isHeader));
     }
     return tables;
   } catch (error) {
@@ -42,10 +49,13 @@ export async function readWorkbook(
   }
 }
 
-type Part = (path: string) => Promise<string>;
+type ArchiveReader = (path: string) => Promise<string>;
 
-/** yauzl ends a part that unpacks to more than the archive says of it. */
-async function partsOf(bytes: Buffer): Promise<Part> {
+/**
+ * Opens the ZIP archive and returns a function that reads an entry as text. The size check can trust the
+ * declared sizes, because yauzl aborts an entry that expands to more than it declares.
+ */
+async function openArchive(bytes: Buffer): Promise<ArchiveReader> {
   const zip = await fromBufferPromise(bytes);
   const entries = new Map<string, Entry>();
   for await (const entry of zip.eachEntry()) entries.set(entry.fileName.toLowerCase(), entry);
@@ -59,19 +69,21 @@ async function partsOf(bytes: Buffer): Promise<Part> {
     if (entry === undefined) throw new Error("a part is missing");
     const { uncompressedSize: size, compressedSize: packed } = entry;
     left -= size;
-    if (left < 0 || size > Math.max(SMALL, PACKING_MAX * packed))
+    if (left < 0 || size > Math.max(SMALL_ENTRY_BYTES, COMPRESSION_MAX * packed))
       throw new UsageError(
-        `it expands to ${Math.round((BYTES_MAX - left) / 1e6)} MB, and the limit is ${BYTES_MAX / 1e6} MB or ${PACKING_MAX} times the compressed size; export it as CSV files`,
+        `it expands to ${Math.round((BYTES_MAX - left) / 1e6)} MB, and the limit is ${BYTES_MAX / 1e6} MB or ${COMPRESSION_MAX} times the compressed size; export it as CSV files`,
       );
     return new TextDecoder().decode(await buffer(await zip.openReadStreamPromise(entry)));
   };
 }
 
-/** Paths of the sheets by their names, and of the shared texts. */
-async function contentsOf(part: Part): Promise<{ sheets: Map<string, string>; shared?: string }> {
+/** Returns the archive path of each sheet, keyed by sheet name, and the path of the shared strings. */
+async function contentsOf(
+  readEntry: ArchiveReader,
+): Promise<{ sheets: Map<string, string>; shared?: string }> {
   const paths = new Map<string, string>();
   let shared: string | undefined;
-  walk(await part("xl/_rels/workbook.xml.rels"), {
+  walk(await readEntry("xl/_rels/workbook.xml.rels"), {
     open(tag, attribute) {
       if (tag !== "Relationship" || attribute("TargetMode") === "External") return;
       const path = posix.resolve("/xl", attribute("Target") ?? "").slice(1);
@@ -80,7 +92,7 @@ async function contentsOf(part: Part): Promise<{ sheets: Map<string, string>; sh
     },
   });
   const sheets = new Map<string, string>();
-  walk(await part("xl/workbook.xml"), {
+  walk(await readEntry("xl/workbook.xml"), {
     open(tag, attribute) {
       const path = tag === "sheet" ? paths.get(attribute("id") ?? "") : undefined;
       if (path !== undefined) sheets.set(attribute("name") ?? "", path);
@@ -111,13 +123,13 @@ function sharedTexts(xml: string, budget: Budget): string[] {
 }
 
 interface SheetRow {
-  /** From 1. */
+  /** The row number, counted from 1. */
   readonly number: number;
-  /** By column, from 0. */
-  readonly cells: Map<number, Cell>;
+  /** The row's values, keyed by zero-based column index. */
+  readonly cells: Map<number, InputCell>;
 }
 
-/** Those that have any value. */
+/** Parses the XML of a sheet and returns the rows that have at least one value. */
 function rowsIn(xml: string, texts: readonly string[], budget: Budget): SheetRow[] {
   const rows: SheetRow[] = [];
   let row: SheetRow = { number: 0, cells: new Map() };
@@ -147,15 +159,17 @@ function rowsIn(xml: string, texts: readonly string[], budget: Budget): SheetRow
   return rows;
 }
 
-/** Empty for an error such as #REF!. */
-function cellOf(type: string | undefined, text: string, texts: readonly string[]): Cell {
+/**
+ * Returns the value of a cell of the given xlsx `type`. An error value such as #REF! gives an empty string.
+ */
+function cellOf(type: string | undefined, text: string, texts: readonly string[]): InputCell {
   if (text === "" || type === "e") return "";
   if (type === "s") return texts[Number(text)] ?? "";
   if (type === "b") return text === "1" ? "True" : "False";
   return (type ?? "n") === "n" ? Number(text) : text;
 }
 
-/** Of `AB12`. */
+/** Returns the zero-based column index of a cell reference such as `AB12`. */
 function columnIn(reference = ""): number | undefined {
   let number = 0;
   for (let i = 0; i < 3 && reference.charCodeAt(i) > 64; i++)
@@ -167,12 +181,12 @@ function lettersOf(column: number): string {
   return column < 0 ? "" : lettersOf(Math.floor(column / 26) - 1) + String.fromCharCode(65 + (column % 26));
 }
 
-/** The header is among so many first rows. */
+/** The number of rows at the top of a sheet that are searched for the header. */
 const TITLES_MAX = 20;
-/** Excel's last column, XFD. */
+/** The number of columns that Excel supports, up to column XFD. */
 const COLUMNS_MAX = 16_384;
 
-function tableOf(file: string, sheet: string, rows: readonly SheetRow[], isHeader: IsHeader): Table {
+function tableOf(file: string, sheet: string, rows: readonly SheetRow[], isHeader: IsHeader): InputTable {
   const headers = rows.slice(0, TITLES_MAX).map(({ cells }) => {
     const length = [...cells.keys()].reduce((last, column) => Math.max(last, column + 1), 0);
     return Array.from({ length: Math.min(length, COLUMNS_MAX) }, (_, column) =>
@@ -189,34 +203,39 @@ function tableOf(file: string, sheet: string, rows: readonly SheetRow[], isHeade
 
 interface Visitor {
   readonly open?: (tag: string, attribute: (name: string) => string | undefined) => void;
-  /** `text` takes what stood in values and texts since it was last asked. */
+  /**
+   * Handles a closing tag. `text` returns the content of the `v` and `t` elements since its previous call.
+   */
   readonly close?: (tag: string, text: () => string) => void;
 }
 
-/** Names are without their prefixes. saxen knows no document types, so no entity is ever looked up or expanded. */
+/**
+ * Parses `xml` and calls the visitor for each tag, with namespace prefixes removed. saxen does not support
+ * DTDs, so it never resolves or expands a custom entity.
+ */
 function walk(xml: string, { open, close }: Visitor): void {
   const parser = new Parser();
   const bare = (name: string) => name.slice(name.indexOf(":") + 1);
-  let [text, isValue, isReading] = ["", false, false];
+  let [text, isValue, isPhonetic] = ["", false, false];
   const take = () => {
-    const taken = asCell(text);
+    const taken = normalizeCell(text);
     text = "";
     return taken;
   };
   parser.on("openTag", (name, attributes, decode) => {
     const tag = bare(name);
-    // How Japanese is read out stands beside it.
-    if (tag === "rPh") isReading = true;
-    isValue = (tag === "v" || tag === "t") && !isReading;
+    // Skip `rPh` elements, which hold the pronunciation of Japanese text rather than the text itself.
+    if (tag === "rPh") isPhonetic = true;
+    isValue = (tag === "v" || tag === "t") && !isPhonetic;
     open?.(tag, (wanted) => {
-      const all = attributes() || {};
-      const value = all[wanted] ?? all[Object.keys(all).find((key) => bare(key) === wanted) ?? ""];
+      const values = attributes() || {};
+      const value = values[wanted] ?? values[Object.keys(values).find((key) => bare(key) === wanted) ?? ""];
       return value && decode(value);
     });
   });
   parser.on("closeTag", (name) => {
     const tag = bare(name);
-    if (tag === "rPh") isReading = false;
+    if (tag === "rPh") isPhonetic = false;
     isValue = false;
     close?.(tag, take);
   });

@@ -1,19 +1,22 @@
 import type { Listing } from "../files/listing.ts";
-import type { Table } from "../files/table.ts";
+import type { InputTable } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 
-/** The files that a format knew as its own, in the order of their names. */
+/** The input files that a format recognized, sorted by file name. */
 export interface Files {
-  readonly tables: readonly Table[];
+  readonly tables: readonly InputTable[];
   readonly listings: readonly Listing[];
 }
 
-/** A kind of file that people have. It is known by what is in it. */
+/** An inventory export format that the import can read. Each format recognizes its files by their content. */
 export interface Format {
-  /** As people know it. */
+  /** The name of the format in messages, such as "RVTools". */
   readonly title: string;
-  readonly knowsTable?: (table: Pick<Table, "file" | "sheet" | "header">) => boolean;
+  readonly knowsTable?: (table: Pick<InputTable, "file" | "sheet" | "header">) => boolean;
   readonly knowsListing?: (listing: Listing) => boolean;
-  /** Adds to what the formats before it have found. UsageError for what is wrong with the files. */
+  /**
+   * Adds the content of `files` to what earlier formats put in `inventory`. Throws a UsageError for invalid
+   * files.
+   */
   readonly read: (files: Files, inventory: Inventory) => void;
 }

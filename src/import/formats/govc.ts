@@ -1,11 +1,14 @@
-/** `govc object.collect -json /DC/host/CLUSTER configurationEx`: the rules, HA and DRS of a cluster that RVTools lists. */
+/**
+ * Reads the output of `govc object.collect -json /DC/host/CLUSTER configurationEx`: the rules and the HA and
+ * DRS settings of a cluster that an RVTools export lists.
+ */
 import { basename } from "node:path";
 import { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 import { itemsOf } from "../files/listing.ts";
-import { asHeading } from "../files/table.ts";
-import { type Cluster, most, type Rule } from "../inventory.ts";
+import { normalizeHeading } from "../files/table.ts";
+import { type InventoryCluster, type InventoryRule, maxOf } from "../inventory.ts";
 import type { Format } from "./format.ts";
 import { clusterSettings, restartSettings } from "./vsphere.ts";
 
@@ -83,7 +86,10 @@ export const govc: Format = {
   },
 };
 
-/** Before version 0.32 keys began with a capital, and what was not set was null or empty. */
+/**
+ * Normalizes the output of govc before version 0.32, which capitalized keys and wrote unset values as null or
+ * "".
+ */
 function inCamelCase(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(inCamelCase);
   if (!isMap(value)) return value;
@@ -93,23 +99,29 @@ function inCamelCase(value: unknown): unknown {
   );
 }
 
-/** The answer does not name it: it is the one that the file is called after, that has the VMs and hosts in it, or the only one. */
+/**
+ * Finds the cluster that a govc file describes, which the output itself does not name. It goes by the file
+ * name, then by the most matching VM and host IDs, and otherwise accepts the only cluster.
+ */
 function clusterOf(
   { rule, group, dasVmConfig }: Config,
   file: string,
-  clusters: readonly Cluster[],
-): Cluster {
+  clusters: readonly InventoryCluster[],
+): InventoryCluster {
   const ids = new Set([
     ...rule.flatMap(({ vm = [] }) => vm),
     ...group.flatMap(({ vm = [], host = [] }) => [...vm, ...host]),
     ...dasVmConfig.map(({ key }) => key),
   ]);
-  const shared = ({ vms, hosts }: Cluster) =>
-    [...vms.map((vm) => vm.ids[0]), ...hosts.map((host) => host.id ?? "")].filter((one) => ids.has(one))
-      .length;
-  const named = clusters.filter(({ name }) => asHeading(`${name}json`) === asHeading(basename(file)));
+  const shared = ({ vms, hosts }: InventoryCluster) =>
+    [...vms.map((vm) => vm.ids[0]), ...hosts.map((host) => host.id ?? "")].filter((objectId) =>
+      ids.has(objectId),
+    ).length;
+  const named = clusters.filter(
+    ({ name }) => normalizeHeading(`${name}json`) === normalizeHeading(basename(file)),
+  );
   const among = named.length > 0 ? named : clusters;
-  const best = most(among, shared);
+  const best = maxOf(among, shared);
   const found = among.filter((cluster) => shared(cluster) === best);
   if (found.length === 1 && (best > 0 || ids.size === 0)) return found[0];
   if (clusters.length === 0)
@@ -125,7 +137,7 @@ function clusterOf(
   );
 }
 
-function settingsOf({ dasConfig: das, drsConfig: drs }: Config, cluster: Cluster): RawMap {
+function settingsOf({ dasConfig: das, drsConfig: drs }: Config, cluster: InventoryCluster): RawMap {
   const { isolationResponse, vmComponentProtectionSettings: protection } = das.defaultVmSettings ?? {};
   return clusterSettings({
     ha: das.enabled,
@@ -141,7 +153,10 @@ function settingsOf({ dasConfig: das, drsConfig: drs }: Config, cluster: Cluster
   });
 }
 
-/** The three policies are told apart by their keys, as older answers name no types. */
+/**
+ * Converts a vSphere admission control policy to the scenario's `spare` setting. The three policies are
+ * distinguished by their keys, because older govc output has no type names.
+ */
 function spareOf(
   policy: Config["dasConfig"]["admissionControlPolicy"],
   hosts: number,
@@ -158,8 +173,8 @@ function spareOf(
   return autoComputePercentages && failoverLevel ? failoverLevel : Math.round((percent / 100) * hosts);
 }
 
-function rulesOf({ rule, group }: Config, cluster: Cluster): Rule[] {
-  const groupCalled = (name?: string) => group.find((one) => one.name === name);
+function rulesOf({ rule, group }: Config, cluster: InventoryCluster): InventoryRule[] {
+  const groupCalled = (name?: string) => group.find((candidate) => candidate.name === name);
   return rule
     .filter(({ enabled }) => enabled !== false)
     .map(
@@ -173,12 +188,13 @@ function rulesOf({ rule, group }: Config, cluster: Cluster): Rule[] {
         antiAffineHostGroupName: off,
       }) => {
         const ids = new Set(vm ?? groupCalled(vmGroupName)?.vm);
-        const vms = cluster.vms.filter((one) => ids.has(one.ids[0]));
+        const vms = cluster.vms.filter((clusterVm) => ids.has(clusterVm.ids[0]));
         if (vmGroupName === undefined) {
-          // Without types both kinds look alike, and RVTools tells which it is.
+          // Without type names, affinity and anti-affinity rules look the same, so take the kind from
+          // RVTools.
           const isApart =
             type?.includes("AntiAffinity") ??
-            cluster.rules.find((one) => one.name === name)?.kind === "apart";
+            cluster.rules.find((exported) => exported.name === name)?.kind === "apart";
           return { name, kind: isApart ? "apart" : "together", must, vms };
         }
         const named = new Set(groupCalled(on ?? off)?.host);

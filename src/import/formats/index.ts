@@ -9,7 +9,10 @@ import { places } from "./places.ts";
 import { proxmox } from "./proxmox.ts";
 import { rvtools } from "./rvtools.ts";
 
-/** In the order in which they are read: govc adds to what RVTools has, and KubeVirt's hosts are among the nodes. */
+/**
+ * The import formats in reading order. The order matters: govc adds to the clusters from RVTools, and
+ * KubeVirt takes its hosts from the Kubernetes nodes.
+ */
 export const FORMATS: readonly Format[] = [
   rvtools,
   govc,

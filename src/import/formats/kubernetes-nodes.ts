@@ -1,9 +1,9 @@
-/** `kubectl get nodes -o json`: one file for each Kubernetes cluster. */
+/** Reads the output of `kubectl get nodes -o json`, with one file per Kubernetes cluster. */
 import { basename } from "node:path";
 import { z } from "zod";
 import { UsageError } from "../../usage-error.ts";
 import { itemsOf } from "../files/listing.ts";
-import { asShown } from "../files/table.ts";
+import { forDisplay } from "../files/table.ts";
 import type { KubernetesNode } from "../inventory.ts";
 import type { Format } from "./format.ts";
 import { isOfKind, METADATA, QUANTITY } from "./kubernetes.ts";
@@ -37,45 +37,49 @@ export const kubernetesNodes: Format = {
         const other = fileOf.get(metadata.uid ?? "");
         if (other !== undefined && other !== file)
           throw new UsageError(
-            `${other} and ${file} both list the node ${asShown(metadata.name)}; import only the newer file`,
+            `${other} and ${file} both list the node ${forDisplay(metadata.name)}; import only the newer file`,
           );
         if (metadata.uid) fileOf.set(metadata.uid, file);
       }
-      const told = items
+      const annotatedName = items
         .map(({ metadata }) => metadata.annotations["cluster.x-k8s.io/cluster-name"])
         .find(Boolean);
-      kubernetes.push({ name: told ?? nameOfFile(file), nodes: nodesOf(items) });
+      kubernetes.push({ name: annotatedName ?? nameOfFile(file), nodes: nodesOf(items) });
     }
   },
 };
 
-/** The nodes among the items of a file that has other things too. */
+/** Returns the Kubernetes nodes in listings that may also contain other kinds of objects. */
 export function nodesIn(listings: Parameters<typeof itemsOf>[0]): KubernetesNode[] {
   return nodesOf(itemsOf(listings, isNode, NODE));
 }
 
-/** `prod` of prod-nodes-2026-01-31.json: the name is to stay from night to night. */
+/**
+ * Derives a cluster name from a file name, such as `prod` from prod-nodes-2026-01-31.json. The date is
+ * removed so that the name is the same in every nightly import.
+ */
 export function nameOfFile(file: string): string {
   return basename(file).replace(/\.\w+$|\d{4}-?\d\d-?\d\d|nodes|resources/gi, "");
 }
 
-function nodesOf(all: readonly Node[]): KubernetesNode[] {
-  const items = [...new Map(all.map((node) => [node.metadata.name, node])).values()];
+function nodesOf(nodes: readonly Node[]): KubernetesNode[] {
+  const items = [...new Map(nodes.map((node) => [node.metadata.name, node])).values()];
   const has = ({ metadata: { labels } }: Node, ...roles: string[]) =>
     roles.some(
       (role) =>
         (labels[`node-role.kubernetes.io/${role}`] ?? "false") !== "false" ||
         labels["kubernetes.io/role"] === role,
     );
-  // Where no node says that it has etcd, it is on the control planes.
-  const isEtcdTold = items.some((node) => has(node, "etcd"));
+  // If no node has the etcd role, etcd runs on the control plane nodes.
+  const hasEtcdRole = items.some((node) => has(node, "etcd"));
   return items.map((node) => {
     const { metadata, spec, status } = node;
     const serves = has(node, "control-plane", "controlplane", "master");
-    const votes = isEtcdTold ? has(node, "etcd") : serves;
+    const votes = hasEtcdRole ? has(node, "etcd") : serves;
     return {
       name: metadata.name,
-      // vsphere://UUID, openstack:///ID, proxmox://region/100, harvester://UID
+      // A provider ID ends in the VM's ID: vsphere://UUID, openstack:///ID, proxmox://region/100,
+      // harvester://UID.
       ids: [spec?.providerID?.split("/").at(-1), status?.nodeInfo?.systemUUID].flatMap((id) => id || []),
       isVm: /^(vsphere|openstack|nutanix|proxmox|kubevirt|harvester):/.test(spec?.providerID ?? ""),
       labels: metadata.labels,

@@ -1,4 +1,4 @@
-/** What all objects of Kubernetes have in common. */
+/** The schemas and helpers that apply to all Kubernetes objects. */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import type { Listing } from "../files/listing.ts";
@@ -29,7 +29,9 @@ const UNITS = {
   Ti: 2 ** 40,
 };
 
-/** `500m`, `64M`, `16Gi`, `1e9`, as a number. */
+/**
+ * The schema of a Kubernetes quantity such as `500m`, `64M`, `16Gi` or `1e9`, which it converts to a number.
+ */
 export const QUANTITY = z
   .union([z.string(), z.number()])
   .transform((written, context) => {
@@ -40,7 +42,10 @@ export const QUANTITY = z
   })
   .optional();
 
-/** The API leaves out the kind of the items of a NodeList; kubectl says it. */
+/**
+ * Returns a predicate for objects of the given `kinds`. kubectl gives every item a kind, but the API omits it
+ * in lists such as NodeList, so the list's kind is the fallback.
+ */
 export function isOfKind(...kinds: readonly string[]): (item: RawMap, listing: Listing) => boolean {
   return (item, { envelope }) =>
     kinds.includes(String(item.kind ?? String(envelope.kind).replace(/List$/, "")));

@@ -1,4 +1,7 @@
-/** `kubectl get vm,vmi -A -o json` of KubeVirt, Harvester and OpenShift. Its hosts are the nodes of another file, or of the same. */
+/**
+ * Reads the output of `kubectl get vm,vmi -A -o json` on KubeVirt, Harvester and OpenShift. The hosts are the
+ * Kubernetes nodes in the same file or in another one.
+ */
 import { z } from "zod";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -6,11 +9,11 @@ import { itemsOf, type Listing } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
-  type Cluster,
-  hostCalled,
+  findOrAddHost,
   type Inventory,
+  type InventoryCluster,
+  type InventoryRule,
   type KubernetesNode,
-  type Rule,
   type Vm,
 } from "../inventory.ts";
 import type { Format } from "./format.ts";
@@ -90,7 +93,7 @@ const isMachine = isOfKind("VirtualMachine");
 const isInstance = isOfKind("VirtualMachineInstance");
 const isType = isOfKind("VirtualMachineInstancetype", "VirtualMachineClusterInstancetype");
 
-/** A VM as it runs, or as it is to. */
+/** A KubeVirt VM, described by its running instance if there is one and otherwise by its template. */
 interface Guest extends z.infer<typeof INSTANCE> {
   readonly runs: boolean;
   readonly uids: readonly (string | undefined)[];
@@ -103,8 +106,8 @@ export const kubevirt: Format = {
     listing.items.some((item) => [isMachine, isInstance, isType].some((is) => is(item, listing))),
   read({ listings }, inventory) {
     const guests = guestsIn(listings);
-    const own = nodesIn(listings);
-    const nodes = own.length > 0 ? own : takeNodes(inventory, guests);
+    const listedNodes = nodesIn(listings);
+    const nodes = listedNodes.length > 0 ? listedNodes : takeNodes(inventory, guests);
     if (nodes.length === 0 && guests.every(({ status }) => !status.nodeName))
       throw new UsageError(
         `${listings[0].file}: no VM in this file is assigned to a host; add the hosts (kubectl get nodes -o json) or the running instances (kubectl get vm,vmi -A -o json)`,
@@ -138,7 +141,7 @@ function guestsIn(listings: readonly Listing[]): Guest[] {
   const types = new Map(itemsOf(listings, isType, TYPE).map(({ metadata, spec }) => [metadata.name, spec]));
   const guests = new Map<string, Guest>();
   for (const { metadata, spec, status } of itemsOf(listings, isMachine, MACHINE)) {
-    const isMeant =
+    const shouldRun =
       status.printableStatus === undefined
         ? (spec.running ?? spec.runStrategy !== "Halted")
         : !/^Stop/.test(status.printableStatus);
@@ -146,19 +149,26 @@ function guestsIn(listings: readonly Listing[]): Guest[] {
       metadata: { ...metadata, labels: { ...metadata.labels, ...spec.template.metadata.labels } },
       spec: spec.template.spec,
       status,
-      runs: instances.length === 0 && isMeant,
+      runs: instances.length === 0 && shouldRun,
       uids: [metadata.uid],
       type: spec.instancetype && (types.get(spec.instancetype.name ?? "") ?? "unknown"),
     });
   }
-  for (const one of instances) {
-    const uids = [...(guests.get(keyOf(one))?.uids ?? []), one.metadata.uid];
-    guests.set(keyOf(one), { ...one, uids, runs: (one.status.phase ?? "Running") === "Running" });
+  for (const instance of instances) {
+    const uids = [...(guests.get(keyOf(instance))?.uids ?? []), instance.metadata.uid];
+    guests.set(keyOf(instance), {
+      ...instance,
+      uids,
+      runs: (instance.status.phase ?? "Running") === "Running",
+    });
   }
   return [...guests.values()];
 }
 
-/** The Kubernetes cluster that the VMs run on is the platform, and none of those that run on it. */
+/**
+ * Removes the Kubernetes cluster that hosts the VMs from the inventory and returns its nodes. That cluster is
+ * the virtualization platform, not one of the guest clusters.
+ */
 function takeNodes({ kubernetes }: Inventory, guests: readonly Guest[]): readonly KubernetesNode[] {
   const names = new Set(guests.map(({ status }) => status.nodeName));
   const tests = [
@@ -171,9 +181,9 @@ function takeNodes({ kubernetes }: Inventory, guests: readonly Guest[]): readonl
   return found === undefined ? [] : kubernetes.splice(found, 1)[0].nodes;
 }
 
-function platformOf(things: readonly Pick<KubernetesNode, "labels">[]): string {
+function platformOf(objects: readonly Pick<KubernetesNode, "labels">[]): string {
   const has = (prefix: string) =>
-    things.some(({ labels }) => Object.keys(labels).some((key) => key.startsWith(prefix)));
+    objects.some(({ labels }) => Object.keys(labels).some((key) => key.startsWith(prefix)));
   return has("harvesterhci.io/") ? "harvester" : has("node.openshift.io/") ? "openshift" : "kubevirt";
 }
 
@@ -183,25 +193,32 @@ const EVICTIONS = new Map([
   ["None", "restart"],
 ]);
 
-/** An instance has the sizes of its type filled in. One that says no CPUs has one. */
-function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: Cluster): Vm {
+/**
+ * Converts a KubeVirt VM to an inventory VM. A running instance already has the sizes of its instance type
+ * filled in. A VM that specifies no CPUs has one.
+ */
+function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: InventoryCluster): Vm {
   const { cpu = {}, memory, resources: { requests, limits } = {}, firmware } = spec.domain;
   const topology = [cpu.sockets, cpu.cores, cpu.threads].filter(
-    (one) => one !== undefined && one > 0,
+    (factor) => factor !== undefined && factor > 0,
   ) as number[];
-  const own = {
+  const specifiedSize = {
     cpu:
       topology.length > 0
-        ? topology.reduce((all, one) => all * one)
+        ? topology.reduce((product, factor) => product * factor)
         : Math.ceil(limits?.cpu ?? requests?.cpu ?? 1),
     memory: memory?.guest ?? limits?.memory ?? requests?.memory,
   };
-  const isFixed = status.conditions?.some((one) => one.type === "LiveMigratable" && one.status === "False");
+  const isFixed = status.conditions?.some(
+    (condition) => condition.type === "LiveMigratable" && condition.status === "False",
+  );
   return {
     name: metadata.name,
     ids: [...uids, firmware?.uuid, metadata.name].filter((id) => id !== undefined),
-    host: runs && status.nodeName ? hostCalled(cluster, status.nodeName) : undefined,
-    ...(type === undefined ? own : type !== "unknown" && { cpu: type.cpu.guest, memory: type.memory.guest }),
+    host: runs && status.nodeName ? findOrAddHost(cluster, status.nodeName) : undefined,
+    ...(type === undefined
+      ? specifiedSize
+      : type !== "unknown" && { cpu: type.cpu.guest, memory: type.memory.guest }),
     settings: {
       eviction: EVICTIONS.get(spec.evictionStrategy ?? ""),
       migration: isFixed ? "none" : undefined,
@@ -210,41 +227,43 @@ function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: Clus
 }
 
 type Running = readonly { readonly guest: Guest; readonly vm: Vm }[];
-type Selector = z.infer<typeof TERM>["labelSelector"];
+type LabelSelector = z.infer<typeof TERM>["labelSelector"];
 
-/** VMs of one namespace that have the same term, and are meant by it. */
-function apartRules(running: Running): Rule[] {
-  const all = running.flatMap(({ guest: { metadata, spec }, vm }) => {
+/**
+ * Returns one anti-affinity rule for each set of VMs in a namespace that share a term and match its selector.
+ */
+function apartRules(running: Running): InventoryRule[] {
+  const memberships = running.flatMap(({ guest: { metadata, spec }, vm }) => {
     const anti = spec.affinity.podAntiAffinity;
-    const wishes = [
-      ...anti.preferredDuringSchedulingIgnoredDuringExecution.map((one) => one.podAffinityTerm),
+    const softTerms = [
+      ...anti.preferredDuringSchedulingIgnoredDuringExecution.map((preference) => preference.podAffinityTerm),
       ...spec.topologySpreadConstraints,
     ];
-    return [...anti.requiredDuringSchedulingIgnoredDuringExecution, ...wishes]
-      .map((term) => ({ vm, term, must: !wishes.includes(term), namespace: metadata.namespace }))
+    return [...anti.requiredDuringSchedulingIgnoredDuringExecution, ...softTerms]
+      .map((term) => ({ vm, term, must: !softTerms.includes(term), namespace: metadata.namespace }))
       .filter(
-        ({ term }) => selects(term.labelSelector, metadata.labels) && !isHarvesters(term.labelSelector),
+        ({ term }) => selects(term.labelSelector, metadata.labels) && !isHarvesterDefault(term.labelSelector),
       );
   });
-  return grouped(all, ({ vm: _, ...rule }) => JSON.stringify(rule)).map(([, own]) => {
-    const [{ term, must, namespace }] = own;
+  return grouped(memberships, ({ vm: _, ...rule }) => JSON.stringify(rule)).map(([, members]) => {
+    const [{ term, must, namespace }] = members;
     const { matchLabels, matchExpressions } = term.labelSelector;
     const name = Object.values(matchLabels)[0] ?? matchExpressions[0]?.values[0] ?? namespace;
     return {
       name,
       kind: "apart",
       must,
-      vms: own.map(({ vm }) => vm),
+      vms: members.map(({ vm }) => vm),
       byZone: term.topologyKey.endsWith("/zone"),
     };
   });
 }
 
 function selects(
-  { matchLabels, matchExpressions }: Selector,
+  { matchLabels, matchExpressions }: LabelSelector,
   labels: Readonly<Record<string, string>>,
 ): boolean {
-  const holds = ({ key, operator, values }: Selector["matchExpressions"][number]) =>
+  const holds = ({ key, operator, values }: LabelSelector["matchExpressions"][number]) =>
     (operator.endsWith("In") ? values.includes(labels[key]) : key in labels) !== operator.includes("Not");
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
@@ -252,22 +271,29 @@ function selects(
   );
 }
 
-/** Harvester asks of every VM to keep away from all others: that is how it places, and no rule of anybody's. */
-function isHarvesters({ matchExpressions }: Selector): boolean {
+/**
+ * Returns true for the anti-affinity term that Harvester adds to every VM. That term is Harvester's placement
+ * policy, not a user's rule.
+ */
+function isHarvesterDefault({ matchExpressions }: LabelSelector): boolean {
   return matchExpressions.some(({ key }) => key === "harvesterhci.io/creator");
 }
 
-function nodeRules(running: Running, nodes: readonly KubernetesNode[], cluster: Cluster): Rule[] {
-  const choosy = running.filter(({ guest }) => Object.keys(guest.spec.nodeSelector).length > 0);
-  return grouped(choosy, ({ guest }) => JSON.stringify(guest.spec.nodeSelector)).map(([, own]) => {
-    const matchLabels = own[0].guest.spec.nodeSelector;
-    const meant = nodes.filter(({ labels }) => selects({ matchLabels, matchExpressions: [] }, labels));
-    const hosts = meant.map(({ name }) => hostCalled(cluster, name));
+function nodeRules(
+  running: Running,
+  nodes: readonly KubernetesNode[],
+  cluster: InventoryCluster,
+): InventoryRule[] {
+  const withSelector = running.filter(({ guest }) => Object.keys(guest.spec.nodeSelector).length > 0);
+  return grouped(withSelector, ({ guest }) => JSON.stringify(guest.spec.nodeSelector)).map(([, members]) => {
+    const matchLabels = members[0].guest.spec.nodeSelector;
+    const matching = nodes.filter(({ labels }) => selects({ matchLabels, matchExpressions: [] }, labels));
+    const hosts = matching.map(({ name }) => findOrAddHost(cluster, name));
     return {
       name: Object.values(matchLabels).join("-"),
       kind: "on",
       must: true,
-      vms: own.map(({ vm }) => vm),
+      vms: members.map(({ vm }) => vm),
       hosts,
     };
   });

@@ -1,4 +1,7 @@
-/** NetBox's REST API: `/api/dcim/devices/`, and with them `racks/` and `power-feeds/`. It tells where hosts are, not what they have. */
+/**
+ * Reads responses of NetBox's REST API: `/api/dcim/devices/`, and optionally `racks/` and `power-feeds/`.
+ * They give the locations of hosts but not their sizes.
+ */
 import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
@@ -10,7 +13,7 @@ import type { Format } from "./format.ts";
 const named = z.object({ id: z.number(), name: z.string() });
 const status = z.object({ value: z.string() }).nullish();
 
-/** Before version 3.6 a role was a `device_role`. */
+/** The schema of a NetBox device. Before NetBox 3.6, `role` was called `device_role`. */
 const DEVICE = z.object({
   name: z.string().nullish(),
   role: named.nullish(),
@@ -26,7 +29,8 @@ const FEED = z.object({ power_panel: named, rack: named.nullish(), status });
 const isDevice = (item: RawMap) => "site" in item && "rack" in item;
 const isRack = (item: RawMap) => "site" in item && "location" in item && !("rack" in item);
 const isFeed = (item: RawMap) => "power_panel" in item;
-const isActive = (one: { status?: { value: string } | null }) => (one.status?.value ?? "active") === "active";
+const isActive = (item: { status?: { value: string } | null }) =>
+  (item.status?.value ?? "active") === "active";
 
 const TOP_OF_RACK = /\btor\b|top.of.rack|leaf/i;
 
@@ -40,17 +44,19 @@ export const netbox: Format = {
         `${listings[0].file}: the NetBox files do not assign hosts to racks; add the response of /api/dcim/devices/`,
       );
     const locations = new Map(itemsOf(listings, isRack, RACK).map(({ id, location }) => [id, location]));
-    const inRacks = <T extends { rack?: { id: number } | null }>(all: T[]) =>
+    const inRacks = <T extends { rack?: { id: number } | null }>(items: T[]) =>
       new Map(
         grouped(
-          all.filter(({ rack }) => rack),
+          items.filter(({ rack }) => rack),
           ({ rack }) => rack?.id,
         ),
       );
-    // Feeds of one panel share its fate.
+    // The feeds of one power panel fail together, so the panel is modeled as the feed.
     const feeds = inRacks(itemsOf(listings, isFeed, FEED).filter(isActive));
     const switches = inRacks(
-      devices.filter((one) => isActive(one) && TOP_OF_RACK.test((one.role ?? one.device_role)?.name ?? "")),
+      devices.filter(
+        (device) => isActive(device) && TOP_OF_RACK.test((device.role ?? device.device_role)?.name ?? ""),
+      ),
     );
     for (const { name: host, site, location, rack } of devices) {
       const { name: within } = location ?? locations.get(rack?.id ?? -1) ?? {};
@@ -69,8 +75,8 @@ export const netbox: Format = {
         text: () =>
           "Each host requires one of the power panels that feed its rack and one of the rack's top-of-rack switches.",
       });
-    for (const is of [isDevice, isRack, isFeed]) {
-      const pages = listings.filter(({ items }) => items.some(is));
+    for (const isOfKind of [isDevice, isRack, isFeed]) {
+      const pages = listings.filter(({ items }) => items.some(isOfKind));
       if (pages.length > 0 && pages.every(({ envelope }) => envelope.next))
         notes.push({
           kind: "check",

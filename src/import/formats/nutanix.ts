@@ -1,9 +1,11 @@
-/** Nutanix, API v4: the pages of `/vmm/v4.0/ahv/config/vms` and `/clustermgmt/v4.0/config/hosts`. */
+/**
+ * Reads the pages of `/vmm/v4.0/ahv/config/vms` and `/clustermgmt/v4.0/config/hosts` from the Nutanix v4 API.
+ */
 import { basename } from "node:path";
 import { z } from "zod";
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
-import { addCluster, addVm, type Cluster, hostCalled, type Inventory } from "../inventory.ts";
+import { addCluster, addVm, findOrAddHost, type Inventory, type InventoryCluster } from "../inventory.ts";
 import type { Format } from "./format.ts";
 
 const text = z.string().optional();
@@ -40,7 +42,7 @@ export const nutanix: Format = {
   title: "Nutanix",
   knowsListing: ({ items }) => items.some((item) => isHost(item) || isVm(item)),
   read({ listings }, inventory) {
-    const clusters = new Map<string, Cluster>();
+    const clusters = new Map<string, InventoryCluster>();
     const clusterOf = (id: string, name = `nutanix-${id.slice(-6)}`) => {
       const sizesIn = { hosts: "the response of /api/clustermgmt/v4.0/config/hosts" };
       const cluster = clusters.get(id) ?? addCluster(inventory, { name, platform: "nutanix", sizesIn });
@@ -55,24 +57,25 @@ export const nutanix: Format = {
         memory: size.memorySizeBytes,
         place: {},
       });
-    for (const one of allPages(listings, isVm, VM, inventory)) {
-      const { numSockets = 1, numCoresPerSocket = 1, numThreadsPerCore = 1, isAgentVm } = one;
-      const runs = one.powerState === "ON";
-      const cluster = runs && one.cluster ? clusterOf(one.cluster.extId) : undefined;
-      const id = one.host?.extId;
+    for (const listedVm of allPages(listings, isVm, VM, inventory)) {
+      const { numSockets = 1, numCoresPerSocket = 1, numThreadsPerCore = 1, isAgentVm } = listedVm;
+      const runs = listedVm.powerState === "ON";
+      const cluster = runs && listedVm.cluster ? clusterOf(listedVm.cluster.extId) : undefined;
+      const id = listedVm.host?.extId;
       const vm = {
-        name: one.name,
-        ids: [one.extId, one.biosUuid ?? one.extId],
+        name: listedVm.name,
+        ids: [listedVm.extId, listedVm.biosUuid ?? listedVm.extId],
         host:
           cluster && id
-            ? (cluster.hosts.find((host) => host.id === id) ?? hostCalled(cluster, `host-${id.slice(0, 8)}`))
+            ? (cluster.hosts.find((host) => host.id === id) ??
+              findOrAddHost(cluster, `host-${id.slice(0, 8)}`))
             : undefined,
         cpu: numSockets * numCoresPerSocket * numThreadsPerCore,
-        memory: one.memorySizeBytes,
-        // An agent VM stays with its host.
+        memory: listedVm.memorySizeBytes,
+        // An agent VM is tied to its host, so it is neither migrated nor restarted elsewhere.
         settings: {
           recovery: isAgentVm ? "none" : undefined,
-          migration: isAgentVm || one.isLiveMigrateCapable === false ? "none" : undefined,
+          migration: isAgentVm || listedVm.isLiveMigrateCapable === false ? "none" : undefined,
         },
       };
       addVm(inventory, cluster, vm, runs ? undefined : "powered off");
@@ -80,21 +83,21 @@ export const nutanix: Format = {
   },
 };
 
-/** Each once; it is noted if pages are missing. */
+/** Returns the matching items of all pages without duplicates, and adds a note if pages are missing. */
 function allPages<T extends { extId: string }>(
   listings: readonly Listing[],
-  isMeant: (item: RawMap) => boolean,
+  isWanted: (item: RawMap) => boolean,
   shape: z.ZodType<T>,
   { notes }: Inventory,
 ): T[] {
-  const items = [...new Map(itemsOf(listings, isMeant, shape).map((item) => [item.extId, item])).values()];
-  const page = listings.find((one) => one.items.some(isMeant));
-  const all = Number(valueAt(page?.envelope, ["metadata", "totalAvailableResults"]));
-  if (page !== undefined && all > items.length)
+  const items = [...new Map(itemsOf(listings, isWanted, shape).map((item) => [item.extId, item])).values()];
+  const page = listings.find((listing) => listing.items.some(isWanted));
+  const total = Number(valueAt(page?.envelope, ["metadata", "totalAvailableResults"]));
+  if (page !== undefined && total > items.length)
     notes.push({
       kind: "check",
       text: (file) =>
-        `The Nutanix export${file} has only ${items.length} of ${all} entries. Add the remaining pages.`,
+        `The Nutanix export${file} has only ${items.length} of ${total} entries. Add the remaining pages.`,
       names: [basename(page.file)],
     });
   return items;

@@ -1,4 +1,7 @@
-/** `openstack ... list --long -f json` of hypervisors, servers, flavors, server groups and aggregates: one cloud. */
+/**
+ * Reads the output of `openstack ... list --long -f json` for hypervisors, servers, flavors, server groups
+ * and aggregates. All files together describe one cloud.
+ */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { hostFinder } from "../../text/host-names.ts";
@@ -6,13 +9,13 @@ import { UsageError } from "../../usage-error.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
 import {
   addCluster,
+  addNote,
   addVm,
-  type Cluster,
-  type Host,
-  hostCalled,
+  findOrAddHost,
   type Inventory,
+  type InventoryCluster,
+  type InventoryHost,
   MIB,
-  noteOn,
   type Vm,
 } from "../inventory.ts";
 import type { Format } from "./format.ts";
@@ -21,22 +24,22 @@ const id = z.union([z.string(), z.number()]).transform(String);
 const text = z
   .string()
   .nullish()
-  .transform((one) => one || undefined);
-/** From microversion 2.88 on a hypervisor has no sizes. */
+  .transform((value) => value || undefined);
+/** The schema of an optional size. From compute API microversion 2.88 on, hypervisors report no sizes. */
 const size = z
   .union([z.number(), z.literal("")])
   .nullish()
-  .transform((one) => one || undefined);
-/** Older clients join lists with commas. */
+  .transform((value) => value || undefined);
+/** The schema of a list of strings, which older OpenStack clients print as one comma-separated string. */
 const list = z
-  .union([z.array(z.string()), z.string().transform((all) => all.split(/,\s*/))])
+  .union([z.array(z.string()), z.string().transform((text) => text.split(/,\s*/))])
   .nullish()
-  .transform((all) => all ?? []);
+  .transform((items) => items ?? []);
 
 function listOf<T>(mark: (item: RawMap) => boolean, shape: z.ZodType<T>) {
-  // Lists that were asked for in pages, or by project, may overlap.
-  const once = (items: T[]) => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
-  return { mark, in: (listings: readonly Listing[]) => once(itemsOf(listings, mark, shape)) };
+  // Remove duplicates, because lists that were requested by page or by project can overlap.
+  const distinct = (items: T[]) => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+  return { mark, in: (listings: readonly Listing[]) => distinct(itemsOf(listings, mark, shape)) };
 }
 
 const HYPERVISORS = listOf(
@@ -93,7 +96,7 @@ export const openstack: Format = {
     addHosts(listings, cluster, inventory);
     const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
     const listed = (name: string) => cluster.hosts.find((host) => host.name === spellings(name)[0]);
-    addServers(listings, cluster, inventory, (name) => listed(name) ?? hostCalled(cluster, name));
+    addServers(listings, cluster, inventory, (name) => listed(name) ?? findOrAddHost(cluster, name));
     if (cluster.hosts.length === 0)
       throw new UsageError(
         `${listings[0].file}: the OpenStack files list no hosts; add the output of "openstack hypervisor list --long -f json"`,
@@ -109,22 +112,22 @@ export const openstack: Format = {
         name,
         kind,
         must: !policy.startsWith("soft"),
-        vms: Members.flatMap((one) => vms.get(one) ?? []),
+        vms: Members.flatMap((memberId) => vms.get(memberId) ?? []),
       };
     });
   },
 };
 
-function addHosts(listings: readonly Listing[], cluster: Cluster, inventory: Inventory): void {
-  const [down, bare]: Host[][] = [[], []];
-  for (const one of HYPERVISORS.in(listings)) {
-    const { "Hypervisor Hostname": name, vCPUs: cores, "Memory MB": memory } = one;
+function addHosts(listings: readonly Listing[], cluster: InventoryCluster, inventory: Inventory): void {
+  const [down, bare]: InventoryHost[][] = [[], []];
+  for (const hypervisor of HYPERVISORS.in(listings)) {
+    const { "Hypervisor Hostname": name, vCPUs: cores, "Memory MB": memory } = hypervisor;
     const host = { name, cores, memory: memory && memory * MIB, place: {} };
-    (one["Hypervisor Type"] === "ironic" ? bare : cluster.hosts).push(host);
-    if (one.State === "down") down.push(host);
+    (hypervisor["Hypervisor Type"] === "ironic" ? bare : cluster.hosts).push(host);
+    if (hypervisor.State === "down") down.push(host);
   }
-  noteOn(inventory, "left out", [bare, "Ironic bare-metal node"], (nodes) => `${nodes}.`);
-  noteOn(
+  addNote(inventory, "left out", [bare, "Ironic bare-metal node"], (nodes) => `${nodes}.`);
+  addNote(
     inventory,
     "assumed",
     [down, "host"],
@@ -138,16 +141,16 @@ function addHosts(listings: readonly Listing[], cluster: Cluster, inventory: Inv
 
 function addServers(
   listings: readonly Listing[],
-  cluster: Cluster,
+  cluster: InventoryCluster,
   inventory: Inventory,
-  hostOf: (name: string) => Host,
+  hostOf: (name: string) => InventoryHost,
 ): void {
   const flavors = FLAVORS.in(listings);
   for (const server of SERVERS.in(listings)) {
     const { ID: id, Name: name = id, "Availability Zone": zone } = server;
-    const called = server["Flavor Name"] ?? server.Flavor ?? "";
+    const flavorName = server["Flavor Name"] ?? server.Flavor ?? "";
     const flavor =
-      flavors.find(({ ID }) => ID === server["Flavor ID"]) ?? flavors.find(({ Name }) => Name === called);
+      flavors.find(({ ID }) => ID === server["Flavor ID"]) ?? flavors.find(({ Name }) => Name === flavorName);
     const runs = RUNNING.test(server.Status);
     const host = runs && server.Host !== undefined ? hostOf(server.Host) : undefined;
     if (host !== undefined && zone !== undefined) host.place = { zone };

@@ -1,9 +1,19 @@
-/** `pvesh get /cluster/resources --output-format json`, one file for each cluster; of version 9 also `/cluster/ha/rules`. */
+/**
+ * Reads the output of `pvesh get /cluster/resources --output-format json`, with one file per cluster. For
+ * Proxmox VE 9, it also reads `/cluster/ha/rules`.
+ */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
-import { addCluster, addVm, type Cluster, hostCalled, type Inventory, type Rule } from "../inventory.ts";
+import {
+  addCluster,
+  addVm,
+  findOrAddHost,
+  type Inventory,
+  type InventoryCluster,
+  type InventoryRule,
+} from "../inventory.ts";
 import type { Format } from "./format.ts";
 import { nameOfFile } from "./kubernetes-nodes.ts";
 
@@ -61,27 +71,27 @@ export const proxmox: Format = {
   },
 };
 
-function clusterOf(listing: Listing, name: string, inventory: Inventory): Cluster {
+function clusterOf(listing: Listing, name: string, inventory: Inventory): InventoryCluster {
   const sizesIn = {
     hosts: 'the output of "pvesh get /cluster/resources", run without --type while all nodes are online',
   };
   const cluster = addCluster(inventory, { name, platform: "proxmox", sizesIn });
   for (const { node, maxcpu, maxmem } of itemsOf([listing], isOfType("node"), NODE))
-    Object.assign(hostCalled(cluster, node), { cores: maxcpu || undefined, memory: maxmem || undefined });
+    Object.assign(findOrAddHost(cluster, node), { cores: maxcpu || undefined, memory: maxmem || undefined });
   const storage = storageOf(listing, inventory);
   for (const guest of itemsOf([listing], isOfType("qemu", "lxc"), GUEST)) {
     const { vmid, maxcpu, cpu, hastate } = guest;
     const vm = {
       name: guest.name ?? String(vmid),
       ids: [String(vmid)],
-      host: hostCalled(cluster, guest.node),
+      host: findOrAddHost(cluster, guest.node),
       cpu: maxcpu || undefined,
       memory: guest.maxmem || undefined,
       busy: maxcpu && cpu !== undefined ? cpu * maxcpu : undefined,
       disk: guest.maxdisk,
       settings: {
         storage,
-        // Only what was handed to the HA manager is restarted by it; a container cannot move while it runs.
+        // Proxmox restarts only the guests that its HA manager controls. Containers cannot be live-migrated.
         recovery: hastate === undefined || /^(ignored|disabled)$/.test(hastate) ? "people" : undefined,
         eviction: guest.type === "lxc" ? "restart" : undefined,
       },
@@ -96,13 +106,13 @@ function clusterOf(listing: Listing, name: string, inventory: Inventory): Cluste
   return cluster;
 }
 
-/** The list does not say whose disks are where. */
+/** Returns the kind of storage to assume for all guests, because the export does not map disks to storage. */
 function storageOf(listing: Listing, { notes }: Inventory): string | undefined {
-  const all = itemsOf([listing], isOfType("storage"), STORAGE).filter(({ content = "images" }) =>
+  const storages = itemsOf([listing], isOfType("storage"), STORAGE).filter(({ content = "images" }) =>
     /images|rootdir/.test(content),
   );
-  if (all.length === 0) return undefined;
-  const shared = all.filter((one) => one.shared);
+  if (storages.length === 0) return undefined;
+  const shared = storages.filter((storage) => storage.shared);
   if (shared.length === 0) return "local";
   notes.push({
     kind: "assumed",
@@ -112,16 +122,19 @@ function storageOf(listing: Listing, { notes }: Inventory): string | undefined {
   return shared.some(({ plugintype }) => plugintype === "rbd") ? "ceph" : "shared";
 }
 
-/** Resources are `vm:100,ct:101`, nodes `pve1:2,pve2`. Rules between resources always hold. */
+/**
+ * Converts a Proxmox HA rule. `resources` has the form `vm:100,ct:101`, and `nodes` has the form
+ * `pve1:2,pve2`. Rules between resources are always mandatory.
+ */
 function ruleOf(
   { rule: name, type, resources, affinity, nodes = "", strict }: z.infer<typeof RULE>,
-  cluster: Cluster,
-): Rule {
-  const ids = resources.split(",").map((one) => one.split(":").at(-1));
+  cluster: InventoryCluster,
+): InventoryRule {
+  const ids = resources.split(",").map((resource) => resource.split(":").at(-1));
   const vms = cluster.vms.filter((vm) => ids.includes(vm.ids[0]));
   const isNegative = affinity === "negative";
   if (type === "resource-affinity") return { name, kind: isNegative ? "apart" : "together", must: true, vms };
-  const names = nodes.split(",").map((one) => one.split(":")[0]);
+  const names = nodes.split(",").map((node) => node.split(":")[0]);
   return {
     name,
     kind: "on",

@@ -1,28 +1,32 @@
 /**
- * The sheets of RVTools that are read, and their columns: as version 4 heads them, as older ones did, and by the names of its
- * database (`-DBColumnNames`), which have the sheet's name before them: vInfoCPUs, or before another word.
+ * Defines the RVTools sheets and columns that the import reads. A column can have its heading from version 4,
+ * from an older version, or from `-DBColumnNames`. Those database names consist of the sheet name followed by
+ * the heading, as in vInfoCPUs, or by another word.
  */
 import { basename } from "node:path";
 import { mapValues } from "../../scenario/paths.ts";
-import { asHeading, type Columns, columnOf, type Table } from "../files/table.ts";
+import { type ColumnHeadings, columnOf, type InputTable, normalizeHeading } from "../files/table.ts";
 
 const SERVER = ["VI SDK Server"];
-const OF_A_VM = { name: ["VM", "VM Name"], id: ["VM ID", "Object ID"], server: SERVER };
+const VM_COLUMNS = { name: ["VM", "VM Name"], id: ["VM ID", "Object ID"], server: SERVER };
 
-function sheet<K extends string>(name: string, columns: Columns<K>, marks: readonly NoInfer<K>[]) {
-  const all = mapValues<readonly string[], string[]>(columns, (headings) => [
+function sheet<K extends string>(name: string, columns: ColumnHeadings<K>, marks: readonly NoInfer<K>[]) {
+  const accepted = mapValues<readonly string[], string[]>(columns, (headings) => [
     ...headings,
-    ...headings.map((one) => name + one),
+    ...headings.map((heading) => name + heading),
   ]);
-  return { name, columns: all as Record<K, string[]>, marks: marks.map((key) => all[key]) };
+  return { name, columns: accepted as Record<K, string[]>, marks: marks.map((key) => accepted[key]) };
 }
 
-/** A CSV file is the first sheet of which it has the columns that are named last. */
+/**
+ * The RVTools sheets that are read. The last argument of each lists its identifying columns: a CSV file is
+ * taken for the first sheet whose identifying columns it has.
+ */
 export const SHEETS = {
   vInfo: sheet(
     "vInfo",
     {
-      ...OF_A_VM,
+      ...VM_COLUMNS,
       power: ["Powerstate"],
       template: ["Template"],
       placeholder: ["SRM Placeholder"],
@@ -44,10 +48,10 @@ export const SHEETS = {
   ),
   vCPU: sheet(
     "vCPU",
-    { ...OF_A_VM, cpu: ["CPUs"], busy: ["Overall", "vCPUOverallCpuUsage"], reserved: ["Reservation"] },
+    { ...VM_COLUMNS, cpu: ["CPUs"], busy: ["Overall", "vCPUOverallCpuUsage"], reserved: ["Reservation"] },
     ["name", "busy"],
   ),
-  vMemory: sheet("vMemory", { ...OF_A_VM, size: ["Size MiB", "Size MB"], reserved: ["Reservation"] }, [
+  vMemory: sheet("vMemory", { ...VM_COLUMNS, size: ["Size MiB", "Size MB"], reserved: ["Reservation"] }, [
     "name",
     "size",
     "reserved",
@@ -104,20 +108,30 @@ export type Sheet<K extends string = string> = ReturnType<typeof sheet<K>>;
 
 const ALL: readonly Sheet[] = Object.values(SHEETS);
 
-/** Version 3 calls them tabvInfo, and all call their files RVTools_tabvInfo.csv. */
+/**
+ * Returns the sheet that a sheet name or file name denotes. RVTools 3 uses sheet names such as tabvInfo, and
+ * all versions use file names such as RVTools_tabvInfo.csv.
+ */
 function sheetCalled(name: string): Sheet | undefined {
-  return ALL.find((one) => asHeading(name).replace(/^(.*tab)?(.*?)(csv)?$/, "$2") === asHeading(one.name));
+  return ALL.find(
+    (known) => normalizeHeading(name).replace(/^(.*tab)?(.*?)(csv)?$/, "$2") === normalizeHeading(known.name),
+  );
 }
 
-/** Of the sheets of a workbook; undefined if it is none of RVTools. */
+/**
+ * Returns the sheet names of a workbook that the import reads, or undefined if it is not an RVTools workbook.
+ */
 export function neededSheets(names: readonly string[]): string[] | undefined {
   const needed = names.filter(sheetCalled);
   return needed.length === 0 ? undefined : needed;
 }
 
-type Head = Pick<Table, "file" | "sheet" | "header">;
+type Head = Pick<InputTable, "file" | "sheet" | "header">;
 
-/** Which sheet a table is. A file that lacks columns to be known by is known by its name, so that it can be said which. */
+/**
+ * Returns the RVTools sheet that a table represents. A CSV file that lacks the identifying columns is
+ * recognized by its file name, so that an error can name the missing columns.
+ */
 export function sheetOf({ file, sheet, header }: Head): Sheet | undefined {
   const byColumns = ALL.find(({ marks }) => marks.every((headings) => columnOf(header, headings) >= 0));
   return (
@@ -127,8 +141,11 @@ export function sheetOf({ file, sheet, header }: Head): Sheet | undefined {
   );
 }
 
-/** One of the twenty other files of an export. */
+/**
+ * Returns true if a table looks like one of the twenty or so other sheets of an RVTools export, which are
+ * ignored.
+ */
 export function isOtherSheet({ file, header }: Head): boolean {
-  const isMarked = header.some((heading) => /(visdkserver|powerstate)$/.test(asHeading(heading)));
+  const isMarked = header.some((heading) => /(visdkserver|powerstate)$/.test(normalizeHeading(heading)));
   return isMarked || /^RVTools_tab/i.test(basename(file));
 }

@@ -1,20 +1,20 @@
-/** RVTools: a workbook, or the CSV files of its sheets. */
+/** Reads an RVTools export, either as a workbook or as one CSV file per sheet. */
 import { dirname } from "node:path";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
-import { asShown, type Fields, fieldsOf, type Table } from "../files/table.ts";
+import { forDisplay, type InputTable, type RowReader, rowReadersOf } from "../files/table.ts";
 import {
-  type Absence,
   addCluster,
+  addNote,
   addVm,
-  type Cluster,
-  type Host,
-  hostCalled,
+  type ExclusionReason,
+  findOrAddHost,
   type Inventory,
+  type InventoryCluster,
+  type InventoryHost,
   MIB,
   type Note,
-  noteOn,
   type Vm,
 } from "../inventory.ts";
 import type { Format } from "./format.ts";
@@ -27,16 +27,16 @@ export const rvtools: Format = {
   read({ tables }, inventory) {
     const exports = grouped(tables, ({ file, sheet }) => (sheet === undefined ? dirname(file) : file));
     const fileOf = new Map<string, string>();
-    for (const [, own] of exports) {
+    for (const [, exportTables] of exports) {
       const before = inventory.clusters.length;
-      new Export(own, inventory).read();
-      const [{ file }] = own;
+      new RvtoolsExport(exportTables, inventory).read();
+      const [{ file }] = exportTables;
       for (const { name, hosts } of inventory.clusters.slice(before))
         for (const host of hosts) {
           const other = fileOf.get(`${name}/${host.name}`) ?? file;
           if (other !== file)
             throw new UsageError(
-              `${other} and ${file} both list the host ${asShown(host.name)}; import only the newer export`,
+              `${other} and ${file} both list the host ${forDisplay(host.name)}; import only the newer export`,
             );
           fileOf.set(`${name}/${host.name}`, file);
         }
@@ -44,33 +44,37 @@ export const rvtools: Format = {
   },
 };
 
-type RowOf<S extends keyof typeof SHEETS> = (typeof SHEETS)[S] extends Sheet<infer K> ? Fields<K> : never;
+type SheetRecord<S extends keyof typeof SHEETS> =
+  (typeof SHEETS)[S] extends Sheet<infer K> ? RowReader<K> : never;
 
-/** What tells a cluster: its name may be in several datacenters, and theirs in several vCenters. */
-const OF_A_CLUSTER = ["cluster", "datacenter", "server"] as const;
+/**
+ * The columns that identify a cluster. A cluster name can recur in several datacenters, and a datacenter name
+ * in several vCenters.
+ */
+const CLUSTER_KEY = ["cluster", "datacenter", "server"] as const;
 
-interface Listed {
-  readonly host: Host;
-  readonly row: RowOf<"vHost">;
-  cluster?: Cluster;
+interface ListedHost {
+  readonly host: InventoryHost;
+  readonly row: SheetRecord<"vHost">;
+  cluster?: InventoryCluster;
 }
 
-/** One workbook, or the CSV files of one folder. */
-class Export {
-  readonly #tables: readonly Table[];
+/** Reads one RVTools export, which is a workbook or the CSV files in one folder, into the inventory. */
+class RvtoolsExport {
+  readonly #tables: readonly InputTable[];
   readonly #inventory: Inventory;
-  /** With what `OF_A_CLUSTER` says of each, as far as that is known. */
-  readonly #clusters = new Map<Cluster, (string | undefined)[]>();
-  readonly #hosts: Listed[];
-  readonly #named: Map<string, Listed[]>;
+  /** The clusters of this export, each with the values of its `CLUSTER_KEY` columns where they are known. */
+  readonly #clusters = new Map<InventoryCluster, (string | undefined)[]>();
+  readonly #hosts: ListedHost[];
+  readonly #named: Map<string, ListedHost[]>;
   readonly #spellings: (name: string) => readonly string[];
 
-  constructor(tables: readonly Table[], inventory: Inventory) {
+  constructor(tables: readonly InputTable[], inventory: Inventory) {
     this.#tables = tables;
     this.#inventory = inventory;
     const rows = this.#rows(SHEETS.vHost, "name").filter((row) => row.text("name") !== undefined);
-    const once = grouped(rows, (row) => keyOf(row, "name", "id", ...OF_A_CLUSTER).toLowerCase());
-    this.#hosts = once.map(([, [row]]) => ({ host: hostOf(row), row }));
+    const byIdentity = grouped(rows, (row) => keyOf(row, "name", "id", ...CLUSTER_KEY).toLowerCase());
+    this.#hosts = byIdentity.map(([, [row]]) => ({ host: hostOf(row), row }));
     this.#named = new Map(grouped(this.#hosts, ({ host }) => host.name));
     this.#spellings = hostFinder(this.#named.keys());
   }
@@ -80,35 +84,35 @@ class Export {
       throw new UsageError(
         `${this.#tables[0].file}: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets`,
       );
-    const all = this.#rows(SHEETS.vInfo, "name", "cpu", "memory").filter(
+    const namedRows = this.#rows(SHEETS.vInfo, "name", "cpu", "memory").filter(
       (row) => row.text("name") !== undefined,
     );
-    const alike = grouped(all, (row) =>
+    const rowsByVm = grouped(namedRows, (row) =>
       keyOf(row, "name", "id", "server", row.text("uuid") ? "uuid" : "host"),
     ).map(([, rows]) => rows);
-    const twice = alike.flatMap((rows) => rows.slice(1).map(nameOf));
-    noteOn(
+    const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(nameOf));
+    addNote(
       this.#inventory,
       "check",
-      [twice, "duplicate row"],
+      [duplicates, "duplicate row"],
       (rows) => `Ignored ${rows} in the vInfo sheet.`,
     );
-    const rows = alike.map(([row]) => row);
+    const rows = rowsByVm.map(([row]) => row);
     this.#addHosts(rows);
     this.#addVms(rows);
     this.#addSettings();
     this.#noteGaps(rows);
     for (const row of this.#rows(SHEETS.vNIC)) {
-      const { host } = this.#listed(row.text("host")) ?? {};
+      const { host } = this.#findHost(row.text("host")) ?? {};
       if (host !== undefined)
         host.network = Math.max(host.network ?? 0, (row.number("speed") ?? 0) / 1000) || undefined;
     }
   }
 
-  #noteGaps(rows: readonly RowOf<"vInfo">[]): void {
-    const running = rows.filter((row) => absenceOf(row) === undefined);
-    const note = (lacks: (row: RowOf<"vInfo">) => boolean, text: Note["text"]) =>
-      noteOn(this.#inventory, "check", [running.filter(lacks).map(nameOf), "VM"], text);
+  #noteGaps(rows: readonly SheetRecord<"vInfo">[]): void {
+    const running = rows.filter((row) => exclusionOf(row) === undefined);
+    const note = (lacks: (row: SheetRecord<"vInfo">) => boolean, text: Note["text"]) =>
+      addNote(this.#inventory, "check", [running.filter(lacks).map(nameOf), "VM"], text);
     note(
       (row) => !row.text("power"),
       (vms) => `The vInfo sheet has no Powerstate for ${vms}, so poweredOn is assumed.`,
@@ -122,18 +126,18 @@ class Export {
   }
 
   #addSettings(): void {
-    const unsaid = new Set([...this.#clusters.keys()].filter(({ hosts }) => hosts.length > 1));
+    const withoutHaSetting = new Set([...this.#clusters.keys()].filter(({ hosts }) => hosts.length > 1));
     for (const row of this.#rows(SHEETS.vCluster))
       for (const cluster of this.#clustersLike([row.text("name"), undefined, row.text("server")])) {
         cluster.settings = settingsOf(row);
-        if (row.flag("ha") !== undefined) unsaid.delete(cluster);
+        if (row.flag("ha") !== undefined) withoutHaSetting.delete(cluster);
       }
-    noteOn(
+    addNote(
       this.#inventory,
       "assumed",
-      [[...unsaid], "cluster"],
-      (some) =>
-        `The vCluster sheet has no HA setting for ${some}. HA and DRS are enabled unless govc output overrides this.`,
+      [[...withoutHaSetting], "cluster"],
+      (subject) =>
+        `The vCluster sheet has no HA setting for ${subject}. HA and DRS are enabled unless govc output overrides this.`,
     );
     if ([...this.#clusters.keys()].some(({ rules }) => rules.length > 0))
       this.#inventory.notes.push({
@@ -143,113 +147,128 @@ class Export {
       });
   }
 
-  #rows<K extends string>(sheet: Sheet<K>, ...needed: NoInfer<K>[]): Fields<K>[] {
-    const own = this.#tables.filter((table) => sheetOf(table) === sheet && table.header.length > 0);
-    return own.flatMap((table) => fieldsOf(table, sheet.columns, needed));
+  #rows<K extends string>(sheet: Sheet<K>, ...needed: NoInfer<K>[]): RowReader<K>[] {
+    const sheetTables = this.#tables.filter((table) => sheetOf(table) === sheet && table.header.length > 0);
+    return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed));
   }
 
-  /** A host that names no cluster is in that of its VMs, or stands alone. */
-  #addHosts(vms: readonly RowOf<"vInfo">[]): void {
+  /**
+   * Adds the hosts of the vHost sheet to their clusters. A host whose row names no cluster joins the cluster
+   * of its VMs, or else becomes a standalone cluster.
+   */
+  #addHosts(vms: readonly SheetRecord<"vInfo">[]): void {
     const inClusters = vms.filter((row) => row.text("cluster") !== undefined);
-    const vmOn = new Map(inClusters.map((row) => [this.#listed(row.text("host")), row]));
+    const vmOn = new Map(inClusters.map((row) => [this.#findHost(row.text("host")), row]));
     for (const listed of this.#hosts) {
       const row = listed.row.text("cluster") === undefined ? vmOn.get(listed) : listed.row;
-      const told =
-        row === undefined ? [`standalone-${listed.host.name}`] : OF_A_CLUSTER.map((key) => row.text(key));
-      listed.cluster = this.#clustersLike(told)[0] ?? this.#addCluster(told);
+      const identity =
+        row === undefined ? [`standalone-${listed.host.name}`] : CLUSTER_KEY.map((key) => row.text(key));
+      listed.cluster = this.#clustersLike(identity)[0] ?? this.#addCluster(identity);
       listed.cluster.hosts.push(listed.host);
     }
   }
 
-  #addVms(rows: readonly RowOf<"vInfo">[]): void {
-    const details = new Details(
+  #addVms(rows: readonly SheetRecord<"vInfo">[]): void {
+    const details = new VmDetails(
       this.#rows(SHEETS.vCPU),
       this.#rows(SHEETS.vMemory),
       this.#rows(SHEETS.vDatastore),
     );
     const withHosts = new Set(this.#clusters.keys());
-    const strangers: Vm[] = [];
-    const members: { cluster: Cluster; name: string; kind: "apart" | "together"; vm: Vm }[] = [];
+    const withUnknownHost: Vm[] = [];
+    const members: { cluster: InventoryCluster; name: string; kind: "apart" | "together"; vm: Vm }[] = [];
     for (const row of rows) {
-      const why = absenceOf(row);
+      const why = exclusionOf(row);
       const name = row.text("host");
-      const listed = this.#listed(name, row.text("server"));
+      const listed = this.#findHost(name, row.text("server"));
       const cluster = listed?.cluster ?? (why === undefined ? this.#clusterOf(row) : undefined);
       const isUnlisted = cluster !== undefined && name !== undefined && !withHosts.has(cluster);
-      const host = isUnlisted ? hostCalled(cluster, name) : listed?.host;
-      const clock = (listed ?? this.#hosts.find((one) => one.cluster === cluster))?.row.number("clock");
+      const host = isUnlisted ? findOrAddHost(cluster, name) : listed?.host;
+      const clock = (listed ?? this.#hosts.find((candidate) => candidate.cluster === cluster))?.row.number(
+        "clock",
+      );
       const vm = details.vmOf(row, host, clock);
       addVm(this.#inventory, cluster, vm, why);
       if (cluster === undefined || why !== undefined) continue;
-      if (host === undefined && name !== undefined) strangers.push(vm);
+      if (host === undefined && name !== undefined) withUnknownHost.push(vm);
       members.push(...rulesOf(row).map((rule) => ({ cluster, vm, ...rule })));
     }
-    noteOn(
+    addNote(
       this.#inventory,
       "check",
-      [strangers, "VM"],
+      [withUnknownHost, "VM"],
       (vms) =>
         `The hosts of ${vms} are missing from the vHost sheet, possibly because only some sheets were anonymized. VMs were matched to hosts by cluster.`,
     );
-    for (const [cluster, own] of grouped(members, (one) => one.cluster))
-      cluster.rules = grouped(own, ({ name }) => name).map(([name, all]) => ({
+    for (const [cluster, clusterMembers] of grouped(members, (member) => member.cluster))
+      cluster.rules = grouped(clusterMembers, ({ name }) => name).map(([name, ruleMembers]) => ({
         name,
-        kind: all.every(({ kind }) => kind === "apart") ? "apart" : "together",
+        kind: ruleMembers.every(({ kind }) => kind === "apart") ? "apart" : "together",
         must: false,
-        vms: all.map(({ vm }) => vm),
+        vms: ruleMembers.map(({ vm }) => vm),
       }));
   }
 
-  /** Of a VM whose host is not listed. Names of datacenters may be half anonymous as well. */
-  #clusterOf(row: RowOf<"vInfo">): Cluster | undefined {
-    const told = OF_A_CLUSTER.map((key) => row.text(key));
-    if (told[0] === undefined) {
+  /**
+   * Finds or adds the cluster of a VM whose host is not in the vHost sheet. The cluster name alone is enough
+   * if it is unique, because a partly anonymized export can also have mismatched datacenter names.
+   */
+  #clusterOf(row: SheetRecord<"vInfo">): InventoryCluster | undefined {
+    const identity = CLUSTER_KEY.map((key) => row.text(key));
+    if (identity[0] === undefined) {
       if (row.text("host") === undefined) return undefined;
-      told[0] = `standalone-${row.text("host")}`;
+      identity[0] = `standalone-${row.text("host")}`;
     }
-    const named = this.#clustersLike([told[0]]).filter((one) =>
-      this.#hosts.some(({ cluster }) => cluster === one),
+    const named = this.#clustersLike([identity[0]]).filter((candidate) =>
+      this.#hosts.some(({ cluster }) => cluster === candidate),
     );
-    return this.#clustersLike(told)[0] ?? (named.length === 1 ? named[0] : this.#addCluster(told));
+    return this.#clustersLike(identity)[0] ?? (named.length === 1 ? named[0] : this.#addCluster(identity));
   }
 
-  #clustersLike(told: readonly (string | undefined)[]): Cluster[] {
-    const agree = (one?: string, other?: string) =>
-      !one || !other || one.toLowerCase() === other.toLowerCase();
-    if (!told[0]) return [];
+  #clustersLike(identity: readonly (string | undefined)[]): InventoryCluster[] {
+    const agree = (a?: string, b?: string) => !a || !b || a.toLowerCase() === b.toLowerCase();
+    if (!identity[0]) return [];
     return [...this.#clusters].flatMap(([cluster, known]) =>
-      told.every((one, i) => agree(one, known[i])) ? [cluster] : [],
+      identity.every((value, i) => agree(value, known[i])) ? [cluster] : [],
     );
   }
 
-  #addCluster(told: (string | undefined)[]): Cluster {
+  #addCluster(identity: (string | undefined)[]): InventoryCluster {
     const sizesIn = { hosts: 'the columns "# Cores" and "# Memory" to the vHost sheet' };
-    const cluster = addCluster(this.#inventory, { name: told[0] ?? "", platform: "vsphere", sizesIn });
-    this.#clusters.set(cluster, told);
+    const cluster = addCluster(this.#inventory, { name: identity[0] ?? "", platform: "vsphere", sizesIn });
+    this.#clusters.set(cluster, identity);
     return cluster;
   }
 
-  #listed(name: string | undefined, server?: string): Listed | undefined {
-    const all = this.#spellings(name ?? "").flatMap((one) => this.#named.get(one) ?? []);
-    const own = all.length > 1 ? all.filter(({ row }) => row.text("server") === server) : all;
-    return own.length === 1 ? own[0] : undefined;
+  #findHost(name: string | undefined, server?: string): ListedHost | undefined {
+    const candidates = this.#spellings(name ?? "").flatMap((spelling) => this.#named.get(spelling) ?? []);
+    const matches =
+      candidates.length > 1 ? candidates.filter(({ row }) => row.text("server") === server) : candidates;
+    return matches.length === 1 ? matches[0] : undefined;
   }
 }
 
-/** What other sheets say of a VM. */
-class Details {
-  readonly #cpu: (row: RowOf<"vInfo">) => RowOf<"vCPU"> | undefined;
-  readonly #memory: (row: RowOf<"vInfo">) => RowOf<"vMemory"> | undefined;
-  readonly #datastores: Map<string, RowOf<"vDatastore">[]>;
+/** Combines a VM's vInfo row with its data from the vCPU, vMemory and vDatastore sheets. */
+class VmDetails {
+  readonly #cpu: (row: SheetRecord<"vInfo">) => SheetRecord<"vCPU"> | undefined;
+  readonly #memory: (row: SheetRecord<"vInfo">) => SheetRecord<"vMemory"> | undefined;
+  readonly #datastores: Map<string, SheetRecord<"vDatastore">[]>;
 
-  constructor(cpu: RowOf<"vCPU">[], memory: RowOf<"vMemory">[], datastores: RowOf<"vDatastore">[]) {
+  constructor(
+    cpu: SheetRecord<"vCPU">[],
+    memory: SheetRecord<"vMemory">[],
+    datastores: SheetRecord<"vDatastore">[],
+  ) {
     this.#cpu = rowFinder(cpu);
     this.#memory = rowFinder(memory);
     this.#datastores = new Map(grouped(datastores, (row) => row.text("name") ?? ""));
   }
 
-  /** `clock` is that of its host, MHz: what it uses and has reserved is told in MHz. */
-  vmOf(row: RowOf<"vInfo">, host: Host | undefined, clock: number | undefined): Vm {
+  /**
+   * Returns the VM in `row`. `clock` is its host's clock speed in MHz, which converts the VM's CPU usage and
+   * reservation from MHz to cores.
+   */
+  vmOf(row: SheetRecord<"vInfo">, host: InventoryHost | undefined, clock: number | undefined): Vm {
     const name = row.text("name") ?? "";
     const cores = (key: "busy" | "reserved") => {
       const mhz = this.#cpu(row)?.number(key);
@@ -270,21 +289,28 @@ class Details {
     };
   }
 
-  /** By the datastore of its configuration: `[datastore] folder/name.vmx`. */
-  #storageOf(row: RowOf<"vInfo">): string | undefined {
+  /**
+   * Infers a VM's kind of storage from the datastore in its configuration path, `[datastore]
+   * folder/name.vmx`.
+   */
+  #storageOf(row: SheetRecord<"vInfo">): string | undefined {
     const [, name = ""] = /^\[([^\]]*)\]/.exec(row.text("path") ?? "") ?? [];
-    const all = this.#datastores.get(name) ?? [];
-    const datastore = all.find((one) => one.text("server") === row.text("server")) ?? all[0];
+    const candidates = this.#datastores.get(name) ?? [];
+    const datastore =
+      candidates.find((candidate) => candidate.text("server") === row.text("server")) ?? candidates[0];
     if (/vsan/i.test(datastore?.text("type") ?? name)) return "vsan";
     if (datastore === undefined) return undefined;
     return datastore.number("hosts") === 1 && !/nfs/i.test(datastore.text("type") ?? "") ? "local" : "shared";
   }
 }
 
-/** By its name; of several of one name by ID and vCenter, as far as both sheets have these. */
-function rowFinder<R extends Pick<Fields<"name" | "id" | "server">, "text">>(rows: readonly R[]) {
+/**
+ * Returns a function that finds a VM's row among `rows` by name. VMs with the same name are distinguished by
+ * ID and vCenter, where `rows` has those values.
+ */
+function rowFinder<R extends Pick<RowReader<"name" | "id" | "server">, "text">>(rows: readonly R[]) {
   const named = new Map(grouped(rows, (row) => row.text("name")));
-  return (vm: RowOf<"vInfo">) =>
+  return (vm: SheetRecord<"vInfo">) =>
     named
       .get(vm.text("name"))
       ?.find((row) =>
@@ -292,11 +318,11 @@ function rowFinder<R extends Pick<Fields<"name" | "id" | "server">, "text">>(row
       );
 }
 
-function nameOf(row: RowOf<"vInfo">): { name: string } {
+function nameOf(row: SheetRecord<"vInfo">): { name: string } {
   return { name: row.text("name") ?? "" };
 }
 
-function keyOf<K extends string>(row: Fields<K>, ...keys: NoInfer<K>[]): string {
+function keyOf<K extends string>(row: RowReader<K>, ...keys: NoInfer<K>[]): string {
   return JSON.stringify(keys.map((key) => row.text(key)));
 }
 
@@ -304,7 +330,7 @@ function inBytes(mebibytes: number | undefined): number | undefined {
   return mebibytes ? mebibytes * MIB : undefined;
 }
 
-function hostOf(row: RowOf<"vHost">): Host {
+function hostOf(row: SheetRecord<"vHost">): InventoryHost {
   const cores =
     row.number("cores") || (row.number("sockets") ?? 0) * (row.number("coresEach") ?? 0) || undefined;
   const usage = row.number("usage");
@@ -320,29 +346,31 @@ function hostOf(row: RowOf<"vHost">): Host {
   };
 }
 
-function absenceOf(row: RowOf<"vInfo">): Absence | undefined {
+function exclusionOf(row: SheetRecord<"vInfo">): ExclusionReason | undefined {
   if (row.flag("template")) return "template";
   if (row.flag("placeholder")) return "placeholder";
   const power = row.text("power") ?? "on";
   if (!/^(powered ?)?(on|off)$|^suspended$/i.test(power))
-    throw row.wrong("power", "is not a power state; use poweredOn, poweredOff or suspended");
+    throw row.errorAt("power", "is not a power state; use poweredOn, poweredOff or suspended");
   if (!/on$/i.test(power)) return "powered off";
   if (/^vCLS\b/.test(row.text("name") ?? "")) return "vCLS agent";
   return row.number("cpu") && row.number("memory") ? undefined : "without a size";
 }
 
-/** Kinds and names stand in two lists of one order. */
-function rulesOf(row: RowOf<"vInfo">): { name: string; kind: "apart" | "together" }[] {
+/**
+ * Returns the rules that apply to a VM. RVTools lists their kinds and their names in two parallel columns.
+ */
+function rulesOf(row: SheetRecord<"vInfo">): { name: string; kind: "apart" | "together" }[] {
   const kinds = row.text("ruleKinds")?.split(/\s*[,;\n]\s*/) ?? [];
-  const all = row.text("ruleNames");
-  const names = (kinds.length > 1 ? all?.split(/\s*[,;\n]\s*/) : all && [all]) || [];
+  const nameCell = row.text("ruleNames");
+  const names = (kinds.length > 1 ? nameCell?.split(/\s*[,;\n]\s*/) : nameCell && [nameCell]) || [];
   return names.map((name, i) => ({
     name,
     kind: /anti/i.test(kinds[i] ?? kinds[0] ?? "") ? "apart" : "together",
   }));
 }
 
-function settingsOf(row: RowOf<"vCluster">): Cluster["settings"] {
+function settingsOf(row: SheetRecord<"vCluster">): InventoryCluster["settings"] {
   return clusterSettings({
     ha: row.flag("ha"),
     hostMonitoring: row.text("hostMonitoring"),

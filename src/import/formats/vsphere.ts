@@ -1,4 +1,6 @@
-/** What vSphere's API says of HA and DRS, in the words of the language: RVTools and govc both hand it on as it is. */
+/**
+ * Translates vSphere's HA and DRS settings to scenario syntax. RVTools and govc both export the API's values.
+ */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { Vm } from "../inventory.ts";
 
@@ -7,7 +9,7 @@ export interface ClusterConfig {
   readonly hostMonitoring?: string;
   readonly isolation?: string;
   readonly vmMonitoring?: string;
-  /** What is done with VMs on a host that has lost all paths to their disks. */
+  /** The response of HA when a host has lost all paths to its VMs' disks (vSphere's APD setting). */
   readonly storageLoss?: string;
   readonly admission?: boolean;
   readonly spare?: number | RawMap;
@@ -21,7 +23,10 @@ const ISOLATION = new Map([
   ["shutdown", "shut-down"],
 ]);
 
-/** Nothing of what is not known, or is as the platform has it. */
+/**
+ * Returns the scenario keys for a cluster's HA and DRS settings, omitting unknown values and platform
+ * defaults.
+ */
 export function clusterSettings(config: ClusterConfig): RawMap {
   const {
     ha,
@@ -42,7 +47,7 @@ export function clusterSettings(config: ClusterConfig): RawMap {
   };
   const restarts = ha !== false && hostMonitoring !== "disabled";
   const moves = drs !== false && !/manual|partially/i.test(behavior);
-  // The API counts the other way round than the slider: 1 is any gain.
+  // The API's DRS rate runs opposite to the migration threshold slider: a rate of 1 migrates for any gain.
   const threshold = 6 - Math.min(5, Math.max(1, Math.round(rate)));
   return {
     ...(restarts ? Object.keys(tuned).length > 0 && { recovery: { ha: tuned } } : { recovery: "people" }),
@@ -51,7 +56,7 @@ export function clusterSettings(config: ClusterConfig): RawMap {
   };
 }
 
-/** Of a VM's restart priority. */
+/** Converts a VM's HA restart priority to scenario settings. With "disabled", operators restart the VM. */
 export function restartSettings(priority: string | undefined): Vm["settings"] {
   const word = priority?.toLowerCase() ?? "";
   if (word === "disabled") return { recovery: "people" };

@@ -1,97 +1,115 @@
-/** What a scenario cannot do without and the files do not say is assumed, and that is noted. */
+/** Fills in the values that a scenario requires but the exports lack, and adds a note for each assumption. */
 import { grouped } from "../../text/format/grouped.ts";
-import { type Cluster, GIB, type Host, type Inventory, most, noteOn, sum } from "../inventory.ts";
+import {
+  addNote,
+  GIB,
+  type Inventory,
+  type InventoryCluster,
+  type InventoryHost,
+  maxOf,
+  sum,
+} from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 
-/** OpenStack's m1.medium. */
-const USUAL_VM = { cpu: 2, memory: 4 * GIB };
+/** The size assumed for a VM whose size is unknown. It is that of OpenStack's m1.medium flavor. */
+const DEFAULT_VM = { cpu: 2, memory: 4 * GIB };
 const VCPUS_PER_CORE = 4;
 const CONTROLLERS = 3;
 
-/** Afterwards every cluster has hosts, and all hosts and VMs have sizes. */
+/** Removes the clusters that have no hosts, and gives every host and VM a size. */
 export function fillGaps(inventory: Inventory): void {
   const { clusters } = inventory;
   for (const cluster of clusters.filter(({ hosts }) => hosts.length === 0)) {
     clusters.splice(clusters.indexOf(cluster), 1);
-    noteOn(
+    addNote(
       inventory,
       "check",
       [cluster.vms, "VM"],
       (vms) => `Excluded a cluster with ${vms} because the exports list none of its hosts.`,
     );
   }
-  for (const [advice, alike] of grouped(clusters, ({ sizesIn }) => sizesIn?.vms)) {
-    const vms = alike.flatMap((cluster) => cluster.vms).filter(({ cpu, memory }) => !cpu || !memory);
+  for (const [advice, sameAdvice] of grouped(clusters, ({ sizesIn }) => sizesIn?.vms)) {
+    const vms = sameAdvice.flatMap((cluster) => cluster.vms).filter(({ cpu, memory }) => !cpu || !memory);
     for (const vm of vms)
-      Object.assign(vm, { cpu: vm.cpu ?? USUAL_VM.cpu, memory: vm.memory ?? USUAL_VM.memory });
-    noteOn(
+      Object.assign(vm, { cpu: vm.cpu ?? DEFAULT_VM.cpu, memory: vm.memory ?? DEFAULT_VM.memory });
+    addNote(
       inventory,
       "check",
       [vms, "VM"],
-      (some) =>
-        `The exports do not give the size of ${some}, so 2 vCPUs and 4 GiB are assumed.${where(advice)}`,
+      (subject) =>
+        `The exports do not give the size of ${subject}, so 2 vCPUs and 4 GiB are assumed.${formatAdvice(advice)}`,
     );
   }
-  for (const [advice, alike] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
-    const hosts = alike.flatMap((cluster) => cluster.hosts).filter(({ cores, memory }) => !cores || !memory);
+  for (const [advice, sameAdvice] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
+    const hosts = sameAdvice
+      .flatMap((cluster) => cluster.hosts)
+      .filter(({ cores, memory }) => !cores || !memory);
     const what = hosts.every(({ cores }) => cores) ? "memory" : "size";
-    noteOn(
+    addNote(
       inventory,
       "check",
       [hosts, "host"],
-      (some) =>
-        `The exports do not give the ${what} of ${some}, so sufficient capacity is assumed.${where(advice)}`,
+      (subject) =>
+        `The exports do not give the ${what} of ${subject}, so sufficient capacity is assumed.${formatAdvice(advice)}`,
     );
   }
   for (const cluster of clusters) {
     sizeHosts(cluster);
     if (cluster.platform === "openstack") addControllers(cluster, inventory);
   }
-  const byHand = clusters.filter(({ platform }) => defaultsOf(platform).recovery.name === "people");
-  noteOn(
+  const withManualRecovery = clusters.filter(
+    ({ platform }) => defaultsOf(platform).recovery.name === "people",
+  );
+  addNote(
     inventory,
     "assumed",
-    [byHand, "cluster"],
-    (some) =>
-      `In ${some}, recovery from a host failure is manual. If you use Masakari or fencing, set "recovery" (see quorate platforms).`,
+    [withManualRecovery, "cluster"],
+    (subject) =>
+      `In ${subject}, recovery from a host failure is manual. If you use Masakari or fencing, set "recovery" (see quorate platforms).`,
   );
 }
 
-function where(advice: string | undefined): string {
+function formatAdvice(advice: string | undefined): string {
   return advice === undefined ? "" : ` Add ${advice}.`;
 }
 
-/** As the largest of the others; without any, as the platform's usual host, doubled until all but one of them hold the VMs. */
-function sizeHosts({ hosts, vms, platform }: Cluster): void {
+/**
+ * Gives hosts of unknown size the size of the cluster's largest host. If no size is known, it doubles the
+ * platform's default size until the VMs fit with one host to spare.
+ */
+function sizeHosts({ hosts, vms, platform }: InventoryCluster): void {
   const usual = defaultsOf(platform).hosts.any;
   const enough = (least = 1, ...needs: number[]) =>
     least * 2 ** Math.max(0, Math.ceil(Math.log2(Math.max(...needs) / least)));
   const others = Math.max(1, hosts.length - 1);
   const cores =
-    most(hosts, (host) => host.cores) ||
+    maxOf(hosts, (host) => host.cores) ||
     enough(
       usual.cpu,
       sum(vms, (vm) => vm.cpu) / others / VCPUS_PER_CORE,
-      most(vms, (vm) => vm.cpu),
+      maxOf(vms, (vm) => vm.cpu),
     );
   const memory =
-    most(hosts, (host) => host.memory) ||
+    maxOf(hosts, (host) => host.memory) ||
     enough(
       usual.memory,
       sum(vms, (vm) => vm.memory) / others,
-      most(vms, (vm) => vm.memory),
+      maxOf(vms, (vm) => vm.memory),
     );
   for (const host of hosts)
     Object.assign(host, { cores: host.cores ?? cores, memory: host.memory ?? memory });
 }
 
-/** No list of OpenStack has them, and without them three hypervisors would be taken for the purpose. */
-function addControllers({ hosts }: Cluster, { notes }: Inventory): void {
+/**
+ * Adds three OpenStack controllers, which no export lists. Without them, the model would reserve three of the
+ * hypervisors for the control plane.
+ */
+function addControllers({ hosts }: InventoryCluster, { notes }: Inventory): void {
   const places = grouped(hosts, ({ place }) =>
     JSON.stringify([place.site, place.zone, place.room, place.row, place.rack]).toLowerCase(),
   );
-  const sorted = places.toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([, [host]]) => host);
-  const controllers = Array.from({ length: CONTROLLERS }, (_, i): Host => {
+  const sorted = places.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, [host]]) => host);
+  const controllers = Array.from({ length: CONTROLLERS }, (_, i): InventoryHost => {
     const { cores, memory, place } = sorted[Math.floor((i * sorted.length) / CONTROLLERS)];
     return { name: `controller-${i + 1}`, cores, memory, place, isController: true, isAssumed: true };
   });

@@ -1,100 +1,112 @@
-/** Nodes of Kubernetes are VMs of the inventory, or machines of their own. */
+/** Matches Kubernetes nodes to the VMs of the inventory. A node without a VM becomes a bare-metal host. */
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import {
   addCluster,
-  type Cluster,
+  addNote,
   type Inventory,
+  type InventoryCluster,
   type Kubernetes,
   type KubernetesNode,
-  noteOn,
   type Vm,
 } from "../inventory.ts";
 
-/** Gives VMs the roles and zones of their nodes, and their hosts these zones. */
+/**
+ * Copies each Kubernetes node's role and zone to its VM, and derives the zones of the hosts from their VMs.
+ */
 export function joinNodes(inventory: Inventory): void {
   const running = new Set(inventory.clusters.flatMap(({ vms }) => vms));
   const vms = [...running, ...inventory.leftOut.map(({ vm }) => vm)];
-  const byId = finder(vms, ({ ids }) => ids.map(asId), running);
-  const byName = finder(vms, ({ name }) => [name], running);
+  const byId = vmFinder(vms, ({ ids }) => ids.map(normalizeId), running);
+  const byName = vmFinder(vms, ({ name }) => [name], running);
   const spellings = hostFinder(vms.map(({ name }) => name));
   for (const kubernetes of inventory.kubernetes) {
-    const [named, off, own]: KubernetesNode[][] = [[], [], []];
+    const [matchedByName, off, unmatched]: KubernetesNode[][] = [[], [], []];
     for (const node of kubernetes.nodes) {
-      const ids = node.ids.map(asId).flatMap((id) => [id, swapped(id)]);
+      const ids = node.ids.map(normalizeId).flatMap((id) => [id, byteSwapped(id)]);
       const known = ids.map((id) => byId([id])).find((vm) => vm !== undefined);
       const vm = known ?? byName(spellings(node.name));
-      if (vm === undefined || vm.node !== undefined) own.push(node);
+      if (vm === undefined || vm.node !== undefined) unmatched.push(node);
       else if (!running.has(vm)) off.push(node);
       else {
-        if (known === undefined) named.push(node);
+        if (known === undefined) matchedByName.push(node);
         vm.node = { of: kubernetes, role: node.role };
         vm.zone ??= node.zone;
         vm.cpu ??= node.cores;
         vm.memory ??= node.memory;
       }
     }
-    noteOn(
+    addNote(
       inventory,
       "assumed",
-      [named, "Kubernetes node"],
+      [matchedByName, "Kubernetes node"],
       (nodes) => `No VM matches the providerID of ${nodes}, so VMs were matched by name.`,
     );
-    noteOn(
+    addNote(
       inventory,
       "check",
       [off, "Kubernetes node"],
       (nodes) => `Excluded ${nodes} whose VM is not running.`,
     );
     if (vms.length > 0)
-      noteOn(
+      addNote(
         inventory,
         "check",
-        [own, "Kubernetes node"],
+        [unmatched, "Kubernetes node"],
         (nodes) => `No VM matches the providerID or name of ${nodes}, so bare metal is assumed.`,
       );
     else
       inventory.notes.push({
-        kind: own.some(({ isVm }) => isVm) ? "check" : "assumed",
+        kind: unmatched.some(({ isVm }) => isVm) ? "check" : "assumed",
         text: () =>
           "The Kubernetes nodes are treated as bare metal. If they are VMs, add the hypervisor's export.",
       });
-    if (own.length > 0) addMachines(inventory, kubernetes, own);
+    if (unmatched.length > 0) addMachines(inventory, kubernetes, unmatched);
   }
   for (const cluster of inventory.clusters) addZones(cluster);
 }
 
-/** A host is in the zone of its nodes if they agree on one; so is all of a cluster whose nodes do. */
-function addZones({ hosts, vms }: Cluster): void {
+/** Assigns a host to a zone if all Kubernetes nodes on that host, or all in its cluster, are in that zone. */
+function addZones({ hosts, vms }: InventoryCluster): void {
   const nodes = vms.filter(({ node, zone }) => node !== undefined && zone !== undefined);
-  const agreed = (some: readonly Vm[] = []) =>
-    some.every(({ zone }) => zone === some[0].zone) ? some[0]?.zone : undefined;
+  const agreed = (group: readonly Vm[] = []) =>
+    group.every(({ zone }) => zone === group[0].zone) ? group[0]?.zone : undefined;
   const onHosts = new Map(grouped(nodes, ({ host }) => host));
-  // The nodes of a cloud may all be in one of its zones.
-  const ofAll = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
+  // If any host has a zone already, assume no cluster-wide zone: the nodes may occupy just one of a cloud's
+  // zones.
+  const clusterZone = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
   for (const host of hosts)
-    host.place = { ...host.place, zone: host.place.zone ?? ofAll ?? agreed(onHosts.get(host)) };
+    host.place = { ...host.place, zone: host.place.zone ?? clusterZone ?? agreed(onHosts.get(host)) };
 }
 
-/** The one VM that has one of some keys; one that runs goes before its copies that do not. */
-function finder(vms: readonly Vm[], keysOf: (vm: Vm) => string[], running: ReadonlySet<Vm>) {
+/**
+ * Returns a function that finds the VM with any of the given keys, or undefined unless exactly one matches. A
+ * running VM takes precedence over its copies that are not running.
+ */
+function vmFinder(vms: readonly Vm[], keysOf: (vm: Vm) => string[], running: ReadonlySet<Vm>) {
   const keyed = vms.flatMap((vm) => [...new Set(keysOf(vm))].map((key) => ({ key, vm })));
   const byKey = new Map(grouped(keyed, ({ key }) => key));
   return (keys: readonly string[]): Vm | undefined => {
-    const all = keys.flatMap((key) => byKey.get(key) ?? []).map(({ vm }) => vm);
-    const best = all.some((vm) => running.has(vm)) ? all.filter((vm) => running.has(vm)) : all;
+    const matches = keys.flatMap((key) => byKey.get(key) ?? []).map(({ vm }) => vm);
+    const best = matches.some((vm) => running.has(vm)) ? matches.filter((vm) => running.has(vm)) : matches;
     return best.length === 1 ? best[0] : undefined;
   };
 }
 
-/** vSphere also writes a UUID as bytes with blanks between. */
-function asId(id: string): string {
+/**
+ * Normalizes a UUID to 32 lowercase hex digits, because vSphere also writes UUIDs as space-separated bytes.
+ * Other IDs are returned unchanged.
+ */
+function normalizeId(id: string): string {
   const digits = id.toLowerCase().replace(/[\s-]/g, "");
   return /^[0-9a-f]{32}$/.test(digits) ? digits : id;
 }
 
-/** Guests of some hardware versions read the first three groups of their UUID from the other end (kubernetes issue 58927). */
-function swapped(id: string): string {
+/**
+ * Reverses the byte order of the first three groups of a UUID. Guests with some VMware hardware versions
+ * report their UUID that way (Kubernetes issue 58927).
+ */
+function byteSwapped(id: string): string {
   const reversed = (digits: string) => (digits.match(/../g) ?? []).reverse().join("");
   return id.replace(/^(\w{8})(\w{4})(\w{4})(?=\w{16}$)/, (_, ...groups: string[]) =>
     groups.slice(0, 3).map(reversed).join(""),

@@ -1,53 +1,61 @@
-/** Hosts get the places that a list has for their names, however these are spelled. */
+/** Assigns hosts their locations from the location data, matching host names in any spelling. */
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
-import { type Host, type Inventory, LEVELS, noteOn, type Place, SUPPLIES } from "../inventory.ts";
+import { addNote, type Inventory, type InventoryHost, LEVELS, type Place, SUPPLIES } from "../inventory.ts";
 
 export function joinPlaces(inventory: Inventory): void {
   if (inventory.places.length === 0) return;
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
   const named = new Map(grouped(hosts, ({ name }) => name));
   const spellings = hostFinder(named.keys());
-  const told = new Map<Host, Place>();
-  const unclear: { name: string }[] = [];
+  const placeByHost = new Map<InventoryHost, Place>();
+  const ambiguous: { name: string }[] = [];
   for (const { host: name, place } of inventory.places) {
-    const meant = spellings(name);
-    if (meant.length > 1) unclear.push({ name });
-    else for (const host of named.get(meant[0]) ?? []) told.set(host, together(told.get(host) ?? {}, place));
+    const matches = spellings(name);
+    if (matches.length > 1) ambiguous.push({ name });
+    else
+      for (const host of named.get(matches[0]) ?? [])
+        placeByHost.set(host, mergePlaces(placeByHost.get(host) ?? {}, place));
   }
-  for (const [host, place] of told) host.place = together(host.place, place);
-  for (const level of LEVELS.toReversed()) fillIn([...told.keys()], level);
-  noteOn(
+  for (const [host, place] of placeByHost) host.place = mergePlaces(host.place, place);
+  for (const level of LEVELS.toReversed()) fillOuterLevels([...placeByHost.keys()], level);
+  addNote(
     inventory,
     "check",
-    [unclear, "name"],
+    [ambiguous, "name"],
     (names) => `Several hosts match ${names} in the location data. Use fully qualified host names.`,
   );
-  const without = hosts.filter((host) => !told.has(host));
-  noteOn(
+  const without = hosts.filter((host) => !placeByHost.has(host));
+  addNote(
     inventory,
     "check",
     [without, "host"],
-    (some) =>
-      `The location data omits ${some} out of ${hosts.length}. Hosts without a location share no rack or room.`,
+    (subject) =>
+      `The location data omits ${subject} out of ${hosts.length}. Hosts without a location share no rack or room.`,
   );
 }
 
-/** The later has the last word on places; switches and feeds add up. */
-function together(earlier: Place, later: Place): Place {
-  const said = Object.entries(later).filter(([, value]) => value !== undefined);
+/**
+ * Merges two locations of one host. The later one wins at each level, and switches and power feeds
+ * accumulate.
+ */
+function mergePlaces(earlier: Place, later: Place): Place {
+  const specified = Object.entries(later).filter(([, value]) => value !== undefined);
   const supplies = SUPPLIES.map((kind) => [kind, [...(earlier[kind] ?? []), ...(later[kind] ?? [])]]);
-  return { ...earlier, ...Object.fromEntries([...said, ...supplies]) };
+  return { ...earlier, ...Object.fromEntries([...specified, ...supplies]) };
 }
 
-/** A room or zone that is told for one host of a rack, as under cells that are merged, is that of the others. */
-function fillIn(hosts: readonly Host[], level: (typeof LEVELS)[number]): void {
+/**
+ * Copies an outer location, such as a room or zone, to all hosts that share a location at `level`, unless
+ * they disagree. Spreadsheets with merged cells give the room for only one host of a rack.
+ */
+function fillOuterLevels(hosts: readonly InventoryHost[], level: (typeof LEVELS)[number]): void {
   for (const [name, same] of grouped(hosts, ({ place }) => place[level]?.toLowerCase())) {
     if (name === undefined) continue;
     for (const outer of [...LEVELS.slice(0, LEVELS.indexOf(level)), "zone" as const]) {
-      const told = same.flatMap(({ place }) => place[outer] ?? []);
-      if (new Set(told.map((one) => one.toLowerCase())).size !== 1) continue;
-      for (const host of same) host.place = { ...host.place, [outer]: host.place[outer] ?? told[0] };
+      const outerNames = same.flatMap(({ place }) => place[outer] ?? []);
+      if (new Set(outerNames.map((outerName) => outerName.toLowerCase())).size !== 1) continue;
+      for (const host of same) host.place = { ...host.place, [outer]: host.place[outer] ?? outerNames[0] };
     }
   }
 }

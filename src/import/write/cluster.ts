@@ -1,10 +1,10 @@
-/** One cluster of an estate: what is said of all of it, its hosts and its instances. */
-import { many } from "../inventory.ts";
+/** Generates the YAML of one cluster in estate.yaml: its settings, host groups and instance groups. */
+import { pluralize } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
+import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { demandOf } from "./demand.ts";
-import type { Frame, Setting } from "./frame.ts";
 import { type HostGroup, hostGroups } from "./hosts.ts";
-import { type InstanceGroup, instanceGroups } from "./instances.ts";
+import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { limitsOf } from "./limits.ts";
 import { entry } from "./lines.ts";
 import { storageOf } from "./storage.ts";
@@ -12,24 +12,27 @@ import { storageOf } from "./storage.ts";
 export interface WrittenCluster {
   readonly name: string;
   readonly hosts: readonly HostGroup[];
-  readonly instances: readonly InstanceGroup[];
-  /** Its disks are on storage of which nothing is known. */
+  readonly instances: readonly WrittenInstanceGroup[];
+  /** True if the cluster's VMs use shared storage that the exports do not describe. */
   readonly isShared: boolean;
   readonly hasVcenter: boolean;
   readonly lines: readonly string[];
 }
 
-/** `isFirst`: no cluster before it has vCenter, so that it gets that unless it is too small. */
-export function writeCluster(frame: Frame, isFirst: boolean): WrittenCluster {
-  const { cluster, names } = frame;
-  const hosts = hostGroups(frame);
-  const { open, hasControllers } = openHosts(frame, hosts);
-  const storage = storageOf(frame);
+/**
+ * Generates one cluster. `isFirst` is true for a vSphere cluster if no earlier one hosts vCenter. This
+ * cluster then hosts it, unless its hosts are too small.
+ */
+export function writeCluster(context: ClusterWriteContext, isFirst: boolean): WrittenCluster {
+  const { cluster, names } = context;
+  const hosts = hostGroups(context);
+  const { open, hasControllers } = eligibleHosts(context, hosts);
+  const storage = storageOf(context);
   const vcenter = isFirst ? cluster.vms.find((vm) => vm.isVcenter && vm.node === undefined) : undefined;
-  const management = isFirst && vcenter === undefined ? assumedVcenter(frame, open) : [];
-  const instances = instanceGroups(frame, { open, hasControllers, storage, vcenter });
-  const limits = limitsOf(frame, open, instances);
-  const settings: Setting[] = [
+  const management = isFirst && vcenter === undefined ? assumedVcenter(context, open) : [];
+  const instances = instanceGroups(context, { open, hasControllers, storage, vcenter });
+  const limits = limitsOf(context, open, instances);
+  const settings: ClusterSetting[] = [
     ["platform", cluster.platform],
     ...management,
     ...storage.settings,
@@ -39,12 +42,17 @@ export function writeCluster(frame: Frame, isFirst: boolean): WrittenCluster {
   ];
   const name = names.of(cluster);
   const lines = [
-    ...entry(1, name, undefined, `${many(cluster.hosts.length, "host")}, ${many(cluster.vms.length, "VM")}`),
+    ...entry(
+      1,
+      name,
+      undefined,
+      `${pluralize(cluster.hosts.length, "host")}, ${pluralize(cluster.vms.length, "VM")}`,
+    ),
     ...settings.flatMap(([key, value, remark]) => entry(2, key, value, remark)),
     ...Object.entries({ hosts, instances }).flatMap(([key, groups]) =>
       groups.length === 0
         ? []
-        : [...entry(2, key), ...groups.flatMap((one) => entry(3, one.name, one.written, one.remark))],
+        : [...entry(2, key), ...groups.flatMap((group) => entry(3, group.name, group.written, group.remark))],
     ),
   ];
   const isShared = storage.usual === "shared" && instances.length > 0;
@@ -52,19 +60,24 @@ export function writeCluster(frame: Frame, isFirst: boolean): WrittenCluster {
 }
 
 /**
- * The hosts that take instances. Some platforms keep them off their controllers, and take any three hosts for these if none is
- * known: here not, if VMs run on them.
+ * Returns the host groups that can run instances. Some platforms keep instances off their controllers, and
+ * pick three hosts as controllers if none is marked. That restriction is lifted, and `hasControllers` is
+ * true, if no host is marked or the exports show VMs on a controller.
  */
-function openHosts({ cluster }: Frame, all: readonly HostGroup[]) {
-  const others = all.filter(({ hosts }) => !hosts[0].isController);
+function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly HostGroup[]) {
+  const others = hostGroupList.filter(({ hosts }) => !hosts[0].isController);
   if (defaultsOf(cluster.platform).on.management?.controllers !== "apart" || others.length === 0)
-    return { open: all, hasControllers: false };
-  const hasControllers = others.length === all.length || cluster.vms.some(({ host }) => host?.isController);
-  return { open: hasControllers ? all : others, hasControllers };
+    return { open: hostGroupList, hasControllers: false };
+  const hasControllers =
+    others.length === hostGroupList.length || cluster.vms.some(({ host }) => host?.isController);
+  return { open: hasControllers ? hostGroupList : others, hasControllers };
 }
 
-/** vCenter is a VM that the platform brings. */
-function assumedVcenter({ notes }: Frame, hosts: readonly HostGroup[]): Setting[] {
+/**
+ * Notes that the platform adds a vCenter VM to the cluster or, if no host is large enough for it, returns the
+ * setting that disables the management plane.
+ */
+function assumedVcenter({ notes }: ClusterWriteContext, hosts: readonly HostGroup[]): ClusterSetting[] {
   const { cpu = 0, memory = 0 } = defaultsOf("vsphere").instances?.vcenter ?? {};
   if (!hosts.some(({ room }) => room.cpu >= cpu && room.memory >= memory))
     return [["management", "none", "the hosts are too small for vCenter"]];

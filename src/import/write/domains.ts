@@ -1,158 +1,187 @@
-/** The domains that the places of hosts come to: one key for each kind, so that a scenario can speak of all racks. */
+/**
+ * Derives failure domains from the locations of hosts. Each kind of domain gets one key, so that a scenario
+ * can refer to all racks at once.
+ */
 
 import type { RawMap } from "../../scenario/paths.ts";
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type Host, LEVELS, type Level, SUPPLIES, type Supply } from "../inventory.ts";
-import { amountOf, oneOrAll } from "./lines.ts";
-import { byName, inRows, type Names } from "./names.ts";
+import { type InventoryHost, LEVELS, type Level, SUPPLIES, type Supply } from "../inventory.ts";
+import { amountOf, scalarOrList } from "./lines.ts";
+import { type EstateNames, sortByName, toNameRanges } from "./names.ts";
 
-interface Domain {
+interface InventoryDomain {
   readonly kind: Level | Supply;
-  /** As the files call it. */
+  /** The name of the domain in the exports. */
   readonly called: string;
-  readonly within: Domain | undefined;
+  readonly within: InventoryDomain | undefined;
 }
 
-export class Domains {
-  readonly #names: Names;
+export class EstateDomains {
+  readonly #names: EstateNames;
   readonly #levels: readonly Level[];
-  /** The places of each host, from the outside in. */
-  readonly #places = new Map<Host, Domain[]>();
-  readonly #supplies = new Map<Host, Domain[]>();
-  readonly #all: Domain[];
-  /** Those of which it is right to say that a rack needs one of the nearest. */
+  /** The locations that contain each host, from the outermost to the innermost. */
+  readonly #places = new Map<InventoryHost, InventoryDomain[]>();
+  readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
+  readonly #all: InventoryDomain[];
+  /**
+   * The kinds of supply (switch, feed) for which `1 of switch` or `1 of feed` on each rack reproduces what
+   * every host is connected to.
+   */
   readonly #nearest: readonly Supply[];
 
-  constructor(hosts: readonly Host[], names: Names) {
+  constructor(hosts: readonly InventoryHost[], names: EstateNames) {
     this.#names = names;
     this.#levels = levelsOf(hosts);
-    const places = new Map<string, Domain>();
+    const places = new Map<string, InventoryDomain>();
     for (const host of hosts) {
-      const own: Domain[] = [];
+      const hostPlaces: InventoryDomain[] = [];
       for (const [i, kind] of this.#levels.entries()) {
         const called = host.place[kind];
         if (called === undefined) continue;
         const key = keyOf(host, this.#levels.slice(0, i + 1));
-        const place = places.get(key) ?? { kind, called, within: own.at(-1) };
+        const place = places.get(key) ?? { kind, called, within: hostPlaces.at(-1) };
         places.set(key, place);
-        own.push(place);
+        hostPlaces.push(place);
       }
-      this.#places.set(host, own);
+      this.#places.set(host, hostPlaces);
     }
-    const all = [...places.values(), ...SUPPLIES.flatMap((kind) => this.#addSupplies(hosts, kind))];
+    const unsorted = [...places.values(), ...SUPPLIES.flatMap((kind) => this.#addSupplies(hosts, kind))];
     this.#all = [...this.#levels, ...SUPPLIES].flatMap((kind) =>
-      byName(
-        all.filter((one) => one.kind === kind),
+      sortByName(
+        unsorted.filter((candidate) => candidate.kind === kind),
         fullName,
       ),
     );
-    // Rack 1 of two rooms is two racks.
-    const alike = new Map(grouped(this.#all, ({ kind, called }) => `${kind} ${called.toLowerCase()}`));
+    // Racks with the same name in different rooms are different racks, so their names need a prefix.
+    const byKindAndName = new Map(
+      grouped(this.#all, ({ kind, called }) => `${kind} ${called.toLowerCase()}`),
+    );
     for (const domain of this.#all) {
       const { kind, called, within } = domain;
-      const isRepeated = alike.get(`${kind} ${called.toLowerCase()}`)?.length !== 1 && within !== undefined;
-      const own = called.length < 3 && !/\d/.test(called) ? `${kind}-${called}` : called;
-      names.give(domain, kind, ...(isRepeated ? [`${names.of(within)}-${own}`] : [own, `${kind}-${own}`]));
+      const isRepeated =
+        byKindAndName.get(`${kind} ${called.toLowerCase()}`)?.length !== 1 && within !== undefined;
+      const baseName = called.length < 3 && !/\d/.test(called) ? `${kind}-${called}` : called;
+      names.assign(
+        domain,
+        kind,
+        ...(isRepeated ? [`${names.of(within)}-${baseName}`] : [baseName, `${kind}-${baseName}`]),
+      );
     }
     this.#nearest = SUPPLIES.filter(
-      (kind) => this.has(kind) && hosts.every((host) => this.#hasTheNearest(host, kind)),
+      (kind) => this.has(kind) && hosts.every((host) => this.#usesNearestSupplies(host, kind)),
     );
   }
 
   has(kind: Level | Supply): boolean {
-    return this.#all.some((one) => one.kind === kind);
+    return this.#all.some((candidate) => candidate.kind === kind);
   }
 
-  /** The name of the innermost place of a host, or of that of a kind. */
-  placeOf(host: Host, kind?: Level): string | undefined {
-    const place = this.#places.get(host)?.findLast((one) => kind === undefined || one.kind === kind);
+  /**
+   * Returns the name of the innermost location of `host` or, if `kind` is given, of its location of that
+   * kind.
+   */
+  placeOf(host: InventoryHost, kind?: Level): string | undefined {
+    const place = this.#places
+      .get(host)
+      ?.findLast((candidate) => kind === undefined || candidate.kind === kind);
     return place && this.#names.of(place);
   }
 
-  /** What a host needs that its rack does not say. */
-  needsOf(host: Host): (string | RawMap)[] {
+  /** Returns the switches and power feeds that `host` needs and that its rack's `needs` does not cover. */
+  needsOf(host: InventoryHost): (string | RawMap)[] {
     return SUPPLIES.filter((kind) => !this.#nearest.includes(kind)).flatMap<string | RawMap>((kind) => {
-      const own = byName(
-        this.#suppliesOf(host, kind).map((one) => this.#names.of(one)),
+      const supplyNames = sortByName(
+        this.#suppliesOf(host, kind).map((supply) => this.#names.of(supply)),
         String,
       );
-      return own.length > 1 ? amountOf("1", own) : own;
+      return supplyNames.length > 1 ? amountOf("1", supplyNames) : supplyNames;
     });
   }
 
-  /** What each rack needs. */
+  /** The `needs` entries that apply to every rack, such as `1 of switch`. */
   get rackNeeds(): string[] {
     return this.#nearest.map((kind) => `1 of ${kind}`);
   }
 
-  /** The key `domains` of a scenario. */
+  /** Returns the entries of the scenario key `domains`. */
   written(): [string, RawMap][] {
-    return grouped(this.#all, ({ kind }) => kind).map(([kind, own]) => {
-      const told = grouped(own, ({ within }) => within).map(([within, some]) => [
+    return grouped(this.#all, ({ kind }) => kind).map(([kind, ofKind]) => {
+      const namesByParent = grouped(ofKind, ({ within }) => within).map(([within, siblings]) => [
         within === undefined ? NO_PLACE : this.#names.of(within),
-        inRows(some.map((one) => this.#names.of(one))),
+        toNameRanges(siblings.map((domain) => this.#names.of(domain))),
       ]);
-      // A zone stands for a room unless the real ones are known.
-      const isName = kind === "zone" && (this.has("room") || this.has("site"));
+      // A zone fails like a room, unless real rooms or sites are known. It is then only a label.
+      const isLabelOnly = kind === "zone" && (this.has("room") || this.has("site"));
       return [
         kind,
         {
-          in: Object.fromEntries(told),
-          needs: kind === "rack" ? oneOrAll(this.rackNeeds) : undefined,
-          failures: isName ? "none" : undefined,
+          in: Object.fromEntries(namesByParent),
+          needs: kind === "rack" ? scalarOrList(this.rackNeeds) : undefined,
+          failures: isLabelOnly ? "none" : undefined,
         },
       ];
     });
   }
 
-  /** Each is in the smallest place that holds all its hosts. Two sites may both have a feed A. */
-  #addSupplies(hosts: readonly Host[], kind: Supply): Domain[] {
+  /**
+   * Creates the switches or the power feeds, each in the smallest location that contains all its hosts. Their
+   * names are scoped to a site, because two sites can both have a feed A.
+   */
+  #addSupplies(hosts: readonly InventoryHost[], kind: Supply): InventoryDomain[] {
     const uses = hosts.flatMap((host) => (host.place[kind] ?? []).map((called) => ({ host, called })));
     return grouped(uses, ({ host, called }) => `${keyOf(host, ["site"])} ${called.toLowerCase()}`).map(
-      ([, own]) => {
-        const users = [...new Set(own.map(({ host }) => host))];
+      ([, supplyUses]) => {
+        const users = [...new Set(supplyUses.map(({ host }) => host))];
         const within = this.#aroundRack(users[0]).findLast((place) =>
           users.every((host) => this.#places.get(host)?.includes(place)),
         );
-        const supply = { kind, called: own[0].called, within };
+        const supply = { kind, called: supplyUses[0].called, within };
         for (const host of users) this.#supplies.set(host, [...(this.#supplies.get(host) ?? []), supply]);
         return supply;
       },
     );
   }
 
-  #aroundRack(host: Host): Domain[] {
+  #aroundRack(host: InventoryHost): InventoryDomain[] {
     return (this.#places.get(host) ?? []).filter(({ within }) => within?.kind !== "rack");
   }
 
-  #suppliesOf(host: Host, kind: Supply): Domain[] {
-    return (this.#supplies.get(host) ?? []).filter((one) => one.kind === kind);
+  #suppliesOf(host: InventoryHost, kind: Supply): InventoryDomain[] {
+    return (this.#supplies.get(host) ?? []).filter((candidate) => candidate.kind === kind);
   }
 
-  /** As the language finds them: those in the nearest place that has any, or all. */
-  #hasTheNearest(host: Host, kind: Supply): boolean {
-    const own = this.#suppliesOf(host, kind);
-    if (host.place.rack === undefined) return own.length === 0;
-    const all = this.#all.filter((one) => one.kind === kind);
-    const isIn = (one: Domain | undefined, place: Domain): boolean =>
-      one !== undefined && (one === place || isIn(one.within, place));
-    const place = this.#aroundRack(host).findLast((around) => all.some((one) => isIn(one, around)));
-    const near = all.filter((one) => place === undefined || isIn(one, place));
-    return near.length === own.length && near.every((one) => own.includes(one));
+  /**
+   * Returns true if the supplies of `host` are exactly those that a scenario's `1 of KIND` resolves to: the
+   * ones in the nearest enclosing location that has any, or else all of them.
+   */
+  #usesNearestSupplies(host: InventoryHost, kind: Supply): boolean {
+    const connected = this.#suppliesOf(host, kind);
+    if (host.place.rack === undefined) return connected.length === 0;
+    const supplies = this.#all.filter((candidate) => candidate.kind === kind);
+    const isIn = (domain: InventoryDomain | undefined, place: InventoryDomain): boolean =>
+      domain !== undefined && (domain === place || isIn(domain.within, place));
+    const place = this.#aroundRack(host).findLast((around) =>
+      supplies.some((candidate) => isIn(candidate, around)),
+    );
+    const near = supplies.filter((candidate) => place === undefined || isIn(candidate, place));
+    return near.length === connected.length && near.every((candidate) => connected.includes(candidate));
   }
 }
 
-function fullName({ called, within }: Domain): string {
+function fullName({ called, within }: InventoryDomain): string {
   return within === undefined ? called : `${fullName(within)} ${called}`;
 }
 
-function keyOf({ place }: Host, levels: readonly Level[]): string {
+function keyOf({ place }: InventoryHost, levels: readonly Level[]): string {
   return JSON.stringify(levels.map((level) => place[level]?.toLowerCase()));
 }
 
-/** Zones hold the largest places that are each in one of them, so that no room or rack is cut in two. One zone for all tells nothing. */
-function levelsOf(hosts: readonly Host[]): Level[] {
+/**
+ * Returns the location levels from the outermost to the innermost. Zones are inserted as far out as possible
+ * without splitting a room or rack, and are omitted if there are fewer than two.
+ */
+function levelsOf(hosts: readonly InventoryHost[]): Level[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2) return [...LEVELS];
   const isCut = (level: Level, i: number) =>
     grouped(

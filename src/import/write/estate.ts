@@ -1,58 +1,74 @@
-/** From an inventory to the text of estate.yaml, and what there is to say of it. */
+/** Generates the text of estate.yaml from an inventory, along with a summary for the user. */
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { asShown } from "../files/table.ts";
-import { type Cluster, GIB, type Inventory, many, type Note, type Role, sum } from "../inventory.ts";
+import { forDisplay } from "../files/table.ts";
+import {
+  GIB,
+  type Inventory,
+  type InventoryCluster,
+  type NodeRole,
+  type Note,
+  pluralize,
+  sum,
+} from "../inventory.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";
-import { Domains } from "./domains.ts";
+import { EstateDomains } from "./domains.ts";
 import { comment, entry } from "./lines.ts";
 import { type Missing, missingIn } from "./missing.ts";
-import { byName, Names } from "./names.ts";
+import { EstateNames, sortByName } from "./names.ts";
 import { proposedServices } from "./services.ts";
 
 export const ESTATE_FILE = "estate.yaml";
 
-/** Identifies a file that an import may overwrite. Earlier releases wrote it too, so it must not change. */
+/**
+ * The line that identifies a file as one that an import may overwrite. Earlier releases wrote it too, so it
+ * must not change.
+ */
 export const ESTATE_MARK = "# Written by quorate import";
 
 export interface Estate {
   readonly text: string;
-  /** "4 clusters, 34 hosts, 763 VMs" */
+  /** The size of the inventory in words, such as "4 clusters, 34 hosts, 763 VMs". */
   readonly summary: string;
-  /** "42 powered off, 3 templates"; empty if all VMs are in it. */
+  /** The excluded VMs in words, such as "42 powered off, 3 templates". It is empty if none was excluded. */
   readonly leftOut: string;
-  /** Sentences on what does not fit together in the files, or is not in them. */
+  /** Sentences about inconsistencies and gaps in the exports. */
   readonly checks: readonly string[];
   readonly missing: Missing;
-  /** In the order of the text. */
-  readonly clusters: readonly Cluster[];
+  /** The clusters, in the order in which `text` lists them. */
+  readonly clusters: readonly InventoryCluster[];
   readonly services: readonly string[];
 }
 
 const NAMES_MAX = 3;
 
-/** `titles` are those of the formats that it is from. Every cluster has hosts, and everything a size. */
+/**
+ * Generates estate.yaml. `titles` names the formats that were read. Every cluster must have hosts, and every
+ * host and VM must have a size.
+ */
 export function writeEstate(inventory: Inventory, titles: readonly string[], isAnonymous: boolean): Estate {
-  const names = new Names(isAnonymous);
+  const names = new EstateNames(isAnonymous);
   const clusters = inOrder(inventory.clusters);
-  for (const cluster of clusters) names.give(cluster, "cluster", cluster.name);
-  const hosts = clusters.flatMap((cluster) => byName(cluster.hosts, ({ name }) => name));
+  for (const cluster of clusters) names.assign(cluster, "cluster", cluster.name);
+  const hosts = clusters.flatMap((cluster) => sortByName(cluster.hosts, ({ name }) => name));
   const isRepeated = new Map(
     grouped(hosts, ({ name }) => shortName(name)).map(([name, same]) => [name, same.length > 1]),
   );
   for (const host of hosts)
-    names.give(host, "host", isRepeated.get(shortName(host.name)) ? host.name : shortName(host.name));
-  const domains = new Domains(hosts, names);
-  const prefixes = new Names(isAnonymous);
-  for (const one of byName(inventory.kubernetes, ({ name }) => name))
-    prefixes.give(one, "kubernetes", one.name);
-  const prefixOf = ({ of }: Role) => (inventory.kubernetes.length > 1 ? `${prefixes.of(of)}-` : "");
+    names.assign(host, "host", isRepeated.get(shortName(host.name)) ? host.name : shortName(host.name));
+  const domains = new EstateDomains(hosts, names);
+  const prefixes = new EstateNames(isAnonymous);
+  for (const kubernetes of sortByName(inventory.kubernetes, ({ name }) => name))
+    prefixes.assign(kubernetes, "kubernetes", kubernetes.name);
+  const prefixOf = ({ of }: NodeRole) => (inventory.kubernetes.length > 1 ? `${prefixes.of(of)}-` : "");
   const notes = [...inventory.notes];
   const written: WrittenCluster[] = [];
   for (const cluster of clusters) {
     const isFirst = cluster.platform === "vsphere" && !written.some(({ hasVcenter }) => hasVcenter);
-    written.push(writeCluster({ cluster, domains, names, own: names.inner(), prefixOf, notes }, isFirst));
+    written.push(
+      writeCluster({ cluster, domains, names, groupNames: names.inner(), prefixOf, notes }, isFirst),
+    );
   }
   const services = proposedServices(written, { names, prefixOf });
   const missing = missingIn(written, domains);
@@ -99,74 +115,83 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   };
 }
 
-/** The first of vSphere gets vCenter; single hosts come last. */
-function inOrder(clusters: readonly Cluster[]): Cluster[] {
-  const rank = ({ vms, hosts }: Cluster) =>
+/**
+ * Sorts the clusters. The one that runs vCenter comes first, because the first vSphere cluster gets vCenter.
+ * Single-host clusters come last.
+ */
+function inOrder(clusters: readonly InventoryCluster[]): InventoryCluster[] {
+  const rank = ({ vms, hosts }: InventoryCluster) =>
     vms.some(({ isVcenter }) => isVcenter) ? 0 : hosts.length > 1 ? 1 : 2;
-  return byName(
+  return sortByName(
     clusters,
-    (cluster) => `${rank(cluster)} ${cluster.name} ${byName(cluster.hosts, ({ name }) => name)[0].name}`,
+    (cluster) => `${rank(cluster)} ${cluster.name} ${sortByName(cluster.hosts, ({ name }) => name)[0].name}`,
   );
 }
 
-/** Without its domain; an address has none. */
+/** Returns a host name in lowercase without its DNS domain. An IP address is kept whole. */
 function shortName(name: string): string {
   return (/^[\d.]+$/.test(name) ? name : name.split(".")[0]).toLowerCase();
 }
 
-function summaryOf(clusters: readonly Cluster[]): string {
+function summaryOf(clusters: readonly InventoryCluster[]): string {
   const hosts = clusters.flatMap((cluster) => cluster.hosts).filter(({ isAssumed }) => !isAssumed);
   const vms = clusters.flatMap((cluster) => cluster.vms);
   const nodes = [...hosts, ...vms].filter(({ node }) => node !== undefined).length;
   return [
-    many(clusters.length, "cluster"),
-    many(hosts.length, "host"),
-    ...(vms.length > 0 ? [many(vms.length, "VM")] : []),
-    ...(nodes > 0 ? [many(nodes, "Kubernetes node")] : []),
+    pluralize(clusters.length, "cluster"),
+    pluralize(hosts.length, "host"),
+    ...(vms.length > 0 ? [pluralize(vms.length, "VM")] : []),
+    ...(nodes > 0 ? [pluralize(nodes, "Kubernetes node")] : []),
   ].join(", ");
 }
 
 function leftOutOf({ leftOut }: Inventory): string {
-  const counted = byName(
+  const counted = sortByName(
     grouped(leftOut, ({ why }) => why),
     ([why]) => why,
   );
   return counted
     .map(([why, { length }]) =>
-      /^(powered|without)/.test(why) ? `${length.toLocaleString("en-US")} ${why}` : many(length, why),
+      /^(powered|without)/.test(why) ? `${length.toLocaleString("en-US")} ${why}` : pluralize(length, why),
     )
     .join(", ");
 }
 
-/** How sizes were grouped, and what that comes to. */
-function roundingOf(clusters: readonly Cluster[], written: readonly WrittenCluster[]): string {
-  const [vms, groups] = [clusters.flatMap((one) => one.vms), written.flatMap((one) => one.instances)];
+/** Describes how host and VM sizes were averaged, and compares the resulting totals with the exports. */
+function roundingOf(clusters: readonly InventoryCluster[], written: readonly WrittenCluster[]): string {
+  const [vms, groups] = [
+    clusters.flatMap((cluster) => cluster.vms),
+    written.flatMap((cluster) => cluster.instances),
+  ];
   const whole = (number: number) => Math.round(number).toLocaleString("en-US");
   const both = (kind: "cpu" | "memory", unit: number) =>
-    [sum(groups, ({ size, vms }) => size[kind] * vms.length), sum(vms, (vm) => vm[kind])].map((all) =>
-      whole(all / unit),
+    [sum(groups, ({ size, vms }) => size[kind] * vms.length), sum(vms, (vm) => vm[kind])].map((total) =>
+      whole(total / unit),
     );
   const [[cpu, realCpu], [memory, realMemory]] = [both("cpu", 1), both("memory", GIB)];
-  const ofHosts = "Hosts of nearly the same size are grouped and given their mean size.";
-  if (vms.length === 0) return ofHosts;
-  return `${ofHosts} So are VMs: 2x8 means up to 2 vCPUs and 8 GiB. The VMs total ${cpu} vCPUs and ${memory} GiB in this file, and ${realCpu} vCPUs and ${realMemory} GiB in the exports.`;
+  const hostSentence = "Hosts of nearly the same size are grouped and given their mean size.";
+  if (vms.length === 0) return hostSentence;
+  return `${hostSentence} So are VMs: 2x8 means up to 2 vCPUs and 8 GiB. The VMs total ${cpu} vCPUs and ${memory} GiB in this file, and ${realCpu} vCPUs and ${realMemory} GiB in the exports.`;
 }
 
-/** What is noted of several clusters alike is one sentence. */
+/**
+ * Formats the notes of one `kind`. Notes with the same wording, as from several clusters, become one
+ * sentence.
+ */
 function sentencesOf(notes: readonly Note[], kind: Note["kind"], isAnonymous: boolean): string[] {
-  const own = notes.filter((note) => note.kind === kind);
-  return grouped(own, (note) => note.text("N")).map(([, same]) => {
+  const ofKind = notes.filter((note) => note.kind === kind);
+  return grouped(ofKind, (note) => note.text("N")).map(([, same]) => {
     const [{ text, word }] = same;
-    const names = byName(same.flatMap((note) => note.names ?? []).map(asShown), String);
-    const told = isAnonymous || names.length === 0 ? "" : ` (${nameList(names, NAMES_MAX)})`;
-    return text(word === undefined ? told : many(names.length, word) + told);
+    const names = sortByName(same.flatMap((note) => note.names ?? []).map(forDisplay), String);
+    const nameSuffix = isAnonymous || names.length === 0 ? "" : ` (${nameList(names, NAMES_MAX)})`;
+    return text(word === undefined ? nameSuffix : pluralize(names.length, word) + nameSuffix);
   });
 }
 
 function section(title: string, sentences: readonly string[]): string[] {
   return sentences.length === 0
     ? []
-    : ["#", `# ${title}`, ...sentences.flatMap((one) => comment(0, `- ${one}`, "  "))];
+    : ["#", `# ${title}`, ...sentences.flatMap((sentence) => comment(0, `- ${sentence}`, "  "))];
 }
 
 function block(key: string, lines: readonly string[]): string[] {

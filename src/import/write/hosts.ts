@@ -1,42 +1,46 @@
-/** The hosts of a cluster, grouped by size; each keeps its name, by which it has the same history from one import to the next. */
+/**
+ * Groups the hosts of a cluster by size. Each host keeps its name, which seeds its random streams, so that it
+ * has the same simulated failures in consecutive imports.
+ */
 
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { GIB, type Host, most, sum } from "../inventory.ts";
+import { GIB, type InventoryHost, maxOf, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
-import type { Frame, Group } from "./frame.ts";
-import { inGib, oneOrAll, short } from "./lines.ts";
-import { byName, inRows } from "./names.ts";
+import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
+import { inGib, roundToThreeDigits, scalarOrList } from "./lines.ts";
+import { sortByName, toNameRanges } from "./names.ts";
 
 export interface Size {
   readonly cpu: number;
   readonly memory: number;
 }
 
-export interface HostGroup extends Group {
-  readonly hosts: readonly Host[];
-  /** What each has for instances. */
+export interface HostGroup extends WrittenGroup {
+  readonly hosts: readonly InventoryHost[];
+  /** The capacity that each host of the group offers to instances, after the platform's reservation. */
   readonly room: Size;
 }
 
-export function hostGroups(frame: Frame): HostGroup[] {
-  const { cluster, domains, names, own } = frame;
-  const wanted = (host: Host) => {
+export function hostGroups(context: ClusterWriteContext): HostGroup[] {
+  const { cluster, domains, names, groupNames } = context;
+  const wanted = (host: InventoryHost) => {
     const role = host.node
-      ? frame.prefixOf(host.node) + host.node.role
+      ? context.prefixOf(host.node) + host.node.role
       : host.isController
         ? "control"
         : "host";
-    return `${role}-${Math.round(host.cores ?? 0)}x${nominal(host.memory ?? 0)}`;
+    return `${role}-${Math.round(host.cores ?? 0)}x${nominalGib(host.memory ?? 0)}`;
   };
-  const sorted = byName(cluster.hosts, (host) => `${wanted(host)} ${names.of(host)}`);
+  const sorted = sortByName(cluster.hosts, (host) => `${wanted(host)} ${names.of(host)}`);
   return grouped(sorted, (host) => JSON.stringify([wanted(host), host.network, domains.needsOf(host)])).map(
     ([, hosts]) => {
       const [first] = hosts;
-      const cpu = short(sum(hosts, ({ cores }) => cores) / hosts.length);
-      const memory = short(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
+      const cpu = roundToThreeDigits(sum(hosts, ({ cores }) => cores) / hosts.length);
+      const memory = roundToThreeDigits(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
       const usual = { cpu: 0, memory: 0, ...defaultsOf(cluster.platform).hosts.any.reserved };
-      // What platforms keep for themselves is meant for servers: of a small machine it would be all.
+      // The platform's reservation is sized for servers and could take all of a small machine, so cap it at
+      // half.
       const kept = {
         cpu: Math.min(usual.cpu ?? 0, cpu / 2),
         memory: Math.min(usual.memory ?? 0, memory / 2),
@@ -51,16 +55,16 @@ export function hostGroups(frame: Frame): HostGroup[] {
           ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) }
           : undefined,
         network: first.network && `${first.network}Gbps`,
-        needs: oneOrAll(domains.needsOf(first)),
+        needs: scalarOrList(domains.needsOf(first)),
         in: Object.fromEntries(
-          byName(places, ([place]) => place).map(([place, some]) => [
+          sortByName(places, ([place]) => place).map(([place, placeHosts]) => [
             place,
-            inRows(some.map((one) => names.of(one))),
+            toNameRanges(placeHosts.map((host) => names.of(host))),
           ]),
         ),
       };
       return {
-        name: own.free(wanted(first)),
+        name: groupNames.reserve(wanted(first)),
         written,
         node: first.node,
         hosts,
@@ -70,25 +74,28 @@ export function hostGroups(frame: Frame): HostGroup[] {
   );
 }
 
-/** GiB as they were bought: hosts of one kind differ in what their firmware keeps. */
-function nominal(bytes: number): number {
+/**
+ * Rounds a memory size in bytes to the nominal GiB installed. Hosts of one model report slightly different
+ * sizes, depending on what their firmware reserves.
+ */
+function nominalGib(bytes: number): number {
   const step = bytes < 32 * GIB ? 1 : 8;
   return step * Math.max(1, Math.round(bytes / GIB / step));
 }
 
-/** As much of a size as one of these hosts has room for: that one which holds the largest share of it. */
+/** Returns `size`, reduced if necessary to fit on the host group that can hold the largest fraction of it. */
 export function fitted(size: Size, groups: readonly HostGroup[]): Size {
   const shareOn = ({ room }: HostGroup) =>
     Math.min(1, room.cpu / size.cpu) * Math.min(1, room.memory / size.memory);
-  const best = most(groups, shareOn);
+  const best = maxOf(groups, shareOn);
   const { room } = groups.find((group) => shareOn(group) === best) ?? groups[0];
   return {
-    cpu: Math.min(size.cpu, short(room.cpu, Math.floor)),
-    memory: Math.min(size.memory, short(room.memory / GIB, Math.floor) * GIB),
+    cpu: Math.min(size.cpu, roundToThreeDigits(room.cpu, Math.floor)),
+    memory: Math.min(size.memory, roundToThreeDigits(room.memory / GIB, Math.floor) * GIB),
   };
 }
 
-/** What these hosts have for instances, together. */
-export function roomOf(groups: readonly HostGroup[], kind: keyof Size): number {
+/** Returns the total cores or memory that the hosts in `groups` offer to instances. */
+export function totalCapacity(groups: readonly HostGroup[], kind: keyof Size): number {
   return sum(groups, ({ room, hosts }) => room[kind] * hosts.length);
 }

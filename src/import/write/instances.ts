@@ -1,75 +1,83 @@
 /**
- * The VMs of a cluster as groups: by what they are to Kubernetes, by their rules, and else by size. A group has the mean size of
- * its VMs, so that the cluster is as full as it is.
+ * Divides the VMs of a cluster into instance groups by Kubernetes role, by rule, and otherwise by size. Each
+ * group has the mean size of its VMs, which preserves the cluster's total load.
  */
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { asShown } from "../files/table.ts";
-import { GIB, noteOn, sum, VM_SETTINGS, type Vm } from "../inventory.ts";
-import type { Frame, Group } from "./frame.ts";
+import { forDisplay } from "../files/table.ts";
+import { addNote, GIB, sum, VM_SETTINGS, type Vm } from "../inventory.ts";
+import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
 import { fitted, type HostGroup, type Size } from "./hosts.ts";
-import { inGib, short } from "./lines.ts";
-import { byName, commonest } from "./names.ts";
+import { inGib, roundToThreeDigits } from "./lines.ts";
+import { mostCommon, sortByName } from "./names.ts";
 import { placementOf, type Zones, zonesOf } from "./placement.ts";
-import { type Bounds, boundsOf, noteSplitRules } from "./rules.ts";
-import { isStore, type Storage } from "./storage.ts";
+import { constraintsOf, noteSplitRules, type VmConstraints } from "./rules.ts";
+import { type ClusterDiskStorage, isDistributed } from "./storage.ts";
 
-export interface InstanceGroup extends Group {
+export interface WrittenInstanceGroup extends WrittenGroup {
   readonly vms: readonly Vm[];
   readonly size: Size;
 }
 
-/** What holds for all instances of a cluster. */
-export interface Ground {
-  /** The hosts that take them. */
+/** The hosts and storage that all instance groups of a cluster share. */
+export interface ClusterResources {
+  /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
-  /** Among these are hosts that the platform would keep free of them. */
+  /** True if `open` includes hosts that the platform would by default reserve for its control plane. */
   readonly hasControllers: boolean;
-  readonly storage: Storage;
-  /** The VM that is the management which the platform brings. */
+  readonly storage: ClusterDiskStorage;
+  /** The VM that runs vCenter, which takes the place of the platform's default management VM. */
   readonly vcenter?: Vm;
 }
 
-/** In the order in which groups are written, and so given room. The first three are one group whatever their sizes. */
+/**
+ * The kinds of instance groups, in the order in which they are written and therefore placed. The first three
+ * kinds are not split by size.
+ */
 const KINDS = ["voters", "vcenter", "ruled", "workers", "others"] as const;
 
-/** A VM with what decides its group. */
-interface Member extends Bounds {
+/** A VM together with the attributes that determine its instance group. */
+interface ClassifiedVm extends VmConstraints {
   readonly vm: Vm;
   readonly kind: (typeof KINDS)[number];
-  /** `control-plane`, `shop-worker` */
+  /** The VM's Kubernetes role with its cluster prefix, such as `control-plane` or `shop-worker`. */
   readonly role: string | undefined;
-  /** The powers of two that its vCPUs and GiB go up to. */
+  /** The VM's vCPUs and its memory in GiB, each rounded up to a power of two. */
   readonly sizeClass: readonly [cpu: number, memory: number];
-  /** As far as the cluster does not say them. */
+  /** The VM's settings, without a `storage` value that the cluster already specifies. */
   readonly settings: Vm["settings"];
 }
 
 const NAMES_MAX = 3;
 
-export function instanceGroups(frame: Frame, ground: Ground): InstanceGroup[] {
-  const bounds = boundsOf(frame);
-  const open = ground.open.flatMap(({ hosts }) => hosts);
-  const zones = zonesOf(frame, open);
-  const members = byName(frame.cluster.vms, ({ name }) => name).map((vm) =>
-    memberOf(frame, ground, vm, bounds.get(vm)),
+export function instanceGroups(
+  context: ClusterWriteContext,
+  resources: ClusterResources,
+): WrittenInstanceGroup[] {
+  const bounds = constraintsOf(context);
+  const open = resources.open.flatMap(({ hosts }) => hosts);
+  const zones = zonesOf(context, open);
+  const members = sortByName(context.cluster.vms, ({ name }) => name).map((vm) =>
+    memberOf(context, resources, vm, bounds.get(vm)),
   );
-  const keyed = grouped(members, (member) => keyOf(frame, member, zones));
-  // Large ones go first, as small ones find room anywhere.
-  const groups = byName(keyed, ([key]) => key)
+  const keyed = grouped(members, (member) => keyOf(context, member, zones));
+  // Large VMs are placed first, because small ones fit anywhere.
+  const groups = sortByName(keyed, ([key]) => key)
     .map(([, same]) => same)
-    .sort(
-      ([one], [other]) =>
-        KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || other.sizeClass[1] - one.sizeClass[1],
-    );
-  noteSplitRules(frame, new Map(groups.map((same) => [same[0].apart, same.length])));
-  return groups.map((same) => groupOf(frame, ground, same, zones));
+    .sort(([a], [b]) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || b.sizeClass[1] - a.sizeClass[1]);
+  noteSplitRules(context, new Map(groups.map((same) => [same[0].apart, same.length])));
+  return groups.map((same) => groupOf(context, resources, same, zones));
 }
 
-function memberOf({ prefixOf }: Frame, { storage, vcenter }: Ground, vm: Vm, bounds: Bounds = {}): Member {
+function memberOf(
+  { prefixOf }: ClusterWriteContext,
+  { storage, vcenter }: ClusterResources,
+  vm: Vm,
+  bounds: VmConstraints = {},
+): ClassifiedVm {
   const { node, cpu = 1, memory = GIB } = vm;
   const votes = node !== undefined && node.role !== "worker";
-  // A VM with a little more than 8 GiB is one of 8.
+  // Allow a margin of 5 %, so that a VM with slightly more than 8 GiB is in the 8 GiB class.
   const upTo = (number: number) => 2 ** Math.max(0, Math.ceil(Math.log2(number / 1.05)));
   return {
     ...bounds,
@@ -90,59 +98,66 @@ function memberOf({ prefixOf }: Frame, { storage, vcenter }: Ground, vm: Vm, bou
 }
 
 function keyOf(
-  { cluster, names }: Frame,
-  { vm, kind, role, apart, hosts = [], sizeClass, settings }: Member,
+  { cluster, names }: ClusterWriteContext,
+  { vm, kind, role, apart, hosts = [], sizeClass, settings }: ClassifiedVm,
   zones: Zones,
 ): string {
-  const own = isBySize(kind) && [
+  const sizeKey = isBySize(kind) && [
     sizeClass,
     zones.has(vm.zone) && vm.zone,
     VM_SETTINGS.map((key) => settings[key]),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];
-  return JSON.stringify([kind, role, rule, own, hosts.map((host) => names.of(host)).sort()]);
+  return JSON.stringify([kind, role, rule, sizeKey, hosts.map((host) => names.of(host)).sort()]);
 }
 
-function isBySize(kind: Member["kind"]): boolean {
+function isBySize(kind: ClassifiedVm["kind"]): boolean {
   return kind === "workers" || kind === "others";
 }
 
-function groupOf(frame: Frame, ground: Ground, members: readonly Member[], zones: Zones): InstanceGroup {
+function groupOf(
+  context: ClusterWriteContext,
+  resources: ClusterResources,
+  members: readonly ClassifiedVm[],
+  zones: Zones,
+): WrittenInstanceGroup {
   const [first] = members;
   const { kind, apart, hosts } = first;
   const vms = members.map(({ vm }) => vm);
-  const { hasControllers } = ground;
-  const open = ground.open.flatMap((group) => group.hosts);
-  const placement = placementOf(frame, {
+  const { hasControllers } = resources;
+  const open = resources.open.flatMap((group) => group.hosts);
+  const placement = placementOf(context, {
     vms,
     apart,
     hosts,
     zones,
     open,
     hasControllers,
-    isTold: kind !== "others",
+    keepsCurrentHosts: kind !== "others",
   });
-  const within = ground.open.filter((group) => group.hosts.some((host) => placement.allowed.includes(host)));
-  const size = sizeOf(frame, vms, within.length > 0 ? within : ground.open);
-  const settings = settingsOf(frame, members);
-  const disk = isStore(settings.storage ?? ground.storage.usual) ? mean(vms, (vm) => vm.disk) : 0;
+  const within = resources.open.filter((group) =>
+    group.hosts.some((host) => placement.allowed.includes(host)),
+  );
+  const size = sizeOf(context, vms, within.length > 0 ? within : resources.open);
+  const settings = settingsOf(context, members);
+  const disk = isDistributed(settings.storage ?? resources.storage.usual) ? mean(vms, (vm) => vm.disk) : 0;
   const written = {
     count: vms.length,
     cpu: size.cpu,
     memory: inGib(size.memory),
     reserved: reservedBy(vms, size),
-    // Disks grow every day: more digits would be a change each night.
+    // Round to two digits: disks grow every day, and more digits would show a change in every nightly import.
     disk: disk > 0 ? inGib(Number((disk / GIB).toPrecision(2)) * GIB) : undefined,
     ...settings,
     ...placement.written,
   };
-  const name = kind === "vcenter" ? kind : frame.own.free(nameOf(frame, first, placement.zone));
-  const isNamed = !frame.names.isAnonymous && (vms.length <= NAMES_MAX || !isBySize(kind));
-  const called = vms.map((vm) => asShown(vm.name));
+  const name = kind === "vcenter" ? kind : context.groupNames.reserve(nameOf(context, first, placement.zone));
+  const isNamed = !context.names.isAnonymous && (vms.length <= NAMES_MAX || !isBySize(kind));
+  const vmNames = vms.map((vm) => forDisplay(vm.name));
   return {
     name,
     written,
-    remark: isNamed ? nameList(called, NAMES_MAX) : undefined,
+    remark: isNamed ? nameList(vmNames, NAMES_MAX) : undefined,
     node: first.vm.node,
     vms,
     size,
@@ -153,19 +168,22 @@ function mean(vms: readonly Vm[], amount: (vm: Vm) => number | undefined): numbe
   return sum(vms, amount) / vms.length;
 }
 
-/** With hyperthreads a VM can have more vCPUs than its host has cores; an instance cannot. */
-function sizeOf(frame: Frame, vms: readonly Vm[], hosts: readonly HostGroup[]): Size {
+/**
+ * Returns the mean size of `vms`, reduced if necessary to fit on a host. With hyperthreading, a real VM can
+ * have more vCPUs than its host has cores, but a simulated instance cannot.
+ */
+function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonly HostGroup[]): Size {
   const whole = {
-    cpu: short(mean(vms, ({ cpu }) => cpu)),
-    memory: short(mean(vms, ({ memory }) => memory) / GIB) * GIB,
+    cpu: roundToThreeDigits(mean(vms, ({ cpu }) => cpu)),
+    memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
   };
   const size = fitted(whole, hosts);
   const isCut = size.cpu < whole.cpu || size.memory < whole.memory;
-  noteOn(
-    frame,
+  addNote(
+    context,
     "rounded",
     [isCut ? vms : [], "VM"],
-    (some) => `Reduced the size of ${some} to fit on a host.`,
+    (subject) => `Reduced the size of ${subject} to fit on a host.`,
   );
   return size;
 }
@@ -177,33 +195,36 @@ function reservedBy(vms: readonly Vm[], size: Size): object | undefined {
   });
   if (cpu + memory === 0) return undefined;
   return {
-    cpu: short(cpu, Math.floor) || undefined,
+    cpu: roundToThreeDigits(cpu, Math.floor) || undefined,
     memory: memory > 0 ? inGib(memory, Math.floor) : undefined,
   };
 }
 
-/** Those that most of them have. */
-function settingsOf(frame: Frame, members: readonly Member[]): Vm["settings"] {
+/** Returns the most common value of each setting among `members`, and adds a note on the VMs that differ. */
+function settingsOf(context: ClusterWriteContext, members: readonly ClassifiedVm[]): Vm["settings"] {
   const usual = Object.fromEntries(
-    VM_SETTINGS.map((key) => [key, commonest(members.map(({ settings }) => settings[key]))]),
+    VM_SETTINGS.map((key) => [key, mostCommon(members.map(({ settings }) => settings[key]))]),
   );
   const others = members
     .filter(({ settings }) => VM_SETTINGS.some((key) => settings[key] !== usual[key]))
     .map(({ vm }) => vm);
-  noteOn(
-    frame,
+  addNote(
+    context,
     "rounded",
     [others, "VM"],
-    (some) =>
-      `Changed the storage, priority or HA settings of ${some} to match the other VMs with the same rule or role.`,
+    (subject) =>
+      `Changed the storage, priority or HA settings of ${subject} to match the other VMs with the same rule or role.`,
   );
   return usual;
 }
 
-/** `control-plane`, `worker-8x32`, `vm-2x8-high`, or as its rule is called. */
+/**
+ * Returns a group name such as `control-plane`, `worker-8x32` or `vm-2x8-high`, or the name of the group's
+ * rule.
+ */
 function nameOf(
-  { own }: Frame,
-  { kind, role, apart, hosts, sizeClass, settings }: Member,
+  { groupNames }: ClusterWriteContext,
+  { kind, role, apart, hosts, sizeClass, settings }: ClassifiedVm,
   zone: string | undefined,
 ): string {
   const { priority, storage, recovery, eviction, migration } = settings;
@@ -220,9 +241,9 @@ function nameOf(
     kind === "voters"
       ? [role]
       : apart
-        ? [role, own.word("rule", apart.name)]
+        ? [role, groupNames.sanitize("rule", apart.name)]
         : [role ?? "vm", sizeClass.join("x"), ...suffixes];
-  // db-1 would be the first of the group db.
+  // Write a trailing number with an underscore, because db-1 would denote the first member of the group db.
   return words
     .filter(Boolean)
     .join("-")

@@ -1,41 +1,44 @@
-/** What a cluster keeps free and what it may overcommit, such that all that runs in the files runs in the estate. */
+/** Chooses a cluster's admission control and overcommit limits so that every running VM can be placed. */
 import { grouped } from "../../text/format/grouped.ts";
-import { type Cluster, most, noteOn, sum } from "../inventory.ts";
+import { addNote, type InventoryCluster, maxOf, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
-import type { Frame, Setting } from "./frame.ts";
-import { type HostGroup, roomOf } from "./hosts.ts";
-import type { InstanceGroup } from "./instances.ts";
-import { short } from "./lines.ts";
+import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
+import { type HostGroup, totalCapacity } from "./hosts.ts";
+import type { WrittenInstanceGroup } from "./instances.ts";
+import { roundToThreeDigits } from "./lines.ts";
 
-/** By how often some VMs found no room: the factor on the limits of overcommitment. */
-export const EASINGS = [1, 1.05, 1.2, 2];
+/**
+ * The factors applied to the overcommit limits, indexed by the number of failed attempts to place all VMs.
+ */
+export const RELAXATION_FACTORS = [1, 1.05, 1.2, 2];
 
 const RATIOS = [1.5, 2, 3, 4, 6, 8, 12, 16, 24, 32];
 const HEADROOM = 1.25;
 
 export function limitsOf(
-  frame: Frame,
+  context: ClusterWriteContext,
   hosts: readonly HostGroup[],
-  instances: readonly InstanceGroup[],
-): Setting[] {
-  const { cluster } = frame;
-  noteOn(
-    frame,
+  instances: readonly WrittenInstanceGroup[],
+): ClusterSetting[] {
+  const { cluster } = context;
+  addNote(
+    context,
     "check",
-    [cluster.eased > 0 ? [cluster] : [], "cluster"],
-    (some) =>
-      `Relaxed the overcommit or admission control limits of ${some} so that all running VMs can be placed.`,
+    [cluster.relaxations > 0 ? [cluster] : [], "cluster"],
+    (subject) =>
+      `Relaxed the overcommit or admission control limits of ${subject} so that all running VMs can be placed.`,
   );
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];
-    const used = overcommitted(cluster, hosts, instances, kind);
-    // No file tells the limits. Where more runs than those of the platform allow, they must be others.
+    const used = overcommitRatio(cluster, hosts, instances, kind);
+    // No export contains the overcommit limits. If the load exceeds the platform's default, they must be
+    // higher.
     const limit =
       (used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity)) *
-      EASINGS[cluster.eased];
-    return limit === usual ? [] : [[kind, Number.isFinite(limit) ? short(limit) : "unlimited"]];
+      RELAXATION_FACTORS[cluster.relaxations];
+    return limit === usual ? [] : [[kind, Number.isFinite(limit) ? roundToThreeDigits(limit) : "unlimited"]];
   });
-  const overcommit: Setting = [
+  const overcommit: ClusterSetting = [
     "overcommit",
     Object.fromEntries(raised),
     "assumed, because the running VMs exceed the platform's default limit",
@@ -43,30 +46,39 @@ export function limitsOf(
   return [...spareOf(cluster), ...(raised.length === 0 ? [] : [overcommit])];
 }
 
-/** Of the cluster, or of its fullest host. */
-function overcommitted(
-  { vms }: Cluster,
+/** Returns the overcommit ratio of the whole cluster or of its fullest host, whichever is higher. */
+function overcommitRatio(
+  { vms }: InventoryCluster,
   groups: readonly HostGroup[],
-  instances: readonly InstanceGroup[],
+  instances: readonly WrittenInstanceGroup[],
   kind: "cpu" | "memory",
 ): number {
-  const asked = new Map(
-    grouped(vms, ({ host }) => host).map(([host, own]) => [host, sum(own, (vm) => vm[kind])]),
+  const requested = new Map(
+    grouped(vms, ({ host }) => host).map(([host, hostVms]) => [host, sum(hostVms, (vm) => vm[kind])]),
   );
-  const fullest = most(groups, ({ hosts, room }) => most(hosts, (host) => asked.get(host)) / room[kind]);
-  return Math.max(fullest, sum(instances, ({ size, vms }) => size[kind] * vms.length) / roomOf(groups, kind));
+  const fullest = maxOf(
+    groups,
+    ({ hosts, room }) => maxOf(hosts, (host) => requested.get(host)) / room[kind],
+  );
+  return Math.max(
+    fullest,
+    sum(instances, ({ size, vms }) => size[kind] * vms.length) / totalCapacity(groups, kind),
+  );
 }
 
-/** A cluster cannot keep all its hosts free. Admission control lets run what runs, also if it would no longer let it start. */
-function spareOf({ hosts, settings, platform, eased }: Cluster): Setting[] {
+/**
+ * Returns a reduced `spare` setting where one is needed. A cluster cannot keep all its hosts spare, and real
+ * admission control lets a VM keep running even if it would no longer let it start.
+ */
+function spareOf({ hosts, settings, platform, relaxations }: InventoryCluster): ClusterSetting[] {
   const spare = settings.spare ?? defaultsOf(platform).spare;
   const [kept] = typeof spare === "number" ? [spare] : Object.values(spare);
   const possible = Math.min(kept, hosts.length - 1);
-  if (eased === 0 || kept === 0) return possible === kept ? [] : [["spare", possible]];
+  if (relaxations === 0 || kept === 0) return possible === kept ? [] : [["spare", possible]];
   return [
     [
       "spare",
-      eased === 1 ? possible : 0,
+      relaxations === 1 ? possible : 0,
       "reduced, because the configured admission control would keep some VMs from starting",
     ],
   ];

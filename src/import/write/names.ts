@@ -1,49 +1,62 @@
-/** Every name in an estate comes from here: so it is one that the language takes, no other thing has it, and none gives anything away. */
+/**
+ * Assigns every name in an estate, so that each is valid in a scenario, is unique and, in an anonymous
+ * import, reveals nothing about the original.
+ */
 
-import { asCompared } from "../../scenario/compile/names.ts";
+import { normalizeName } from "../../scenario/compile/names.ts";
 import { nameProblem } from "../../scenario/schema/type.ts";
 import { grouped } from "../../text/format/grouped.ts";
 
-/** Words that mean something else where a name can stand. */
-const TAKEN =
+/** The words that have a special meaning in a scenario wherever a name can appear. */
+const RESERVED_WORDS =
   "none host all any one unknown shared local empty vsan ceph longhorn aos site zone room row rack switch feed array controllers vcenter etcd management-plane constructor";
 const LENGTH_MAX = 60;
 
-export class Names {
+export class EstateNames {
   readonly isAnonymous: boolean;
-  readonly #outer: Names | undefined;
+  readonly #outer: EstateNames | undefined;
   readonly #taken = new Set<string>();
   readonly #given = new Map<unknown, string>();
   readonly #counts = new Map<string, number>();
 
-  constructor(isAnonymous: boolean, outer?: Names) {
+  constructor(isAnonymous: boolean, outer?: EstateNames) {
     this.isAnonymous = isAnonymous;
     this.#outer = outer;
-    if (outer === undefined) for (const word of TAKEN.split(" ")) this.#taken.add(word);
+    if (outer === undefined) for (const word of RESERVED_WORDS.split(" ")) this.#taken.add(word);
   }
 
-  /** For the groups of one cluster, whose names may be in others too. */
-  inner(): Names {
-    return new Names(this.isAnonymous, this);
+  /**
+   * Returns a nested namespace for the groups of one cluster. Other clusters can use the same group names.
+   */
+  inner(): EstateNames {
+    return new EstateNames(this.isAnonymous, this);
   }
 
-  /** Gives a thing the first of its `spellings` that is free; an anonymous one is its kind and a number. */
-  give(thing: unknown, kind: string, ...spellings: readonly string[]): string {
-    const words = this.isAnonymous ? [this.word(kind, "")] : spellings.map((one) => this.word(kind, one));
-    const name = this.free(words.find((one) => !this.#has(one)) ?? words[words.length - 1]);
-    this.#given.set(thing, name);
+  /**
+   * Assigns `item` the first of its `spellings` that is free. An anonymous import uses `kind` and a number
+   * instead.
+   */
+  assign(item: unknown, kind: string, ...spellings: readonly string[]): string {
+    const words = this.isAnonymous
+      ? [this.sanitize(kind, "")]
+      : spellings.map((spelling) => this.sanitize(kind, spelling));
+    const name = this.reserve(words.find((word) => !this.#has(word)) ?? words[words.length - 1]);
+    this.#given.set(item, name);
     return name;
   }
 
-  /** The name that a thing was given. */
-  of(thing: unknown): string {
-    const name = this.#given.get(thing);
+  /** Returns the name that `assign` gave to `item`. */
+  of(item: unknown): string {
+    const name = this.#given.get(item);
     if (name === undefined) throw new Error("a thing without a name is referred to");
     return name;
   }
 
-  /** A text from the files as a word; in its place the next of its kind, if that must not be told. */
-  word(kind: string, text: string): string {
+  /**
+   * Converts `text` from an export to a valid name. An anonymous import gets the next numbered name of
+   * `kind`.
+   */
+  sanitize(kind: string, text: string): string {
     if (this.isAnonymous) {
       const number = (this.#counts.get(kind) ?? 0) + 1;
       this.#counts.set(kind, number);
@@ -61,53 +74,57 @@ export class Names {
     return word === "" ? `${kind}-x` : Number.isNaN(Number(word)) ? word : `${kind}-${word}`;
   }
 
-  /** Takes a name of our own making; one that is taken gets a letter, as a number would make it a member of the other. */
-  free(wanted: string): string {
+  /**
+   * Reserves and returns the generated name `wanted`. If it is taken, a letter is appended, because a number
+   * would denote a member of the existing group.
+   */
+  reserve(wanted: string): string {
     let name = wanted;
     for (let i = 1; this.#has(name); i++)
       name = `${wanted}-${"z".repeat(Math.floor(i / 26))}${String.fromCharCode(97 + (i % 26))}`;
     if (nameProblem(name) !== undefined) name = this.#shortened(wanted);
-    this.#taken.add(asCompared(name));
+    this.#taken.add(normalizeName(name));
     return name;
   }
 
-  /** In place of a name that is too long: its beginning, and a number that makes it unique. */
+  /** Returns a replacement for a name that is too long: its beginning and a number that makes it unique. */
   #shortened(wanted: string): string {
     const stem = [...wanted].slice(0, LENGTH_MAX).join("");
     for (let number = 1; ; number++) if (!this.#has(`${stem}_${number}`)) return `${stem}_${number}`;
   }
 
   #has(name: string): boolean {
-    return [this, this.#outer ?? this].some((names) => names.#taken.has(asCompared(name)));
+    return [this, this.#outer ?? this].some((names) => names.#taken.has(normalizeName(name)));
   }
 }
 
 const COLLATOR = new Intl.Collator("en", { numeric: true });
 
-/** esx2 before esx10, whatever the order in the files. */
-export function byName<T>(things: readonly T[], nameOf: (thing: T) => string): T[] {
-  return things.toSorted((one, other) => COLLATOR.compare(nameOf(one), nameOf(other)));
+/** Returns `items` in natural order of their names, with esx2 before esx10. */
+export function sortByName<T>(items: readonly T[], nameOf: (item: T) => string): T[] {
+  return items.toSorted((a, b) => COLLATOR.compare(nameOf(a), nameOf(b)));
 }
 
-/** `[esx01..esx04, esx07]`; one name, or one row of them, is no list. */
-export function inRows(names: readonly string[]): string | string[] {
-  const rows: string[][] = [];
-  for (const name of byName(names, String)) {
-    const next = rows
+/**
+ * Compresses consecutively numbered names into ranges, as in `[esx01..esx04, esx07]`. A single name or range
+ * is returned as a string.
+ */
+export function toNameRanges(names: readonly string[]): string | string[] {
+  const runs: string[][] = [];
+  for (const name of sortByName(names, String)) {
+    const next = runs
       .at(-1)
       ?.at(-1)
       ?.replace(/(?<!\d)\d{1,9}$/, (digits) => String(Number(digits) + 1).padStart(digits.length, "0"));
-    if (next === name) rows[rows.length - 1].push(name);
-    else rows.push([name]);
+    if (next === name) runs[runs.length - 1].push(name);
+    else runs.push([name]);
   }
-  const all = rows.flatMap((row) => (row.length < 3 ? row : `${row[0]}..${row.at(-1)}`));
-  return all.length === 1 ? all[0] : all;
+  const ranges = runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`));
+  return ranges.length === 1 ? ranges[0] : ranges;
 }
 
-/** The first in the alphabet of those that are there most often. */
-export function commonest(values: readonly (string | undefined)[]): string | undefined {
+/** Returns the most frequent of `values`. Ties go to the first in alphabetical order. */
+export function mostCommon(values: readonly (string | undefined)[]): string | undefined {
   const counted = grouped(values, (value) => value);
-  return byName(counted, ([value]) => value ?? "").sort(
-    ([, one], [, other]) => other.length - one.length,
-  )[0]?.[0];
+  return sortByName(counted, ([value]) => value ?? "").sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }

@@ -1,75 +1,91 @@
-/** Where the VMs of a group must be, are to be apart, and are today. */
+/** Generates the placement keys of an instance group: its allowed hosts, anti-affinity and current hosts. */
 
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type Host, noteOn, type Rule, type Vm } from "../inventory.ts";
-import type { Frame } from "./frame.ts";
-import { oneOrAll } from "./lines.ts";
-import { byName } from "./names.ts";
-import type { Bounds } from "./rules.ts";
+import { addNote, type InventoryHost, type InventoryRule, type Vm } from "../inventory.ts";
+import type { ClusterWriteContext } from "./context.ts";
+import { scalarOrList } from "./lines.ts";
+import { sortByName } from "./names.ts";
+import type { VmConstraints } from "./rules.ts";
 
-/** The hosts that take instances, by zone. */
-export type Zones = ReadonlyMap<string | undefined, readonly Host[]>;
+/** The hosts that can run instances, keyed by zone. */
+export type Zones = ReadonlyMap<string | undefined, readonly InventoryHost[]>;
 
-/** None unless VMs can be held to theirs: there are several, and all hosts are in one. */
-export function zonesOf({ cluster, domains }: Frame, open: readonly Host[]): Zones {
+/**
+ * Groups the hosts in `open` by zone. The result is empty unless VMs can be confined to zones, which requires
+ * several zones and a zone for every host.
+ */
+export function zonesOf({ cluster, domains }: ClusterWriteContext, open: readonly InventoryHost[]): Zones {
   const zones = new Map(grouped(open, ({ place }) => place.zone));
   return zones.size > 1 && cluster.hosts.every((host) => domains.placeOf(host, "zone")) ? zones : new Map();
 }
 
-export interface Placing extends Bounds {
+export interface GroupPlacementInput extends VmConstraints {
   readonly vms: readonly Vm[];
   readonly zones: Zones;
-  readonly open: readonly Host[];
-  /** The platform would keep instances off some of these. */
+  readonly open: readonly InventoryHost[];
+  /** True if `open` includes hosts that the platform would by default reserve for its control plane. */
   readonly hasControllers: boolean;
-  /** It matters on which hosts they are today. */
-  readonly isTold: boolean;
+  /** True if the instances must start on the hosts where the exports show their VMs. */
+  readonly keepsCurrentHosts: boolean;
 }
 
-/** The hosts that they can be on, the name of their zone if they stay in one, and the keys that say it all. */
+/**
+ * Returns the hosts that a group may use, its zone if it is confined to one, and its placement keys for the
+ * YAML.
+ */
 export function placementOf(
-  frame: Frame,
-  placing: Placing,
-): { allowed: readonly Host[]; zone?: string; written: RawMap } {
-  const { names, domains, cluster } = frame;
-  const { vms, zones, hosts: bound, apart: rule } = placing;
+  context: ClusterWriteContext,
+  input: GroupPlacementInput,
+): { allowed: readonly InventoryHost[]; zone?: string; written: RawMap } {
+  const { names, domains, cluster } = context;
+  const { vms, zones, hosts: bound, apart: rule } = input;
   const inZones = new Set(vms.map(({ zone }) => zone));
-  const ofZone = bound === undefined && inZones.size === 1 ? zones.get(vms[0].zone) : undefined;
-  const allowed = bound ?? ofZone ?? placing.open;
+  const zoneHosts = bound === undefined && inZones.size === 1 ? zones.get(vms[0].zone) : undefined;
+  const allowed = bound ?? zoneHosts ?? input.open;
   const limits =
-    bound?.map((host) => names.of(host)) ?? ofZone?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
-  const only = byName([...new Set(limits ?? (placing.hasControllers ? [names.of(cluster)] : []))], String);
-  // To stay in a zone of its own is to be apart from the others.
-  const isOneEach =
+    bound?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
+  const only = sortByName([...new Set(limits ?? (input.hasControllers ? [names.of(cluster)] : []))], String);
+  // If each VM is confined to a different zone, the group is modeled with anti-affinity by zone.
+  const isOnePerZone =
     bound === undefined &&
     vms.length > 1 &&
     inZones.size === vms.length &&
     vms.every(({ zone }) => zones.has(zone));
   const places = { host: allowed.length, zone: limits === undefined ? zones.size : 0 };
   const written = {
-    ...(isOneEach ? { apart: "zone" } : rule && vms.length > 1 && apartBy(frame, rule, vms.length, places)),
-    in: oneOrAll([...only, ...(placing.isTold ? today(frame, vms) : [])]),
+    ...(isOnePerZone
+      ? { apart: "zone" }
+      : rule && vms.length > 1 && apartBy(context, rule, vms.length, places)),
+    in: scalarOrList([...only, ...(input.keepsCurrentHosts ? currentHosts(context, vms) : [])]),
   };
-  return { allowed, zone: ofZone && only[0], written };
+  return { allowed, zone: zoneHosts && only[0], written };
 }
 
-/** A rule that cannot hold, with more VMs than places, is a wish. */
-function apartBy(frame: Frame, rule: Rule, count: number, places: { host: number; zone: number }): RawMap {
+/**
+ * Returns the `apart` (hard) or `spread` (soft) key for an anti-affinity rule. A mandatory rule becomes soft
+ * if it has more VMs than there are hosts or zones.
+ */
+function apartBy(
+  context: ClusterWriteContext,
+  rule: InventoryRule,
+  count: number,
+  places: { host: number; zone: number },
+): RawMap {
   const over = rule.byZone && places.zone > 0 ? "zone" : "host";
   if (rule.must && count <= places[over]) return { apart: over };
-  noteOn(
-    frame,
+  addNote(
+    context,
     "rounded",
     [rule.must ? [rule] : [], "rule"],
-    (some) => `Treated ${some} as soft anti-affinity because there are more VMs than hosts or zones.`,
+    (subject) => `Treated ${subject} as soft anti-affinity because there are more VMs than hosts or zones.`,
   );
   return { spread: over };
 }
 
-/** How many are on each host. */
-function today({ names }: Frame, vms: readonly Vm[]): RawMap[] {
+/** Returns the `in` entry that gives the number of `vms` currently on each host. */
+function currentHosts({ names }: ClusterWriteContext, vms: readonly Vm[]): RawMap[] {
   const hosts = vms.flatMap(({ host }) => (host === undefined ? [] : names.of(host)));
-  const counts = grouped(byName(hosts, String), String).map(([host, same]) => [host, same.length]);
+  const counts = grouped(sortByName(hosts, String), String).map(([host, same]) => [host, same.length]);
   return hosts.length === 0 ? [] : [Object.fromEntries(counts)];
 }

@@ -1,64 +1,82 @@
-/** What the rules of a cluster ask of each VM, as far as a group of instances can say it: to be apart by one rule, and on some hosts. */
-import { type Host, noteOn, type Rule, type Vm } from "../inventory.ts";
-import type { Frame } from "./frame.ts";
-import { byName } from "./names.ts";
+/**
+ * Reduces a cluster's rules to what an instance group can express for each VM: one anti-affinity rule and a
+ * set of allowed hosts.
+ */
+import { addNote, type InventoryHost, type InventoryRule, type Vm } from "../inventory.ts";
+import type { ClusterWriteContext } from "./context.ts";
+import { sortByName } from "./names.ts";
 
-export interface Bounds {
-  readonly apart?: Rule;
-  /** It must be on one of these; on any unless given. */
-  readonly hosts?: readonly Host[];
+export interface VmConstraints {
+  readonly apart?: InventoryRule;
+  /** The hosts that the VM must run on. By default, it can run on any host. */
+  readonly hosts?: readonly InventoryHost[];
 }
 
-/** Notes the rules that are left out. Of several that keep a VM apart the one that must hold counts, then the largest. */
-export function boundsOf(frame: Frame): Map<Vm, Bounds> {
-  const { rules, hosts: all } = frame.cluster;
-  const bounds = new Map<Vm, Bounds>();
-  const [idle, together, wishes, nowhere]: Rule[][] = [[], [], [], []];
-  const ranked = byName(rules, ({ name }) => name).sort(
+/**
+ * Returns the constraints on each VM, and adds notes on the rules that are ignored. Among a VM's
+ * anti-affinity rules, a mandatory one takes precedence, and then the one with the most VMs.
+ */
+export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstraints> {
+  const { rules, hosts: clusterHosts } = context.cluster;
+  const constraints = new Map<Vm, VmConstraints>();
+  const [idle, together, softHostRules, unsatisfiable]: InventoryRule[][] = [[], [], [], []];
+  const ranked = sortByName(rules, ({ name }) => name).sort(
     (a, b) => Number(b.must) - Number(a.must) || b.vms.length - a.vms.length,
   );
   for (const rule of ranked) {
     if (rule.vms.length < (rule.kind === "on" ? 1 : 2)) idle.push(rule);
     else if (rule.kind === "together") together.push(rule);
     else if (rule.kind === "apart")
-      for (const vm of rule.vms) bounds.set(vm, { apart: rule, ...bounds.get(vm) });
-    else if (!rule.must) wishes.push(rule);
+      for (const vm of rule.vms) constraints.set(vm, { apart: rule, ...constraints.get(vm) });
+    else if (!rule.must) softHostRules.push(rule);
     else {
       const left = rule.vms.map((vm) =>
-        (bounds.get(vm)?.hosts ?? all).filter((host) => rule.hosts?.includes(host)),
+        (constraints.get(vm)?.hosts ?? clusterHosts).filter((host) => rule.hosts?.includes(host)),
       );
-      if (left.some((hosts) => hosts.length === 0)) nowhere.push(rule);
+      if (left.some((hosts) => hosts.length === 0)) unsatisfiable.push(rule);
       else
         for (const [i, vm] of rule.vms.entries())
-          if (left[i].length < all.length) bounds.set(vm, { ...bounds.get(vm), hosts: left[i] });
+          if (left[i].length < clusterHosts.length)
+            constraints.set(vm, { ...constraints.get(vm), hosts: left[i] });
     }
   }
-  noteOn(frame, "left out", [idle, "rule"], (some) => `${some} with too few running VMs.`);
-  noteOn(
-    frame,
+  addNote(context, "left out", [idle, "rule"], (subject) => `${subject} with too few running VMs.`);
+  addNote(
+    context,
     "left out",
     [together, "VM-VM affinity rule"],
-    (some) => `${some}. quorate does not model rules that keep VMs together.`,
+    (subject) => `${subject}. quorate does not model rules that keep VMs together.`,
   );
-  noteOn(
-    frame,
+  addNote(
+    context,
     "left out",
-    [wishes, "soft VM-host affinity rule"],
-    (some) => `${some}. Only mandatory VM-host rules are modeled.`,
+    [softHostRules, "soft VM-host affinity rule"],
+    (subject) => `${subject}. Only mandatory VM-host rules are modeled.`,
   );
-  noteOn(frame, "left out", [nowhere, "rule"], (some) => `${some} that no host in the exports satisfies.`);
-  return bounds;
+  addNote(
+    context,
+    "left out",
+    [unsatisfiable, "rule"],
+    (subject) => `${subject} that no host in the exports satisfies.`,
+  );
+  return constraints;
 }
 
-/** Notes the rules whose VMs are not all in one group. `sizes`: by rule, that of a group which it keeps apart. */
-export function noteSplitRules(frame: Frame, sizes: ReadonlyMap<Rule | undefined, number>): void {
-  const split = frame.cluster.rules.filter(
+/**
+ * Adds a note on the anti-affinity rules whose VMs are not all in one instance group. `sizes` maps each rule
+ * to the size of a group that it applies to.
+ */
+export function noteSplitRules(
+  context: ClusterWriteContext,
+  sizes: ReadonlyMap<InventoryRule | undefined, number>,
+): void {
+  const split = context.cluster.rules.filter(
     (rule) => rule.kind === "apart" && rule.vms.length > 1 && sizes.get(rule) !== rule.vms.length,
   );
-  noteOn(
-    frame,
+  addNote(
+    context,
     "rounded",
     [split, "rule"],
-    (some) => `Applied ${some} only partially, because some of the VMs have other rules or roles.`,
+    (subject) => `Applied ${subject} only partially, because some of the VMs have other rules or roles.`,
   );
 }

@@ -1,12 +1,15 @@
-/** The scenario that is written once, beside the estate, and is then its owner's. */
+/** Generates the user's scenario file, which includes estate.yaml and is written only by the first import. */
 import { joined } from "../../text/format/joined.ts";
 import { ESTATE_FILE, type Estate } from "./estate.ts";
 import { comment, entry } from "./lines.ts";
 
-/** Prose has two `#`, lines to fill in one. */
+/**
+ * Returns the text of the initial scenario. Explanations start with `##`, and YAML to uncomment starts with
+ * `#`.
+ */
 export function firstScenario({ missing, services }: Estate): string {
   const prose = (text: string) => comment(0, text, "", "##");
-  const off = (lines: readonly string[]) => lines.map((line) => `# ${line}`);
+  const commentedOut = (lines: readonly string[]) => lines.map((line) => `# ${line}`);
   const byList = missing.kinds.some((kind) => kind !== "storage arrays")
     ? " To keep host locations up to date automatically, import a CSV file with the columns host, room, rack, switches and feeds instead."
     : "";
@@ -22,13 +25,13 @@ export function firstScenario({ missing, services }: Estate): string {
           ...prose(
             `The exports do not describe ${joined(missing.kinds)}. Without them, availability is overestimated. Uncomment the following lines and adjust them to your site.${byList}`,
           ),
-          ...off(missing.lines),
+          ...commentedOut(missing.lines),
           "",
         ]),
     ...prose(
       `The services in ${ESTATE_FILE} are assumed. Set their SLOs with "objective", add services, or set one to "none" to remove it.`,
     ),
-    ...off([...entry(0, "services"), ...entry(1, services[0], { objective: "99.95%" })]),
+    ...commentedOut([...entry(0, "services"), ...entry(1, services[0], { objective: "99.95%" })]),
   ];
   return `${lines.join("\n")}\n`;
 }

@@ -1,18 +1,21 @@
-/** Services to begin with: API and workers of each Kubernetes cluster; without any, all VMs of each cluster. */
+/**
+ * Proposes the initial services: the API and the workers of each Kubernetes cluster or, without Kubernetes,
+ * all VMs of each cluster.
+ */
 
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Role } from "../inventory.ts";
+import type { NodeRole } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
-import type { Frame } from "./frame.ts";
-import { amountOf, oneOrAll } from "./lines.ts";
-import { byName } from "./names.ts";
+import type { ClusterWriteContext } from "./context.ts";
+import { amountOf, scalarOrList } from "./lines.ts";
+import { sortByName } from "./names.ts";
 
 const WORKERS = "80%";
 
 export function proposedServices(
   clusters: readonly WrittenCluster[],
-  { names, prefixOf }: Pick<Frame, "names" | "prefixOf">,
+  { names, prefixOf }: Pick<ClusterWriteContext, "names" | "prefixOf">,
 ): [string, RawMap][] {
   const nodes = clusters.flatMap(({ name: cluster, hosts, instances }) =>
     [...hosts, ...instances].flatMap(({ name, node }) =>
@@ -23,40 +26,44 @@ export function proposedServices(
     return clusters.map(({ name, instances }) => {
       const groups = instances.map((group) => `${name}/${group.name}`);
       return groups.length === 0
-        ? [names.free(`${name}-hosts`), { needs: `all of ${name}` }]
-        : [names.free(`${name}-vms`), { needs: needsOf("all", groups) }];
+        ? [names.reserve(`${name}-hosts`), { needs: `all of ${name}` }]
+        : [names.reserve(`${name}-vms`), { needs: needsOf("all", groups) }];
     });
-  return byName(
+  return sortByName(
     grouped(nodes, ({ node }) => prefixOf(node)),
     ([prefix]) => prefix,
-  ).flatMap(([prefix, own]) => {
-    const groupsOf = (...roles: Role["role"][]) =>
-      own.filter(({ node }) => roles.includes(node.role)).map(({ group }) => group);
-    const [voters, servers, workers] = [
+  ).flatMap(([prefix, nodeGroups]) => {
+    const groupsOf = (...roles: NodeRole["role"][]) =>
+      nodeGroups.filter(({ node }) => roles.includes(node.role)).map(({ group }) => group);
+    const [etcdMembers, servers, workers] = [
       groupsOf("control-plane", "etcd-member"),
       groupsOf("control-plane", "api-server"),
       groupsOf("worker"),
     ];
     const api = {
-      quorum: voters.length === 0 ? undefined : { [`${prefix}etcd`]: oneOrAll(voters) },
-      needs: servers.length === 0 || String(servers) === String(voters) ? undefined : needsOf("1", servers),
+      quorum: etcdMembers.length === 0 ? undefined : { [`${prefix}etcd`]: scalarOrList(etcdMembers) },
+      needs:
+        servers.length === 0 || String(servers) === String(etcdMembers) ? undefined : needsOf("1", servers),
     };
-    const services: [string, RawMap][] = voters.length + servers.length === 0 ? [] : [["api", api]];
-    // Without workers the control planes do the work.
+    const services: [string, RawMap][] = etcdMembers.length + servers.length === 0 ? [] : [["api", api]];
+    // In a cluster without workers, the control plane nodes run the workloads.
     services.push([
       "workers",
       {
-        needs: needsOf(WORKERS, workers.length > 0 ? workers : own.map(({ group }) => group)),
+        needs: needsOf(WORKERS, workers.length > 0 ? workers : nodeGroups.map(({ group }) => group)),
       },
     ]);
     return services.map(([name, service]): [string, RawMap] => [
-      names.free(`${prefix || "kubernetes-"}${name}`),
+      names.reserve(`${prefix || "kubernetes-"}${name}`),
       service,
     ]);
   });
 }
 
-/** The long form stands in a list, which a user's `needs` replaces. A map would be merged with it key by key. */
+/**
+ * Returns the `needs` value for `amount` of `groups`. The map form is wrapped in a list, because a user's
+ * `needs` replaces a list but would be merged with a map key by key.
+ */
 function needsOf(amount: string, groups: readonly string[]): string | RawMap[] {
   const reference = amountOf(amount, groups);
   return typeof reference === "string" ? reference : [reference];

@@ -1,51 +1,57 @@
-/** Where the disks of a cluster's VMs are. */
-import { noteOn, type Vm } from "../inventory.ts";
+/** Determines the kind of storage that holds the disks of a cluster's VMs. */
+import { addNote, type Vm } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
-import type { Frame, Setting } from "./frame.ts";
-import { commonest } from "./names.ts";
+import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
+import { mostCommon } from "./names.ts";
 
-export interface Storage {
-  /** That of most VMs, which the cluster says. */
+export interface ClusterDiskStorage {
+  /** The storage that most VMs use, which becomes the cluster's `storage` setting. */
   readonly usual: string;
   readonly of: (vm: Vm) => string;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly ClusterSetting[];
 }
 
-/** Whether it is a store on the hosts, such as vSAN. */
-export function isStore(storage: string): boolean {
+/** Returns true if `storage` is a distributed datastore on the cluster's hosts, such as vSAN. */
+export function isDistributed(storage: string): boolean {
   return !["shared", "local", "empty"].includes(storage);
 }
 
-/** A store needs three hosts, Longhorn two. */
-export function storageOf(frame: Frame): Storage {
-  const { vms, hosts, platform } = frame.cluster;
-  const ofPlatform = defaultsOf(platform).storage.name;
-  const told = commonest(vms.flatMap(({ settings }) => settings.storage ?? [])) ?? ofPlatform;
+/**
+ * Returns the storage of a cluster and of each of its VMs. Distributed storage needs three hosts (Longhorn
+ * needs two), so smaller clusters fall back to shared or local storage.
+ */
+export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
+  const { vms, hosts, platform } = context.cluster;
+  const platformDefault = defaultsOf(platform).storage.name;
+  const exported = mostCommon(vms.flatMap(({ settings }) => settings.storage ?? [])) ?? platformDefault;
   const instead = hosts.length === 1 ? "local" : "shared";
-  const possible = (storage = told) =>
-    isStore(storage) && hosts.length < (storage === "longhorn" ? 2 : 3) ? instead : storage;
-  const changed = vms.filter(({ settings: { storage = told } }) => possible(storage) !== storage);
-  noteOn(
-    frame,
+  const possible = (storage = exported) =>
+    isDistributed(storage) && hosts.length < (storage === "longhorn" ? 2 : 3) ? instead : storage;
+  const changed = vms.filter(({ settings: { storage = exported } }) => possible(storage) !== storage);
+  addNote(
+    context,
     "rounded",
     [changed, "VM"],
-    (some) =>
-      `The disks of ${some} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
+    (subject) =>
+      `The disks of ${subject} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
   );
   const usual = possible();
-  const written = usual === "vsan" && hasFaultDomains(frame) ? { vsan: { apart: "rack" } } : usual;
+  const written = usual === "vsan" && hasFaultDomains(context) ? { vsan: { apart: "rack" } } : usual;
   return {
     usual,
     of: (vm) => possible(vm.settings.storage),
-    settings: usual === ofPlatform ? [] : [["storage", written]],
+    settings: usual === platformDefault ? [] : [["storage", written]],
   };
 }
 
-/** Those of vSAN are racks here. */
-function hasFaultDomains({ cluster: { hosts }, domains }: Frame): boolean {
-  const all = [
+/**
+ * Returns true if every host is in a vSAN fault domain and a rack, with at least three of each. The estate
+ * models fault domains as racks.
+ */
+function hasFaultDomains({ cluster: { hosts }, domains }: ClusterWriteContext): boolean {
+  const partitions = [
     hosts.map(({ faultDomain }) => faultDomain),
     hosts.map((host) => domains.placeOf(host, "rack")),
   ];
-  return all.every((places) => new Set(places).size >= 3 && !places.includes(undefined));
+  return partitions.every((places) => new Set(places).size >= 3 && !places.includes(undefined));
 }

@@ -6,27 +6,30 @@ import {
   type Table,
 } from "../../tables/table.ts";
 
-/** Rows of a table as a task gave them, column by column. */
+/** The rows of a table that a worker task returned, as typed arrays keyed by column name. */
 export interface Rows<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
 }
 
-/** The batch of a table among the batches of a task, which has to be there. */
+/** Returns the batch for `table` among the batches of a worker task. Throws if there is none. */
 export function batchOf(batches: readonly ColumnBatch[], table: Table): ColumnBatch {
-  const batch = batches.find((one) => one.table === table.name);
+  const batch = batches.find((candidate) => candidate.table === table.name);
   if (batch === undefined) throw new Error(`the simulation returned no rows for table ${table.name}`);
   return batch;
 }
 
-/** The same with its columns by name. */
+/** Returns the rows for `table` among the batches of a worker task, with the columns keyed by name. */
 export function rowsOf<T extends Table>(batches: readonly ColumnBatch[], table: T): Rows<T> {
   const { rows, columns } = batchOf(batches, table);
   const pairs = table.columns.map(({ name }, index) => [name, columns[index]]);
   return { rows, columns: Object.fromEntries(pairs) as ColumnsOf<T> };
 }
 
-/** Of one replication after another the rows of a table that are about it: from `first` up to, not including, `end`. */
+/**
+ * Yields the range of rows, from `first` to `end` (exclusive), that belongs to each of `replications`. The
+ * rows must be in the same order as `replications`.
+ */
 export function* rowsByReplication(
   replications: Iterable<number>,
   { rows, columns }: { readonly rows: number; readonly columns: { readonly replication: Uint32Array } },
@@ -43,7 +46,7 @@ export function replicationColumn({ columns }: ColumnBatch, table: Table): Uint3
   return columns[table.columns.findIndex(({ name }) => name === "replication")] as ColumnArray<"uint32">;
 }
 
-/** The rows that are about replications `from` to `to` (exclusive): views. */
+/** Returns a view of the rows that belong to replications `from` to `to` (exclusive). */
 export function rowsBetween(batch: ColumnBatch, table: Table, from: number, to: number): ColumnBatch {
   const replications = replicationColumn(batch, table);
   const rowsBefore = (replication: number) => {

@@ -1,41 +1,51 @@
 /**
- * The smallest sets of failures that were seen to take a service down. Each outage comes with the incidents whose effects took
- * the service down together; a set that holds another one that was seen is counted with that one.
+ * Collects the observed minimal cut sets of a service. Each outage contributes the set of failures that
+ * caused it together. A set that contains another observed set is counted with that subset.
  */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS } from "../../tables/tables.ts";
 
-/** Sets kept of one service; of more, those seen first. */
+/** The maximum number of distinct sets stored per service. Sets first observed after that are dropped. */
 const SETS_MAX = 20_000;
-/** Larger sets are compared with the others only as wholes: their parts are too many. */
+/**
+ * The largest set whose subsets are searched. Larger sets have too many subsets and are only matched exactly.
+ */
 const SIZE_MAX = 10;
 
-export interface CutSet {
-  readonly failures: readonly Failure[];
-  /** In all replications; expected numbers where there are branches. */
+export interface CutSetTotals {
+  readonly failures: readonly CutSetFailure[];
+  /**
+   * The number of outages in all replications, weighted by their likelihood ratios under importance sampling.
+   */
   readonly outages: number;
-  /** s */
+  /** The weighted downtime of the set's outages, in seconds. */
   readonly downtime: number;
 }
 
-/** A part that failed, and its cause, by their numbers in the dictionaries of the tables; -1 is unknown. */
-export interface Failure {
+/**
+ * A failed component and the cause of its failure, as dictionary codes of the tables. The code -1 means
+ * unknown.
+ */
+export interface CutSetFailure {
   readonly part: number;
   readonly cause: number;
 }
 
-interface Seen {
-  readonly failures: readonly Failure[];
+interface ObservedSet {
+  readonly failures: readonly CutSetFailure[];
   outages: number;
   downtime: number;
 }
 
 export class CutSets {
-  readonly #seen = new Map<string, Seen>();
+  readonly #seen = new Map<string, ObservedSet>();
 
-  /** Adds an outage: its length, s, its rows of the chains table, `from` to `to` (exclusive), and how often it counts. */
+  /**
+   * Adds an outage of `duration` seconds, whose causal chains are the rows `from` to `to` (exclusive) of
+   * `chains`. `weight` is its likelihood ratio.
+   */
   addOutage(duration: number, chains: ColumnsOf<typeof CHAINS>, from: number, to: number, weight = 1): void {
-    const failures: Failure[] = [];
+    const failures: CutSetFailure[] = [];
     for (let row = from; row < to; row++) {
       if (chains.step[row] !== 0) continue;
       failures.push({ part: chains.part[row], cause: chains.cause[row] });
@@ -54,18 +64,18 @@ export class CutSets {
     }
   }
 
-  /** Sets of which no part was seen on its own, most downtime first. */
-  minimal(): CutSet[] {
+  /** Returns the observed sets that have no observed proper subset, sorted by downtime, highest first. */
+  minimal(): CutSetTotals[] {
     const bySize = [...this.#seen.values()].sort((a, b) => a.failures.length - b.failures.length);
-    const minimal = new Map<string, Seen>();
+    const minimal = new Map<string, ObservedSet>();
     for (const set of bySize) {
-      const inner = partOf(set.failures, minimal);
-      if (inner === undefined) {
+      const subset = minimalSubsetOf(set.failures, minimal);
+      if (subset === undefined) {
         minimal.set(keyOf(set.failures), { ...set });
         continue;
       }
-      inner.outages += set.outages;
-      inner.downtime += set.downtime;
+      subset.outages += set.outages;
+      subset.downtime += set.downtime;
     }
     return [...minimal.values()].sort(
       (a, b) => b.downtime - a.downtime || (keyOf(a.failures) < keyOf(b.failures) ? -1 : 1),
@@ -73,19 +83,22 @@ export class CutSets {
   }
 }
 
-/** The smallest part of a set that is among the minimal ones, or the set itself if it is. */
-function partOf(failures: readonly Failure[], minimal: ReadonlyMap<string, Seen>): Seen | undefined {
+/** Returns the smallest subset of `failures`, possibly the whole set, that is in `minimal`. */
+function minimalSubsetOf(
+  failures: readonly CutSetFailure[],
+  minimal: ReadonlyMap<string, ObservedSet>,
+): ObservedSet | undefined {
   if (failures.length > SIZE_MAX) return minimal.get(keyOf(failures));
-  const parts = Array.from({ length: (1 << failures.length) - 1 }, (_, i) =>
+  const subsets = Array.from({ length: (1 << failures.length) - 1 }, (_, i) =>
     failures.filter((_failure, bit) => ((i + 1) >> bit) & 1),
   ).sort((a, b) => a.length - b.length);
-  for (const part of parts) {
-    const found = minimal.get(keyOf(part));
+  for (const subset of subsets) {
+    const found = minimal.get(keyOf(subset));
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-function keyOf(failures: readonly Failure[]): string {
+function keyOf(failures: readonly CutSetFailure[]): string {
   return failures.map(({ part, cause }) => `${part}.${cause}`).join(" ");
 }

@@ -1,23 +1,23 @@
 /**
- * What branches found of one service, by episode: all outages of a branch belong together. An outage of the ordinary history is an
- * episode of its own.
+ * Groups a service's outages into episodes for importance sampling. All outages of one branch form one
+ * episode, and each outage on the nominal path is a separate episode.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Episodes } from "../../statistics/periods.ts";
-import { Numbers } from "./numbers.ts";
+import { NumberList } from "./number-list.ts";
 import type { OutageLog } from "./outage-log.ts";
 
-/** Downtime that each episode, those of the ordinary history included, adds to all of it, s: as often as it counts. */
+/** Returns the weighted downtime of each episode in seconds, including the episodes on the nominal path. */
 export function episodeDowntimes(outages: OutageLog): Float64Array {
-  const downtimes = new Numbers();
+  const downtimes = new NumberList();
   const duration = outages.durations.values();
   const weight = outages.weights.values();
-  eachOutage(outages, (outage, placeOf, branch) => {
-    const place = branch === NONE ? undefined : placeOf.get(branch);
+  eachOutage(outages, (outage, indexByBranch, branch) => {
+    const index = branch === NONE ? undefined : indexByBranch.get(branch);
     const downtime = weight[outage] * duration[outage];
-    if (place !== undefined) downtimes.values()[place] += downtime;
+    if (index !== undefined) downtimes.values()[index] += downtime;
     else {
-      placeOf.set(branch, downtimes.length);
+      indexByBranch.set(branch, downtimes.length);
       downtimes.push(downtime);
     }
   });
@@ -25,51 +25,56 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
 }
 
 /**
- * Episodes of the branches by an amount that grows with each outage: `joined` tells it from what it was, 0 at first, and the
- * outage's duration, s. The outages of a branch may weigh differently, as it weighs less after a long wait that was made more
- * likely. Each stands for the episode up to its end, in place of the one that it goes on from; so sums over episodes are
- * those over outages.
+ * Returns the branch episodes, each with an amount such as its downtime. `combine` computes the new amount
+ * from the previous one (initially 0) and an outage's duration in seconds.
+ *
+ * The outages of one branch can have different weights, because the weight drops after a length-biased wait.
+ * Each outage therefore adds the episode up to its end and subtracts the episode before it, both with the
+ * outage's weight. Sums over episodes then equal sums over outages.
  */
 export function branchEpisodes(
   outages: OutageLog,
-  joined: (amount: number, duration: number) => number,
+  combine: (amount: number, duration: number) => number,
 ): Episodes {
-  const all = { amounts: new Numbers(), weights: new Numbers(), histories: new Numbers() };
-  const add = (amount: number, weight: number, history: number) => {
+  const episodes = { amounts: new NumberList(), weights: new NumberList(), histories: new NumberList() };
+  const add = (amount: number, weight: number, replication: number) => {
     if (amount === 0) return;
-    all.amounts.push(amount);
-    all.weights.push(weight);
-    all.histories.push(history);
+    episodes.amounts.push(amount);
+    episodes.weights.push(weight);
+    episodes.histories.push(replication);
   };
   const duration = outages.durations.values();
   const weight = outages.weights.values();
-  const history = outages.histories.values();
-  eachOutage(outages, (outage, soFar, branch) => {
+  const replication = outages.replicationIndexes.values();
+  eachOutage(outages, (outage, amountByBranch, branch) => {
     if (branch === NONE) return;
-    const before = soFar.get(branch) ?? 0;
-    const after = joined(before, duration[outage]);
-    soFar.set(branch, after);
+    const before = amountByBranch.get(branch) ?? 0;
+    const after = combine(before, duration[outage]);
+    amountByBranch.set(branch, after);
     if (after === before) return;
-    add(after, weight[outage], history[outage]);
-    add(before, -weight[outage], history[outage]);
+    add(after, weight[outage], replication[outage]);
+    add(before, -weight[outage], replication[outage]);
   });
   return {
-    amounts: all.amounts.values(),
-    weights: all.weights.values(),
-    histories: all.histories.values(),
+    amounts: episodes.amounts.values(),
+    weights: episodes.weights.values(),
+    histories: episodes.histories.values(),
   };
 }
 
-/** Visits outages in their order, with what the visitor keeps by branch for as long as it is the same history. */
+/**
+ * Calls `visit` for each outage in order. `byBranch` is a scratch map for the visitor, which is reset for
+ * each replication.
+ */
 function eachOutage(
-  { branches, histories }: OutageLog,
-  visit: (outage: number, kept: Map<number, number>, branch: number) => void,
+  { branches, replicationIndexes }: OutageLog,
+  visit: (outage: number, byBranch: Map<number, number>, branch: number) => void,
 ): void {
   const branch = branches.values();
-  const history = histories.values();
-  let kept = new Map<number, number>();
+  const replication = replicationIndexes.values();
+  let byBranch = new Map<number, number>();
   for (let outage = 0; outage < branch.length; outage++) {
-    if (outage > 0 && history[outage] !== history[outage - 1]) kept = new Map();
-    visit(outage, kept, branch[outage]);
+    if (outage > 0 && replication[outage] !== replication[outage - 1]) byBranch = new Map();
+    visit(outage, byBranch, branch[outage]);
   }
 }

@@ -1,33 +1,35 @@
 /**
- * Outages of one service, one by one: when they began, how long they lasted, and in which replication. Beyond a limit those of
- * the first replications that fit stand for all: replications are independent, so they are as good a sample, and what
- * is estimated from so many is known well enough.
+ * Stores the individual outages of one service. Once a limit is reached, the outages of later replications
+ * are dropped. Replications are independent, so the first ones are an equally valid sample, and the limit is
+ * large enough for precise estimates.
  */
 import { NONE } from "../../kernel/none.ts";
-import { Numbers } from "./numbers.ts";
+import { NumberList } from "./number-list.ts";
 
-/** Outages kept of one service, 48 bytes each. */
+/** The maximum number of outages stored per service. Each takes 48 bytes. */
 const OUTAGES_MAX = 200_000;
 
 export class OutageLog {
-  /** From the end of the warm-up on, s. */
-  readonly starts = new Numbers();
-  /** s; up to the horizon when it cut the outage off. */
-  readonly durations = new Numbers();
-  /** 1 when seen to its end, 0 when the horizon cut it off. */
-  readonly ended = new Numbers();
-  /** Which of the replications kept it is from, counted from 0. */
-  readonly histories = new Numbers();
-  /** How often something like it happens in a replication: 1 unless it is from a branch. */
-  readonly weights = new Numbers();
-  /** Number of its branch within its replication, -1 in the ordinary history. */
-  readonly branches = new Numbers();
+  /** The start of each outage, in seconds since the end of the warm-up. */
+  readonly starts = new NumberList();
+  /** The duration of each outage in seconds, up to the horizon if the outage is censored. */
+  readonly durations = new NumberList();
+  /** For each outage, 1 if it ended before the horizon and 0 if it is censored. */
+  readonly ended = new NumberList();
+  /** The index of each outage's replication among the stored replications, from 0. */
+  readonly replicationIndexes = new NumberList();
+  /** The weight of each outage: its expected occurrences per replication, which is 1 in plain Monte Carlo. */
+  readonly weights = new NumberList();
+  /**
+   * The number of each outage's importance sampling branch within its replication, or -1 on the nominal path.
+   */
+  readonly branches = new NumberList();
   readonly warmUp: number;
   readonly #outagesMax: number;
   #replications = 0;
   #isKept = true;
 
-  /** `warmUp` is when the observed part of each replication begins, s. */
+  /** `warmUp` is the time at which observation begins in each replication, in seconds. */
   constructor(warmUp: number, outagesMax = OUTAGES_MAX) {
     this.warmUp = warmUp;
     this.#outagesMax = outagesMax;
@@ -37,24 +39,24 @@ export class OutageLog {
     return this.durations.length;
   }
 
-  /** Replications whose outages are kept, those without any included. */
+  /** The number of replications whose outages are stored, including those without an outage. */
   get replications(): number {
     return this.#replications;
   }
 
-  /** Another replication, whose outages, so many, come right after. */
+  /** Starts the next replication. `outages` is the number of `addOutage` calls that will follow for it. */
   addReplication(outages: number): void {
     this.#isKept &&= this.length + outages <= this.#outagesMax;
     if (this.#isKept) this.#replications++;
   }
 
-  /** An outage of the replication added last; `start` is simulated time, s. */
+  /** Adds an outage to the latest replication. `start` is in seconds since the start of the replication. */
   addOutage(start: number, duration: number, isCensored: boolean, weight = 1, branch = NONE): void {
     if (!this.#isKept) return;
     this.starts.push(start - this.warmUp);
     this.durations.push(duration);
     this.ended.push(isCensored ? 0 : 1);
-    this.histories.push(this.#replications - 1);
+    this.replicationIndexes.push(this.#replications - 1);
     this.weights.push(weight);
     this.branches.push(branch);
   }

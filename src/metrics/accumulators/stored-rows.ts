@@ -1,7 +1,10 @@
-/** The rows of a finished run, as they came from the threads: whole replications, some at a time, in memory that does not grow with the run. */
+/**
+ * Streams the rows of a stored run in batches of complete replications, in the form that worker threads
+ * produce. Memory use does not grow with the size of the run.
+ */
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import { checked } from "../../storage/folder/checksums.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { type ReadTable, readInBatches } from "../../storage/read-table.ts";
 import { damaged } from "../../storage/results-error.ts";
 import {
@@ -13,23 +16,24 @@ import {
   type Table,
 } from "../../tables/table.ts";
 import { replicationColumn, rowsBetween } from "./columns.ts";
-import { impossibleIn, type RowLimits } from "./possible-rows.ts";
+import { findRowProblem, type RowLimits } from "./row-validation.ts";
 
 export interface RowsOfRun {
   readonly folder: string;
   readonly model: Pick<Model, "horizon" | "warmUp"> & {
     readonly services: readonly { readonly name: string }[];
   };
-  /** Replications in it. */
+  /** The number of completed replications in the run. */
   readonly finished: number;
   /** True while this process is still writing the folder, which has no checksums yet. */
   readonly isStaged?: boolean;
 }
 
 /**
- * Yields replications `from` to `to` (exclusive) with a batch for each table. The codes of services index
- * the model's services, and those of other names index `names` if it has their dictionary; of equal names they refer to the
- * first. Rejects with a ResultsError for a table that is not as it was written, or cannot be true.
+ * Yields consecutive ranges of replications, `from` to `to` (exclusive), with one batch for each of `tables`.
+ * Service codes are translated to indexes of the model's services, and other codes to indexes of `names` if
+ * it has their dictionary. A duplicate name maps to its first occurrence. Rejects with a ResultsError if a
+ * table was modified or contains invalid rows.
  */
 export async function* storedRows(
   { folder, model, finished, isStaged }: RowsOfRun,
@@ -41,12 +45,12 @@ export async function* storedRows(
     names: { ...names, services: model.services.map(({ name }) => name) },
   };
   const cursors = tables.map(
-    (table) => new Cursor((isStaged ? join : checked)(folder, table.file), table, limits),
+    (table) => new Cursor((isStaged ? join : verifiedPath)(folder, table.file), table, limits),
   );
   try {
     for (let from = 0; from < finished; ) {
       let to = finished;
-      for (const cursor of cursors) to = Math.min(to, await cursor.wholeFrom(from));
+      for (const cursor of cursors) to = Math.min(to, await cursor.readThrough(from));
       yield { from, to, batches: cursors.map((cursor) => cursor.take(from, to, to === finished)) };
       from = to;
     }
@@ -60,9 +64,9 @@ class Cursor {
   readonly #table: Table;
   readonly #limits: RowLimits;
   readonly #batches: AsyncGenerator<ReadTable<Table>>;
-  /** Read and not taken. */
+  /** The rows that have been read from the file but not yet returned by `take`. */
   #rows: ColumnBatch;
-  /** By column of names: the model's code for each of the file. */
+  /** For each dictionary column, the mapping from the file's codes to the model's codes. */
   #codes: (Int32Array | undefined)[] | undefined;
 
   constructor(path: string, table: Table, limits: RowLimits) {
@@ -77,25 +81,28 @@ class Cursor {
     };
   }
 
-  /** Reads until it has all of a replication; returns the first of which there may be more. */
-  async wholeFrom(replication: number): Promise<number> {
+  /**
+   * Reads until all rows of `replication` are buffered. Returns the first replication that may still be
+   * incomplete, or Infinity at the end of the file.
+   */
+  async readThrough(replication: number): Promise<number> {
     const read = [this.#rows];
     const last = () => replicationColumn(read[read.length - 1], this.#table).at(-1) ?? 0;
-    let isOver = false;
-    while (last() <= replication && !isOver) {
+    let isAtEnd = false;
+    while (last() <= replication && !isAtEnd) {
       const { done = false, value } = await this.#batches.next();
-      if (!done) read.push(this.#coded(value));
-      isOver = done;
+      if (!done) read.push(this.#translateCodes(value));
+      isAtEnd = done;
     }
     if (read.length > 1) this.#rows = joinedBatches(read);
-    return isOver ? Infinity : last();
+    return isAtEnd ? Infinity : last();
   }
 
   take(from: number, to: number, isLast: boolean): ColumnBatch {
     const rows = isLast ? this.#rows.rows : rowsBetween(this.#rows, this.#table, 0, to).rows;
     const taken = slicedBatch(this.#rows, 0, rows);
-    const wrong = impossibleIn(taken, this.#table, this.#limits, { from, to });
-    if (wrong !== undefined) throw damaged(this.#path, wrong);
+    const problem = findRowProblem(taken, this.#table, this.#limits, { from, to });
+    if (problem !== undefined) throw damaged(this.#path, problem);
     this.#rows = slicedBatch(this.#rows, rows);
     return taken;
   }
@@ -104,13 +111,16 @@ class Cursor {
     await this.#batches.return(undefined);
   }
 
-  /** A name that the model lacks gets a code that cannot be. */
-  #coded({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
+  /**
+   * Translates a batch's dictionary codes to the model's codes. An unknown name gets a code that fails
+   * validation.
+   */
+  #translateCodes({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
     this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {
       const known = dictionary === undefined ? undefined : this.#limits.names[dictionary];
       if (known === undefined) return undefined;
-      const codes = new Map(known.map((own, code) => [own, code] as const).reverse());
-      return Int32Array.from(names[name] ?? [], (own) => codes.get(own) ?? UNKNOWN);
+      const codes = new Map(known.map((entry, code) => [entry, code] as const).reverse());
+      return Int32Array.from(names[name] ?? [], (entry) => codes.get(entry) ?? UNKNOWN);
     });
     const coded = this.#codes.map((codes, i) => {
       const values: ColumnArray = columns[this.#table.columns[i].name];

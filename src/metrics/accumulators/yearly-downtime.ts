@@ -1,43 +1,48 @@
 /**
- * Downtime of one service in each whole year (8,760 h) of its observed time. Years follow each other from the end of the warm-up
- * on; what is left after the last whole one belongs to none.
+ * Accumulates a service's downtime in each whole year (8,760 h) of the observed time. Years are counted from
+ * the end of the warm-up, and a final partial year is ignored.
  */
 import { YEAR } from "../../text/units.ts";
-import { Numbers } from "./numbers.ts";
+import { NumberList } from "./number-list.ts";
 
-/** Years kept of one service, 8 bytes each; of replications beyond that none is kept, as those before are as good a sample. */
+/**
+ * The maximum number of years stored per service, at 8 bytes each. Later replications are dropped, since the
+ * earlier ones are an equally valid sample.
+ */
 const YEARS_MAX = 1_000_000;
 
-/** Part of a year that the observed time may fall short by and still be whole: rounding of fractions of days. */
+/** The fraction by which a year may fall short and still count as whole, to allow for rounding errors. */
 const ROUNDING = 1e-9;
 
-/** Whole years in so many seconds. */
+/** Returns the number of whole years in `seconds`. */
 export function wholeYears(seconds: number): number {
   return Math.floor(seconds / YEAR + ROUNDING);
 }
 
 export class YearlyDowntime {
-  /** Whole years in the observed time of one replication; 0 when it is shorter than a year. */
+  /**
+   * The number of whole years in the observed time of one replication, or 0 if that is shorter than a year.
+   */
   readonly years: number;
   readonly #warmUp: number;
   readonly #yearsMax: number;
-  readonly #downtimes = new Numbers();
+  readonly #downtimes = new NumberList();
   #replications = 0;
   #isKept = true;
 
-  /** `warmUp_s` is when the observed time begins, `observed_s` how long it is. */
+  /** `warmUp_s` is the start of the observed time and `observed_s` is its length, both in seconds. */
   constructor(warmUp_s: number, observed_s: number, yearsMax = YEARS_MAX) {
     this.#warmUp = warmUp_s;
     this.#yearsMax = yearsMax;
     this.years = Math.min(wholeYears(observed_s), yearsMax);
   }
 
-  /** Replications whose years are kept. */
+  /** The number of replications whose years are stored. */
   get replications(): number {
     return this.#replications;
   }
 
-  /** Another replication, without an outage so far. */
+  /** Starts the next replication, with no downtime in any of its years. */
   addReplication(): void {
     this.#isKept &&= this.#downtimes.length + this.years <= this.#yearsMax;
     if (!this.#isKept) return;
@@ -45,7 +50,10 @@ export class YearlyDowntime {
     this.#downtimes.padTo(this.#downtimes.length + this.years);
   }
 
-  /** An outage of the replication added last. `start_s` is simulated time, at the end of the warm-up or later. */
+  /**
+   * Adds an outage to the latest replication. `start_s` is simulation time, no earlier than the end of the
+   * warm-up.
+   */
   addOutage(start_s: number, duration_s: number): void {
     if (!this.#isKept) return;
     const downtimes = this.#downtimes.values().subarray(-this.years);
@@ -56,7 +64,10 @@ export class YearlyDowntime {
     }
   }
 
-  /** Downtime, s, of each year, replication by replication: a view, valid until the next replication. */
+  /**
+   * Returns the downtime of each year in seconds, grouped by replication. The view is valid until the next
+   * replication is added.
+   */
   values(): Float64Array {
     return this.#downtimes.values();
   }

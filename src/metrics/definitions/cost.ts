@@ -1,99 +1,103 @@
-/** What a scenario costs over its period: what has to be paid, which is exact, and its downtime, which is estimated. */
+/**
+ * Defines the cost metrics of a scenario over its cost period: the exact cost of its items, and the estimated
+ * cost of downtime.
+ */
 
 import type { Cost, DowntimeCost } from "../../model/cost.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { formatMoney, formatMoneyInterval } from "../../text/format/format.ts";
-import type { ServiceRecord } from "../accumulators/service-record.ts";
-import { type Sureness, shareOfTime } from "./estimators.ts";
-import { type Catalogue, exact, type Family } from "./metric.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { type IntervalOptions, shareOfTime } from "./estimators.ts";
+import { exact, type MetricCatalog, type MetricFamily } from "./metric.ts";
 
-/** The unit of all of them; metrics.arrow has the name of the currency. */
+/** The placeholder unit of all cost metrics. In metrics.arrow, the scenario's currency replaces it. */
 export const CURRENCY = "currency";
 
 export interface CostTotals {
-  /** Without what can be left out. */
+  /** The total cost excluding optional items. `most` includes them. */
   readonly least: number;
   readonly most: number;
 }
 
 export function costTotals({ items }: Cost): CostTotals {
   const most = items.reduce((sum, { total }) => sum + total, 0);
-  const left = items.reduce((sum, { total, optional }) => sum + (optional ? total : 0), 0);
-  return { least: most - left, most };
+  const optionalTotal = items.reduce((sum, { total, optional }) => sum + (optional ? total : 0), 0);
+  return { least: most - optionalTotal, most };
 }
 
-/** One for each item. */
+/** The metric family with one value for each cost item. */
 export const COST_ITEMS = {
   cost_period: {
     unit: CURRENCY,
     each: "ITEM",
     description: "Cost of one item: amount × count, scaled to the period if it recurs. Exact.",
-    estimate: ({ items }) => items.map(({ name, total }) => ({ of: name, value: paid(total) })),
+    estimate: ({ items }) => items.map(({ name, total }) => ({ of: name, value: exactCost(total) })),
   },
-} satisfies Readonly<Record<string, Family<Pick<Cost, "items">>>>;
+} satisfies Readonly<Record<string, MetricFamily<Pick<Cost, "items">>>>;
 
-export const PAID = {
+/** The metrics for the total cost of the scenario's items, excluding downtime. */
+export const ITEM_TOTALS = {
   cost_period: {
     unit: CURRENCY,
     label: "cost excluding downtime",
     description: "Total of the items that are not optional. Exact.",
-    tell: formatPaid,
-    estimate: (cost) => paid(costTotals(cost).least),
+    format: formatExactCost,
+    estimate: (cost) => exactCost(costTotals(cost).least),
   },
   cost_period_with_optional: {
     unit: CURRENCY,
     label: "cost with optional items",
     description: "Total of all items. Exact.",
-    tell: formatPaid,
-    estimate: (cost) => paid(costTotals(cost).most),
+    format: formatExactCost,
+    estimate: (cost) => exactCost(costTotals(cost).most),
   },
-} satisfies Catalogue<Cost>;
+} satisfies MetricCatalog<Cost>;
 
-interface DowntimeSource extends Sureness {
-  /** Of the services whose downtime is priced, by their numbers. */
-  readonly records: readonly ServiceRecord[];
+interface DowntimeSource extends IntervalOptions {
+  /** The accumulators by service index. Only those of services with a downtime price are read. */
+  readonly accumulators: readonly ServiceAccumulator[];
   readonly downtime: readonly DowntimeCost[];
   readonly period: number;
 }
 
-/** Of a service, and of all services together. */
+/** The metric for the expected cost of downtime, which applies to one service or to all services together. */
 export const DOWNTIME_COST = {
   cost_downtime_period: {
     unit: CURRENCY,
     label: "expected downtime cost",
     description: "Expected downtime cost: unavailability × price of downtime × period.",
-    tell: formatMoneyInterval,
+    format: formatMoneyInterval,
     estimate: downtimeCost,
   },
-} satisfies Catalogue<DowntimeSource>;
+} satisfies MetricCatalog<DowntimeSource>;
 
-function paid(amount: number): Interval {
+function exactCost(amount: number): Interval {
   return exact(amount, 0, "sum of what the scenario states");
 }
 
-function formatPaid({ estimate }: Interval, currency: string) {
+function formatExactCost({ estimate }: Interval, currency: string) {
   return { estimate: formatMoney(estimate, currency), interval: "" };
 }
 
 /**
- * Services that are down at the same time make the sum vary more than each alone, so its interval is that of the sum
- * in each replication: of the mean, weighted by cost, of the shares of time in which services are down.
+ * Estimates the total cost of downtime over the cost period. Simultaneous outages correlate the services, so
+ * the interval is computed from the price-weighted mean of their unavailabilities in each replication.
  */
-function downtimeCost({ records, downtime, period, ...sure }: DowntimeSource): Interval | undefined {
+function downtimeCost({ accumulators, downtime, period, ...options }: DowntimeSource): Interval | undefined {
   const rate = downtime.reduce((sum, { perSecond }) => sum + perSecond, 0);
   if (rate === 0) return undefined;
-  const weighted = costsPerSecond(records, downtime).map((cost) => cost / rate);
-  return scaleInterval(shareOfTime(weighted, sure), rate * period);
+  const weighted = costsPerSecond(accumulators, downtime).map((cost) => cost / rate);
+  return scaleInterval(shareOfTime(weighted, options), rate * period);
 }
 
-/** By replication: what the downtime of all services costs in a second of observed time. */
+/** Returns, for each replication, the downtime cost of all services per second of observed time. */
 export function costsPerSecond(
-  records: readonly ServiceRecord[],
+  accumulators: readonly ServiceAccumulator[],
   downtime: readonly DowntimeCost[],
 ): Float64Array {
-  const costs = new Float64Array(records[0].replications);
+  const costs = new Float64Array(accumulators[0].replications);
   for (const { service, perSecond } of downtime) {
-    const shares = records[service].downtimeShares.values();
+    const shares = accumulators[service].downtimeShares.values();
     for (let i = 0; i < costs.length; i++) costs[i] += perSecond * shares[i];
   }
   return costs;

@@ -1,38 +1,51 @@
-/** The usual estimators from values by replication, with intervals that hold whatever is true of inputs that are not known. */
+/**
+ * Provides the standard estimators over per-replication values. Their intervals include parameter uncertainty
+ * as well as sampling error.
+ */
 import { availabilityInterval } from "../../statistics/availability.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { replicationRateInterval } from "../../statistics/rate.ts";
 import { ratioInterval } from "../../statistics/ratio.ts";
 import { shareInterval } from "../../statistics/share.ts";
-import type { Doubt } from "../../statistics/uncertainty/doubt.ts";
+import type { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { YEAR } from "../../text/units.ts";
 
-/** How sure intervals are to be, and of what. */
-export interface Sureness {
+/** The confidence level of an interval and the parameter uncertainty that it must cover. */
+export interface IntervalOptions {
   readonly confidence: number;
-  readonly doubt: Doubt;
+  readonly uncertainty: ParameterUncertainty;
 }
 
-/** Mean of shares of the time, 0..1. */
-export function shareOfTime(shares: Float64Array, { confidence, doubt }: Sureness): Interval {
-  return doubt.mean(availabilityInterval(shares, confidence), shares, 1);
+/** Estimates the mean of per-replication shares of time, such as unavailabilities, between 0 and 1. */
+export function shareOfTime(shares: Float64Array, { confidence, uncertainty }: IntervalOptions): Interval {
+  return uncertainty.mean(availabilityInterval(shares, confidence), shares, 1);
 }
 
-/** How often in a year, from counts in so many seconds each. */
-export function timesAYear(counts: Float64Array, seconds: number, { confidence, doubt }: Sureness): Interval {
-  return doubt.mean(replicationRateInterval(counts, seconds / YEAR, confidence), counts);
+/** Estimates a yearly rate from per-replication `counts`, each observed for `seconds`. */
+export function ratePerYear(
+  counts: Float64Array,
+  seconds: number,
+  { confidence, uncertainty }: IntervalOptions,
+): Interval {
+  return uncertainty.mean(replicationRateInterval(counts, seconds / YEAR, confidence), counts);
 }
 
-/** How long each of what was counted took, on average. */
-export function timeOfEach(
+/**
+ * Estimates the mean duration of an event as the ratio of per-replication total `seconds` to event `counts`.
+ */
+export function timePerEvent(
   seconds: Float64Array,
   counts: Float64Array,
-  { confidence, doubt }: Sureness,
+  { confidence, uncertainty }: IntervalOptions,
 ): Interval {
-  return doubt.ratio(ratioInterval(seconds, counts, confidence), seconds, counts);
+  return uncertainty.ratio(ratioInterval(seconds, counts, confidence), seconds, counts);
 }
 
-/** What parts are of their wholes, 0..1. */
-export function partOf(parts: Float64Array, wholes: Float64Array, { confidence, doubt }: Sureness): Interval {
-  return doubt.ratio(shareInterval(parts, wholes, confidence), parts, wholes, 1);
+/** Estimates the ratio of per-replication `parts` to their `wholes`, between 0 and 1. */
+export function shareOfTotal(
+  parts: Float64Array,
+  wholes: Float64Array,
+  { confidence, uncertainty }: IntervalOptions,
+): Interval {
+  return uncertainty.ratio(shareInterval(parts, wholes, confidence), parts, wholes, 1);
 }

@@ -1,6 +1,6 @@
 /**
- * What a metric is. One definition says all there is to say of it: its rows in metrics.arrow, how it is estimated, what people
- * read and where, and its line in docs/reference/results.md follow from that.
+ * Defines the structure of a metric. A single definition determines how the metric is estimated, its rows in
+ * metrics.arrow, where and how it is displayed, and its entry in docs/reference/results.md.
  */
 
 import type { Interval } from "../../statistics/interval.ts";
@@ -8,7 +8,7 @@ import type { Formatted } from "../../text/format/format.ts";
 
 export interface Metric<Source> {
   readonly unit: string;
-  /** What it is, in a sentence for the data dictionary. */
+  /** A one-sentence definition of the metric for the data dictionary. */
   readonly description: string;
   /**
    * The row label or column heading, which must make sense alone. A metric without one appears only in the
@@ -16,68 +16,89 @@ export interface Metric<Source> {
    */
   readonly label?: string;
   /** Replaces `label` if the meaning of the metric depends on the length of a replication. */
-  readonly labelOf?: (service: Labelled) => string;
-  /** Told only where one thing is told of alone, or only on the page, which has room for all; else everywhere. */
+  readonly labelOf?: (service: LabelContext) => string;
+  /**
+   * Restricts where the metric is displayed. "alone" means views of a single subject and the HTML report, and
+   * "page" means only the HTML report. By default, the metric appears everywhere.
+   */
   readonly detail?: "alone" | "page";
-  /** How a value reads; the unit is for money, whose currency is that of the scenario. */
-  readonly tell: (value: Interval, unit: string) => Formatted;
-  /** Undefined when there is nothing to say. `observations` of the interval are the replications behind it. */
+  /**
+   * Formats a value of the metric for display. `unit` matters only for costs, where it is the scenario's
+   * currency.
+   */
+  readonly format: (value: Interval, unit: string) => Formatted;
+  /**
+   * Estimates the metric, or returns undefined if it does not apply. The interval's `observations` is the
+   * number of replications behind it.
+   */
   readonly estimate: (source: Source) => Interval | undefined;
 }
 
-/** As much of a service as a label can depend on. */
-export interface Labelled {
-  /** Observed time of a replication, s. */
+/** The properties of a service that a metric's label can depend on. */
+export interface LabelContext {
+  /** The observed time of one replication, in seconds. */
   readonly observed: number;
 }
 
-/** Metrics by the names that they have in metrics.arrow, in the order in which they are told. */
-export type Catalogue<Source> = Readonly<Record<string, Metric<Source>>>;
+/** A set of metrics in display order, keyed by their names in metrics.arrow. */
+export type MetricCatalog<Source> = Readonly<Record<string, Metric<Source>>>;
 
-/** The values of a catalogue by name. */
+/** The estimated values of a metric catalog, keyed by metric name. */
 export type ValuesOf<Metrics> = {
   readonly [Name in keyof Metrics]: Metrics[Name] extends { estimate: (source: never) => infer Value }
     ? Value
     : never;
 };
 
-/** One metric for each of several things, such as the share of downtime by each root cause: `downtime_share/host crash`. */
-export interface Family<Source> {
+/**
+ * A metric with one value per member of a set, such as the share of downtime per root cause. Its rows have
+ * names like `downtime_share/host crash`.
+ */
+export interface MetricFamily<Source> {
   readonly unit: string;
   readonly description: string;
-  /** What there is one for each of, as documentation writes it. */
+  /** The placeholder for the member's name in the documentation, such as "CAUSE". */
   readonly each: string;
-  readonly estimate: (source: Source) => readonly ValueFor[];
+  readonly estimate: (source: Source) => readonly FamilyValue[];
 }
 
-export interface ValueFor {
+/** The value of a metric family for the member named `of`. */
+export interface FamilyValue {
   readonly of: string;
   readonly value: Interval;
 }
 
-export function estimateAll<Source, Metrics extends Catalogue<Source>>(
-  catalogue: Metrics,
+export function estimateAll<Source, Metrics extends MetricCatalog<Source>>(
+  catalog: Metrics,
   source: Source,
 ): ValuesOf<Metrics> {
-  return valuesBy(catalogue, (name) => {
-    const value = catalogue[name].estimate(source);
-    return value && known(value);
+  return valuesBy(catalog, (name) => {
+    const value = catalog[name].estimate(source);
+    return value && normalizeInterval(value);
   });
 }
 
-/** The values of a catalogue, each found by its name. */
-export function valuesBy<Metrics extends Catalogue<never>>(
-  catalogue: Metrics,
+/** Returns the values of all metrics in `catalog`, looking each up by name with `find`. */
+export function valuesBy<Metrics extends MetricCatalog<never>>(
+  catalog: Metrics,
   find: (name: string) => Interval | undefined,
 ): ValuesOf<Metrics> {
-  return Object.fromEntries(Object.keys(catalogue).map((name) => [name, find(name)])) as ValuesOf<Metrics>;
+  return Object.fromEntries(Object.keys(catalog).map((name) => [name, find(name)])) as ValuesOf<Metrics>;
 }
 
 /**
- * An estimate as it is when it is read back from a file, which has null for all that is not finite: without an estimate
- * that is NaN, a bound that does not exist is infinite, and without any there is no confidence.
+ * Normalizes an interval to the form that it has after a round trip through a file, which stores non-finite
+ * numbers as null. A missing estimate becomes NaN, a missing bound becomes infinite, and the confidence is
+ * NaN if both bounds are missing.
  */
-export function known({ estimate, lower, upper, confidence, observations, method }: Interval): Interval {
+export function normalizeInterval({
+  estimate,
+  lower,
+  upper,
+  confidence,
+  observations,
+  method,
+}: Interval): Interval {
   const hasLower = Number.isFinite(lower);
   const hasUpper = Number.isFinite(upper);
   return {
@@ -90,7 +111,10 @@ export function known({ estimate, lower, upper, confidence, observations, method
   };
 }
 
-/** What is counted or stated, not estimated: a value without an interval. */
+/**
+ * Returns a value without a confidence interval, for a quantity that is counted or specified and not
+ * estimated.
+ */
 export function exact(estimate: number, replications: number, method: string): Interval {
   return {
     estimate,
@@ -102,32 +126,35 @@ export function exact(estimate: number, replications: number, method: string): I
   };
 }
 
-/** A metric that people are told of, with its name. */
-export interface Told<Name> extends Metric<never> {
+/** A metric that has a label and is therefore displayed, together with its name. */
+export interface LabeledMetric<Name> extends Metric<never> {
   readonly name: Name;
   readonly label: string;
 }
 
-/** Those that are told where several things stand beside each other, where one is told of alone, or on the page. */
-export function toldMetrics<Metrics extends Catalogue<never>>(
-  catalogue: Metrics,
+/**
+ * Returns the metrics of `catalog` to display in a view: "beside" for several subjects side by side, "alone"
+ * for a single subject, or "page" for the HTML report.
+ */
+export function labeledMetrics<Metrics extends MetricCatalog<never>>(
+  catalog: Metrics,
   where: "beside" | "alone" | "page",
-): Told<keyof Metrics>[] {
-  return Object.entries<Metric<never>>(catalogue).flatMap(([name, metric]) => {
+): LabeledMetric<keyof Metrics>[] {
+  return Object.entries<Metric<never>>(catalog).flatMap(([name, metric]) => {
     const { label, detail } = metric;
-    const isTold = where === "page" || detail === undefined || detail === where;
-    return label !== undefined && isTold ? [{ ...metric, name, label }] : [];
+    const isShown = where === "page" || detail === undefined || detail === where;
+    return label !== undefined && isShown ? [{ ...metric, name, label }] : [];
   });
 }
 
-/** The values of several families, each found by its name. */
-export function familiesBy<Families extends Readonly<Record<string, Family<never>>>>(
+/** Returns the values of all `families`, looking each family up by name with `valuesFor`. */
+export function familiesBy<Families extends Readonly<Record<string, MetricFamily<never>>>>(
   families: Families,
-  valuesFor: (name: keyof Families & string) => readonly ValueFor[],
-): ValuesOfEach<Families> {
+  valuesFor: (name: keyof Families & string) => readonly FamilyValue[],
+): FamilyValuesOf<Families> {
   return Object.fromEntries(
     Object.keys(families).map((name) => [name, valuesFor(name)]),
-  ) as ValuesOfEach<Families>;
+  ) as FamilyValuesOf<Families>;
 }
 
-export type ValuesOfEach<Families> = { readonly [Name in keyof Families]: readonly ValueFor[] };
+export type FamilyValuesOf<Families> = { readonly [Name in keyof Families]: readonly FamilyValue[] };

@@ -1,57 +1,60 @@
-/** Services alike, such as the APIs of many tenants: means over all of them. */
+/** Defines the metrics that average over a set of identical services, such as the APIs of many tenants. */
 
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import { formatAvailability, formatDurationInterval, formatNumber } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Numbers } from "../accumulators/numbers.ts";
-import type { ServiceRecord } from "../accumulators/service-record.ts";
-import { type Sureness, shareOfTime, timesAYear } from "./estimators.ts";
-import type { Catalogue } from "./metric.ts";
+import type { NumberList } from "../accumulators/number-list.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { type IntervalOptions, ratePerYear, shareOfTime } from "./estimators.ts";
+import type { MetricCatalog } from "./metric.ts";
 
-interface SetSource extends Sureness {
-  readonly records: readonly ServiceRecord[];
+interface SetSource extends IntervalOptions {
+  readonly accumulators: readonly ServiceAccumulator[];
 }
 
-/** They share hosts, so sums are taken replication by replication: those are independent. */
+/**
+ * The metrics of a service set. Its services share hosts and are correlated, so their values are summed per
+ * replication to get independent observations.
+ */
 export const SET_METRICS = {
   mean_availability: {
     unit: "1",
     label: "mean availability",
     description: "Availability, averaged over the services.",
-    tell: formatAvailability,
+    format: formatAvailability,
     estimate: (source) => complementInterval(unavailability(source)),
   },
   mean_downtime_per_year: {
     unit: "s/year",
     label: "mean downtime per year",
     description: "Expected downtime per year, averaged over the services.",
-    tell: formatDurationInterval,
+    format: formatDurationInterval,
     estimate: (source) => scaleInterval(unavailability(source), YEAR),
   },
   mean_outages_per_year: {
     unit: "1/year",
     label: "mean outages per year",
     description: "Expected outages per year, averaged over the services.",
-    tell: formatNumber,
-    estimate: ({ records, ...sure }) => {
-      const counts = sumsOf(records.map(({ outageCounts }) => outageCounts));
-      const outages = timesAYear(counts, records[0].observed, sure);
-      return scaleInterval(outages, 1 / records.length);
+    format: formatNumber,
+    estimate: ({ accumulators, ...options }) => {
+      const counts = sumsOf(accumulators.map(({ outageCounts }) => outageCounts));
+      const outages = ratePerYear(counts, accumulators[0].observed, options);
+      return scaleInterval(outages, 1 / accumulators.length);
     },
   },
-} satisfies Catalogue<SetSource>;
+} satisfies MetricCatalog<SetSource>;
 
-function unavailability({ records, ...sure }: SetSource): Interval {
-  const shares = sumsOf(records.map(({ downtimeShares }) => downtimeShares));
+function unavailability({ accumulators, ...options }: SetSource): Interval {
+  const shares = sumsOf(accumulators.map(({ downtimeShares }) => downtimeShares));
   return shareOfTime(
-    shares.map((sum) => sum / records.length),
-    sure,
+    shares.map((sum) => sum / accumulators.length),
+    options,
   );
 }
 
-/** By replication. */
-function sumsOf(columns: readonly Numbers[]): Float64Array {
-  const all = columns.map((column) => column.values());
-  return Float64Array.from(all[0], (_, row) => all.reduce((sum, values) => sum + values[row], 0));
+/** Returns the sum of `columns` for each replication. */
+function sumsOf(columns: readonly NumberList[]): Float64Array {
+  const arrays = columns.map((column) => column.values());
+  return Float64Array.from(arrays[0], (_, row) => arrays.reduce((sum, values) => sum + values[row], 0));
 }

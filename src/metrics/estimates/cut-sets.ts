@@ -1,20 +1,20 @@
-/** The smallest sets of failures seen to take a service down, as rows of cut_sets.arrow. */
+/** Converts the observed minimal cut sets of a service into rows of cut_sets.arrow. */
 import type { RowOf } from "../../tables/table.ts";
 import type { CUT_SETS } from "../../tables/tables.ts";
-import type { Failure } from "../accumulators/cut-sets.ts";
-import type { ExperimentRecord } from "../accumulators/record.ts";
+import type { CutSetFailure } from "../accumulators/cut-sets.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 export type CutSet = RowOf<typeof CUT_SETS>;
 
-/** Between the failures of a set, and between their causes. */
+/** The separator between the failures of a cut set, and between their causes. */
 const AND = " + ";
 
-/** Most downtime first. */
-export function cutSetsFor(service: number, record: ExperimentRecord): CutSet[] {
-  const { name: variant, services, causes, parts } = record.model;
-  const { down } = record.importance.services[service];
-  const causeOf = ({ cause }: Failure) => causes[cause] ?? "unknown";
-  return record.cutSets[service].minimal().map(({ failures, outages, downtime }, i) => ({
+/** Returns the observed minimal cut sets of a service, sorted by downtime, highest first. */
+export function cutSetsFor(service: number, accumulator: RunAccumulator): CutSet[] {
+  const { name: variant, services, causes, parts } = accumulator.model;
+  const { down } = accumulator.importance.services[service];
+  const causeOf = ({ cause }: CutSetFailure) => causes[cause] ?? "unknown";
+  return accumulator.cutSets[service].minimal().map(({ failures, outages, downtime }, i) => ({
     variant,
     service: services[service].name,
     rank: i + 1,
@@ -29,7 +29,7 @@ export function cutSetsFor(service: number, record: ExperimentRecord): CutSet[] 
   }));
 }
 
-/** "host crash", "2 x host crash + rack power": the causes of a set, each once. */
+/** Formats the causes of a cut set with a count for repeated ones, such as "2 x host crash + rack power". */
 export function countedKinds({ kinds }: CutSet): string {
   const counts = new Map<string, number>();
   for (const kind of kinds.split(AND)) counts.set(kind, (counts.get(kind) ?? 0) + 1);

@@ -1,21 +1,21 @@
-/** What is estimated from the record of a run. */
+/** Computes all estimates of a run from its accumulated replications. */
 
 import { withRecord } from "../../compat/api/records.ts";
-import type { Promised } from "../../model/services.ts";
+import type { ServiceObjectives } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
-import { NO_DOUBT } from "../../statistics/uncertainty/doubt.ts";
-import type { ExperimentRecord } from "../accumulators/record.ts";
-import type { ServiceRecord } from "../accumulators/service-record.ts";
-import { DOWNTIME_COST, PAID } from "../definitions/cost.ts";
-import { estimateAll, familiesBy, known } from "../definitions/metric.ts";
+import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import { estimateAll, familiesBy, normalizeInterval } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import { objectiveOf } from "../definitions/service/objective.ts";
+import { yearsOf } from "../definitions/service/periods.ts";
 import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
 import type { ServiceSource } from "../definitions/service/source.ts";
-import { yearsOf } from "../definitions/service/spans.ts";
 import { thresholdsOf } from "../definitions/service/thresholds.ts";
 import { unavailabilitiesOf, unavailabilityByInfrastructure } from "../definitions/service/unavailability.ts";
 import { SET_METRICS } from "../definitions/service-set.ts";
@@ -25,44 +25,63 @@ import type { Estimates, ServiceEstimates, ServiceResult, SetResult } from "./re
 import { risksOf } from "./risks.ts";
 import { setsOf } from "./sets.ts";
 
-export function estimate(record: ExperimentRecord, confidence: number): Estimates {
-  if (record.replications === 0)
+export function estimate(accumulator: RunAccumulator, confidence: number): Estimates {
+  if (accumulator.replications === 0)
     return { services: [], sets: [], risks: [], platform: {}, rules: [], cost: {} };
-  const { model, doubt } = record;
-  const services = unavailabilitiesOf(record, confidence).map((unavailability, service) =>
-    withRecord(record.services[service], serviceResult(service, record, unavailability, confidence)),
+  const { model, uncertainty } = accumulator;
+  const services = unavailabilitiesOf(accumulator, confidence).map((unavailability, service) =>
+    withRecord(
+      accumulator.services[service],
+      serviceResult(service, accumulator, unavailability, confidence),
+    ),
   );
   const { list: rules = [], observed = 0 } = model.rules ?? {};
   return {
     services,
-    sets: estimateSets(record, services, confidence),
-    risks: risksOf(record, confidence),
-    platform: estimateAll(PLATFORM_METRICS, { record, confidence, doubt }),
+    sets: estimateSets(accumulator, services, confidence),
+    risks: risksOf(accumulator, confidence),
+    platform: estimateAll(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
     rules: rules.map(({ name, must }, rule) => {
-      const source = { record: record.rules[rule], observed, confidence, doubt };
+      const source = { accumulator: accumulator.rules[rule], observed, confidence, uncertainty };
       return { name, must, metrics: estimateAll(RULE_METRICS, source) };
     }),
-    cost: estimateCost(record, confidence),
+    cost: estimateCost(accumulator, confidence),
   };
 }
 
-/** From at least one replication. */
+/**
+ * Estimates the metrics and SLO verdicts of one service. `accumulator` must hold at least one replication.
+ */
 export function estimateService(
-  { name, objective, yearly }: Promised & { readonly name: string },
-  record: ServiceRecord,
+  { name, objective, yearly }: ServiceObjectives & { readonly name: string },
+  accumulator: ServiceAccumulator,
   unavailability: Interval,
   confidence: number,
-  { doubt = NO_DOUBT, ...more }: Partial<Pick<ServiceSource, "byInfrastructure" | "hours" | "doubt">> = {},
+  {
+    uncertainty = NO_UNCERTAINTY,
+    ...extras
+  }: Partial<Pick<ServiceSource, "byInfrastructure" | "hours" | "uncertainty">> = {},
 ): ServiceEstimates {
-  const years = yearsOf(record, confidence, doubt);
-  const source = { record, years, unavailability, objective, yearly, confidence, doubt, ...more };
+  const years = yearsOf(accumulator, confidence, uncertainty);
+  const source = {
+    accumulator,
+    years,
+    unavailability,
+    objective,
+    yearly,
+    confidence,
+    uncertainty,
+    ...extras,
+  };
   const metrics = estimateAll(SERVICE_METRICS, source);
   const each = familiesBy(SERVICE_FAMILIES, (family) =>
-    SERVICE_FAMILIES[family].estimate(source).map(({ of, value }) => ({ of, value: known(value) })),
+    SERVICE_FAMILIES[family]
+      .estimate(source)
+      .map(({ of, value }) => ({ of, value: normalizeInterval(value) })),
   );
   return {
     name,
-    observed: record.observed,
+    observed: accumulator.observed,
     objective: objectiveOf(objective, metrics.availability),
     thresholds: thresholdsOf({ objective, yearly }, metrics.availability, each.years_keeping),
     metrics,
@@ -72,51 +91,55 @@ export function estimateService(
 
 function serviceResult(
   service: number,
-  record: ExperimentRecord,
+  accumulator: RunAccumulator,
   unavailability: Interval,
   confidence: number,
 ): ServiceResult {
-  const { model, services, booked, doubt } = record;
+  const { model, services, attributed, uncertainty } = accumulator;
   const replications = countNonZero(services[service].outageCounts.values());
-  const source = { booked: booked[service], replications, names: model, confidence, doubt };
+  const source = { attributed: attributed[service], replications, names: model, confidence, uncertainty };
   return {
     ...estimateService(model.services[service], services[service], unavailability, confidence, {
-      byInfrastructure: unavailabilityByInfrastructure(record, service, unavailability),
+      byInfrastructure: unavailabilityByInfrastructure(accumulator, service, unavailability),
       hours: model.hours,
-      doubt,
+      uncertainty,
     }),
     shares: familiesBy(DOWNTIME_SHARES, (family) => DOWNTIME_SHARES[family].estimate(source)),
-    costOfDowntime: costOfDowntime(record, confidence, service),
-    importance: importanceFor(service, record, confidence),
-    cutSets: cutSetsFor(service, record),
+    costOfDowntime: costOfDowntime(accumulator, confidence, service),
+    importance: importanceFor(service, accumulator, confidence),
+    cutSets: cutSetsFor(service, accumulator),
   };
 }
 
 function estimateSets(
-  record: ExperimentRecord,
+  accumulator: RunAccumulator,
   services: readonly ServiceResult[],
   confidence: number,
 ): SetResult[] {
-  return setsOf(record.model.services).map(({ name, members }) => {
-    const records = members.map((member) => record.services[member]);
-    const metrics = estimateAll(SET_METRICS, { records, confidence, doubt: record.doubt });
+  return setsOf(accumulator.model.services).map(({ name, members }) => {
+    const accumulators = members.map((member) => accumulator.services[member]);
+    const metrics = estimateAll(SET_METRICS, {
+      accumulators,
+      confidence,
+      uncertainty: accumulator.uncertainty,
+    });
     return { name, services: members.map((member) => services[member]), metrics };
   });
 }
 
-function estimateCost(record: ExperimentRecord, confidence: number): Estimates["cost"] {
-  const { cost } = record.model;
+function estimateCost(accumulator: RunAccumulator, confidence: number): Estimates["cost"] {
+  const { cost } = accumulator.model;
   if (cost === undefined) return {};
   return {
-    ...estimateAll(PAID, cost),
-    cost_downtime_period: costOfDowntime(record, confidence),
+    ...estimateAll(ITEM_TOTALS, cost),
+    cost_downtime_period: costOfDowntime(accumulator, confidence),
   };
 }
 
-/** Of all services, or of one. */
-function costOfDowntime({ model, services, doubt }: ExperimentRecord, confidence: number, only?: number) {
+/** Estimates the downtime cost of the service with index `only`, or of all services by default. */
+function costOfDowntime({ model, services, uncertainty }: RunAccumulator, confidence: number, only?: number) {
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);
-  const source = { records: services, downtime: priced, period, confidence, doubt };
+  const source = { accumulators: services, downtime: priced, period, confidence, uncertainty };
   return estimateAll(DOWNTIME_COST, source).cost_downtime_period;
 }

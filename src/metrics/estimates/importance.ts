@@ -1,46 +1,62 @@
 /**
- * Importance of parts for services, from the simulated histories. With U = S / O the unavailability of the service, D the
- * downtime there would not have been without a part's failures, C the downtime they contributed to, T the time the part was
- * itself failed, and F what of D fell into that time (the rest came after the repair):
+ * Estimates the Birnbaum, Fussell-Vesely, risk reduction and risk achievement importance of components for
+ * each service. The symbols are totals over all replications:
  *
- * - Birnbaum F / T: how likely the service is down because the part is, when the part is failed,
- * - Fussell-Vesely C / S,
- * - risk reduction worth S / (S - D): what a perfect part would make of the unavailability,
- * - risk achievement worth ((S - D) / O + F / T) / U: what a part that is always failed would.
+ * - O is the observed time, S the service's downtime, and U = S / O its unavailability.
+ * - T is the time for which the component itself was failed.
+ * - C is the downtime to which its failures contributed.
+ * - D is the downtime that would not have occurred without them.
+ * - F is the portion of D within T. The rest follows the repair.
  *
- * They are the textbook measures when parts fail independently: then D / O = P(part failed) x Birnbaum. Source: M. van
- * der Borst, H. Schoonakker, "An overview of PSA importance measures", Reliability Engineering & System Safety 72 (2001).
+ * The measures are:
+ *
+ * - Birnbaum, F / T: the probability that the service is down because of the component while it is failed.
+ * - Fussell-Vesely, C / S.
+ * - Risk reduction worth, S / (S - D): the factor by which a perfect component would lower U.
+ * - Risk achievement worth, ((S - D) / O + F / T) / U: the factor by which U would rise if the component were
+ *   always failed.
+ *
+ * These are the textbook measures if components fail independently, since then D / O = P(failed) x Birnbaum.
+ * Source: M. van der Borst, H. Schoonakker, "An overview of PSA importance measures", Reliability Engineering
+ * & System Safety 72 (2001).
  */
 
 import { studentQuantile } from "../../statistics/distributions.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { type PairSums, shareOfSums } from "../../statistics/pair-sums.ts";
-import { meansOfHalves } from "../../statistics/uncertainty/worlds.ts";
+import { meansOfHalves } from "../../statistics/uncertainty/parameter-samples.ts";
 import { rowOf } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { IMPORTANCE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
-import type { DownSums, PartSums } from "../accumulators/importance-record.ts";
-import type { ExperimentRecord } from "../accumulators/record.ts";
+import type { DownSums, PartSums } from "../accumulators/importance-accumulator.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 /** The importance of one component for one service: a row of importance.arrow. */
 export type Importance = RowOf<typeof IMPORTANCE>;
 
-/** Parts that had a part in the downtime of a service; the one whose absence would save most comes first. */
-export function importanceFor(service: number, record: ExperimentRecord, confidence: number): Importance[] {
-  const { importance, model, replications } = record;
+/**
+ * Returns the importance of each component that contributed to a service's downtime, sorted by the downtime
+ * saved if it never failed, highest first.
+ */
+export function importanceFor(
+  service: number,
+  accumulator: RunAccumulator,
+  confidence: number,
+): Importance[] {
+  const { importance, model, replications } = accumulator;
   const { name: variant, services, parts } = model;
-  const { observed } = record.services[service];
+  const { observed } = accumulator.services[service];
   const down = importance.services[service];
   const time = replications * observed;
-  const found: Importance[] = [];
-  for (const [part, all] of importance.parts()) {
-    const sums = all[service];
+  const rows: Importance[] = [];
+  for (const [part, sumsByService] of importance.parts()) {
+    const sums = sumsByService[service];
     if (sums.contributing === 0) continue;
     const pooled = savedPerYear(sums, replications, observed, confidence);
     const saved = sums.criticalByHalf
-      ? record.doubt.mean(pooled, meansOfHalves(sums.criticalByHalf, replications))
+      ? accumulator.uncertainty.mean(pooled, meansOfHalves(sums.criticalByHalf, replications))
       : pooled;
     const row = {
       variant,
@@ -60,26 +76,26 @@ export function importanceFor(service: number, record: ExperimentRecord, confide
       confidence,
       replications,
     };
-    found.push(rowOf(IMPORTANCE, row));
+    rows.push(rowOf(IMPORTANCE, row));
   }
-  return found.sort(
+  return rows.sort(
     (a, b) => b.saved_s_per_year - a.saved_s_per_year || ((a.part as string) < (b.part as string) ? -1 : 1),
   );
 }
 
-type Measure = "birnbaum" | "fussell_vesely" | "risk_achievement_worth" | "risk_reduction_worth";
+type ImportanceMeasure = "birnbaum" | "fussell_vesely" | "risk_achievement_worth" | "risk_reduction_worth";
 
-function cells<const Name extends Measure>(name: Name, { estimate, lower, upper }: Interval) {
+function cells<const Name extends ImportanceMeasure>(name: Name, { estimate, lower, upper }: Interval) {
   const values = { [name]: estimate, [`${name}_lower`]: lower, [`${name}_upper`]: upper };
   return values as Record<Name | `${Name}_lower` | `${Name}_upper`, number>;
 }
 
-/** A measure of a row with its interval. */
-export function measureOf(row: Importance, name: Measure): Estimate {
+/** Returns the importance measure `name` of `row`, with its confidence interval. */
+export function measureOf(row: Importance, name: ImportanceMeasure): Estimate {
   return { estimate: row[name], lower: row[`${name}_lower`], upper: row[`${name}_upper`] };
 }
 
-/** Downtime there would not be without the failures of the part, s per year. */
+/** Returns the downtime that would be saved if the component never failed, in seconds per year. */
 export function savedBy(row: Importance): Estimate {
   return {
     estimate: row.saved_s_per_year,
@@ -121,7 +137,10 @@ function directInFailed(sums: PartSums): PairSums {
   };
 }
 
-/** 1 / (1 - q), q the share of the downtime that the part's failures are needed for. */
+/**
+ * Returns the risk reduction worth 1 / (1 - q), where q is the share of downtime that would not have occurred
+ * without the component's failures.
+ */
 function riskReduction(share: Interval): Interval {
   const worth = (q: number) => 1 / (1 - q);
   return {
@@ -133,7 +152,11 @@ function riskReduction(share: Interval): Interval {
   };
 }
 
-/** 1 - D / S + (O / S) (F / T), by the delta method for its logarithm; `time` is O. NaN for a part that never failed. */
+/**
+ * Estimates the risk achievement worth, with a delta-method interval for its logarithm. The formula is 1 - D
+ * / S + (O / S) (F / T), with the symbols from the top of this file and `time` as O. The estimate is NaN if
+ * the component never failed.
+ */
 function riskAchievement(
   sums: PartSums & DownSums,
   time: number,
@@ -143,7 +166,7 @@ function riskAchievement(
   const { critical, direct, failed, down } = sums;
   const weight = failed > 0 ? time / (failed * down) : Number.NaN;
   const worth = 1 - critical / down + weight * direct;
-  // Derivatives by D, F, T and S.
+  // The coefficients a, b, c and d are the partial derivatives with respect to D, F, T and S.
   const a = -1 / down;
   const b = weight;
   const c = (-weight * direct) / failed;
@@ -157,21 +180,24 @@ function riskAchievement(
     2 * (b * c * sums.directFailed + b * d * sums.directDown + c * d * sums.failedDown);
   const total = a * critical + b * direct + c * failed + d * down;
   const variance = ((squares - (total * total) / replications) * replications) / (replications - 1);
-  const isKnown = replications > 1 && critical > 0;
-  const reach = isKnown
+  const hasInterval = replications > 1 && critical > 0;
+  const halfWidth = hasInterval
     ? (studentQuantile((1 + confidence) / 2, replications - 1) * Math.sqrt(Math.max(0, variance))) / worth
     : Number.POSITIVE_INFINITY;
   return {
     estimate: worth,
-    lower: isKnown ? worth * Math.exp(-reach) : 0,
-    upper: worth * Math.exp(reach),
+    lower: hasInterval ? worth * Math.exp(-halfWidth) : 0,
+    upper: worth * Math.exp(halfWidth),
     confidence,
     observations: replications,
     method: "delta method on the logarithm",
   };
 }
 
-/** Downtime saved, s per year: the mean over replications with Student's t, at least 0. */
+/**
+ * Estimates the downtime saved if a component never failed, in seconds per year. The interval is Student's t
+ * over replications, truncated at 0.
+ */
 function savedPerYear(
   { critical, criticalSquares }: PartSums,
   replications: number,
@@ -180,7 +206,7 @@ function savedPerYear(
 ): Interval {
   const mean = critical / replications;
   const variance = (criticalSquares - replications * mean * mean) / (replications - 1);
-  const reach =
+  const halfWidth =
     replications > 1
       ? studentQuantile((1 + confidence) / 2, replications - 1) *
         Math.sqrt(Math.max(0, variance) / replications)
@@ -188,8 +214,8 @@ function savedPerYear(
   return scaleInterval(
     {
       estimate: mean,
-      lower: Math.max(0, mean - reach),
-      upper: mean + reach,
+      lower: Math.max(0, mean - halfWidth),
+      upper: mean + halfWidth,
       confidence,
       observations: replications,
       method: "Student's t",

@@ -1,11 +1,17 @@
-/** The migration of runs of formats 1 and 2, which have no resolved.json: it infers their services and rules from their results. */
+/**
+ * Infers the services and rules of a run in stored format 1 or 2 from its results, because those formats have
+ * no resolved.json.
+ */
 import type { RunManifest } from "./manifest.ts";
 import type { MetricRow } from "./metric-rows.ts";
 import type { ResolvedInputs } from "./resolved-inputs.ts";
 
 const RULE_METRIC = "rule_violated_share/";
 
-/** `metrics` are the rows of metrics.arrow, in which services stand in the order of the scenario. */
+/**
+ * Reconstructs the resolved inputs of an old run. `metrics` are the rows of its metrics.arrow, which lists
+ * services in scenario order.
+ */
 export function inferredInputs({ objectives }: RunManifest, metrics: readonly MetricRow[]): ResolvedInputs {
   const subjectsOf = (name: string) =>
     metrics.filter(({ metric }) => metric === name).map(({ subject }) => subject);
@@ -16,7 +22,7 @@ export function inferredInputs({ objectives }: RunManifest, metrics: readonly Me
       years === undefined ? [] : [{ availability, longest, years }],
     );
     const objective = stated.find(({ years }) => years === undefined)?.availability ?? Number.NaN;
-    // The members of a set are named after it: tenant-1, tenant-2.
+    // The members of a service set are named after the set, as in tenant-1 and tenant-2.
     const set = /^(.+)-\d+$/.exec(name)?.[1];
     return { name, objective, yearly, oneOf: sets.find((candidate) => candidate === set) };
   });

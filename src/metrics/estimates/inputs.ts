@@ -1,16 +1,16 @@
-/** The values of inputs that are not known, world by world: rows of inputs.arrow. */
+/** Builds the rows of inputs.arrow: the value of each uncertain parameter in each parameter sample. */
 import type { Model } from "../../model/model.ts";
-import { levelsOfInput } from "../../model/unknowns.ts";
+import { quantileLevelsOf } from "../../model/uncertain-parameters.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { pathText } from "../../scenario/paths.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { INPUTS } from "../../tables/tables.ts";
 
-/** None where all is known. */
+/** Returns the rows of inputs.arrow, or an empty list if the model has no uncertain parameters. */
 export function inputRows({ name: variant, unknowns }: Model, seed: string): RowOf<typeof INPUTS>[] {
   if (unknowns === undefined) return [];
   return readScenario(unknowns.written).ranges.flatMap(({ input, path, unit, at }) =>
-    Array.from(levelsOfInput(seed, input), (level, world) => ({
+    Array.from(quantileLevelsOf(seed, input), (level, world) => ({
       variant,
       world,
       input: pathText(path),

@@ -7,7 +7,10 @@ import type { Warning } from "../../warnings/warning.ts";
 /** The `version` field of run.json and of `--json` output. It stays 1, because fields are only ever added. */
 export const JSON_VERSION = 1;
 
-/** The first fields of every run.json and of the `--json` output that repeats it. `quorate` is the package version. */
+/**
+ * Returns the leading fields of every run.json and of the `--json` output that repeats it. `quorate` is the
+ * package version.
+ */
 export function manifestHead(quorate: string): { readonly version: number } & Provenance {
   return { version: JSON_VERSION, ...currentProvenance(quorate) };
 }
@@ -57,7 +60,7 @@ const COST = z.object({
 });
 
 const WARNING: z.ZodType<Warning> = z.object({
-  /** Any code is accepted, because a later release may add some. */
+  /** The code of the warning. Any string is accepted, because a later release may add codes. */
   code: z.custom<WarningCode>((code) => typeof code === "string"),
   parts: z.array(z.string()),
   figures: z.record(z.string(), z.union([z.number(), z.string()])),
@@ -112,7 +115,9 @@ export const RUN = z.object({
       z.object({ service: z.string(), start_s: z.number(), duration_s: z.number(), censored: z.boolean() }),
     )
     .optional(),
-  /** The messages of the statistical warnings. A scripted run has them only here, as in earlier releases. */
+  /**
+   * The messages of the statistical warnings. For a scripted run, they appear here but not in `diagnostics`.
+   */
   warnings: z.array(z.string()),
   /** All warnings, the most important first. */
   diagnostics: z.array(WARNING),

@@ -1,10 +1,10 @@
-/** The estimates of a run as rows of metrics.arrow, and found again in them. */
+/** Converts the estimates of a run into rows of metrics.arrow, and looks them up again in stored rows. */
 import type { Cost } from "../../model/cost.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { METRICS } from "../../tables/tables.ts";
-import { COST_ITEMS, CURRENCY, DOWNTIME_COST, PAID } from "../definitions/cost.ts";
-import type { Catalogue, ValueFor } from "../definitions/metric.ts";
+import { COST_ITEMS, CURRENCY, DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import type { FamilyValue, MetricCatalog } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
@@ -12,10 +12,13 @@ import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
 import { SET_METRICS } from "../definitions/service-set.ts";
 import type { Estimates } from "./result.ts";
 
-/** Numbers that do not exist are not finite here, and null in the file and in JSON. */
+/** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
 export type MetricRow = RowOf<typeof METRICS>;
 
-/** Services first; then sets of them; then the platform, rules and cost, whose subject is the scenario. */
+/**
+ * Returns the rows of metrics.arrow: first for services, then for service sets, and then for the platform,
+ * rules and costs, whose subject is the scenario.
+ */
 export function metricRows(
   { services, sets, platform, rules, cost: costs }: Estimates,
   { name: variant, cost }: { readonly name: string; readonly cost?: Pick<Cost, "currency" | "items"> },
@@ -32,27 +35,30 @@ export function metricRows(
     replications: value.observations,
     method: value.method,
   });
-  /** `of` is added to the names of metrics of which there is one for each of several things. */
+  /**
+   * Returns the rows for one catalog of metrics. `suffix` is appended to each metric name, for example to
+   * name a rule.
+   */
   const rows = (
     subject: string,
-    catalogue: Catalogue<never>,
+    catalog: MetricCatalog<never>,
     values: Readonly<Record<string, Interval | undefined>>,
-    of = "",
+    suffix = "",
   ) =>
-    Object.entries(catalogue).flatMap(([name, { unit }]) => {
+    Object.entries(catalog).flatMap(([name, { unit }]) => {
       const value = values[name];
-      return value === undefined ? [] : [row(subject, `${name}${of}`, unit, value)];
+      return value === undefined ? [] : [row(subject, `${name}${suffix}`, unit, value)];
     });
-  const each = (subject: string, name: string, unit: string, values: readonly ValueFor[]) =>
+  const familyRows = (subject: string, name: string, unit: string, values: readonly FamilyValue[]) =>
     values.map(({ of, value }) => row(subject, `${name}/${of}`, unit, value));
   return [
-    ...services.flatMap(({ name, metrics, shares, each: others }) => [
+    ...services.flatMap(({ name, metrics, shares, each: families }) => [
       ...rows(name, SERVICE_METRICS, metrics),
       ...Object.entries(DOWNTIME_SHARES).flatMap(([family, { unit }]) =>
-        each(name, family, unit, shares[family as keyof typeof shares]),
+        familyRows(name, family, unit, shares[family as keyof typeof shares]),
       ),
       ...Object.entries(SERVICE_FAMILIES).flatMap(([family, { unit }]) =>
-        each(name, family, unit, others[family as keyof typeof others]),
+        familyRows(name, family, unit, families[family as keyof typeof families]),
       ),
     ]),
     ...sets.flatMap(({ name, metrics }) => rows(name, SET_METRICS, metrics)),
@@ -60,8 +66,8 @@ export function metricRows(
     ...rules.flatMap(({ name, metrics }) => rows(variant, RULE_METRICS, metrics, `/${name}`)),
     ...(cost === undefined
       ? []
-      : each(variant, "cost_period", CURRENCY, COST_ITEMS.cost_period.estimate(cost))),
-    ...rows(variant, PAID, costs),
+      : familyRows(variant, "cost_period", CURRENCY, COST_ITEMS.cost_period.estimate(cost))),
+    ...rows(variant, ITEM_TOTALS, costs),
     ...services.flatMap(({ name, costOfDowntime }) =>
       rows(name, DOWNTIME_COST, { cost_downtime_period: costOfDowntime }),
     ),
@@ -69,32 +75,35 @@ export function metricRows(
   ];
 }
 
-/** The values in the rows of a run, looked up by what they are about. */
+/** An index of the rows of metrics.arrow by subject and metric name. */
 export class MetricLookup {
-  /** By subject, then by metric, in the order of the table. */
+  /** The values, keyed by subject and then by metric, in table order. */
   readonly #subjects = new Map<string, Map<string, Interval>>();
 
   constructor(rows: readonly MetricRow[]) {
     for (const { subject, metric, replications: observations, ...row } of rows) {
-      const own = this.#subjects.get(subject) ?? new Map<string, Interval>();
+      const metrics = this.#subjects.get(subject) ?? new Map<string, Interval>();
       const { estimate, lower, upper, confidence, method } = row;
       this.#subjects.set(
         subject,
-        own.set(metric, { estimate, lower, upper, confidence, observations, method }),
+        metrics.set(metric, { estimate, lower, upper, confidence, observations, method }),
       );
     }
   }
 
-  /** Undefined when the run has no such metric. */
+  /** Returns the value of `metric` for `subject`, or undefined if the run has none. */
   find(subject: string, metric: string): Interval | undefined {
     return this.#subjects.get(subject)?.get(metric);
   }
 
-  /** All of a family: of `downtime_share` the rows `downtime_share/host crash` and so on. */
-  each(subject: string, family: string): ValueFor[] {
-    const start = `${family}/`;
+  /**
+   * Returns all values of a metric family. For `downtime_share`, these are rows such as `downtime_share/host
+   * crash`.
+   */
+  each(subject: string, family: string): FamilyValue[] {
+    const prefix = `${family}/`;
     return [...(this.#subjects.get(subject) ?? [])]
-      .filter(([metric]) => metric.startsWith(start))
-      .map(([metric, value]) => ({ of: metric.slice(start.length), value }));
+      .filter(([metric]) => metric.startsWith(prefix))
+      .map(([metric, value]) => ({ of: metric.slice(prefix.length), value }));
   }
 }

@@ -1,33 +1,39 @@
-/** run.json read back and checked. */
+/** Reads and validates run.json, migrating older formats. */
 import { z } from "zod";
 import { manifestFromFormat1 } from "../../compat/storage/format-1-manifest.ts";
-import { checked, readJson } from "../../storage/folder/checksums.ts";
-import { runsBesideEachOther } from "../../storage/folder/runs.ts";
+import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { runSubfolders } from "../../storage/folder/runs.ts";
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { RUN_FILE } from "../../storage/run-folder.ts";
 import { COMPARISON, type ComparisonManifest, JSON_VERSION, RUN, type RunManifest } from "./manifest.ts";
 import { diagnosticsFromStrings } from "./stored-warnings.ts";
 
-/** Read first, as all else depends on it. */
+/** The fields of run.json that are read first, because they determine the schema of the rest. */
 const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
 
-/** Releases before 0.3.0 stored warnings only as strings. */
+/** The run.json of a run from any release. Releases before 0.3.0 stored warnings only as strings. */
 const STORED_RUN = RUN.extend({ diagnostics: RUN.shape.diagnostics.optional() }).transform(
   (run): RunManifest => ({ ...run, diagnostics: run.diagnostics ?? diagnosticsFromStrings(run) }),
 );
 
-/** What a folder holds: a run, a comparison of runs, or runs beside each other that nothing was written about. */
+/**
+ * The contents of a results folder: a run, a comparison, or several runs in subfolders without a common
+ * run.json.
+ */
 export type Manifest =
   | { readonly kind: "run"; readonly run: RunManifest }
   | { readonly kind: "comparison"; readonly comparison: ComparisonManifest }
   | { readonly kind: "side by side"; readonly folders: readonly string[] };
 
-/** Reads it. ResultsError when the folder holds no results, those of another command, or newer ones than are known. */
+/**
+ * Reads the run.json of `folder`. Throws a ResultsError if the folder contains no results, the results of
+ * another command, or a newer format than this build supports.
+ */
 export function readManifest(folder: string): Manifest {
-  const folders = runsBesideEachOther(folder);
+  const folders = runSubfolders(folder);
   if (folders !== undefined) return { kind: "side by side", folders };
-  const file = checked(folder, RUN_FILE);
+  const file = verifiedPath(folder, RUN_FILE);
   const { version, command, ...stored } = readJson(file, KIND);
   if (version > JSON_VERSION) {
     throw new ResultsError(

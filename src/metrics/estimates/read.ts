@@ -1,12 +1,12 @@
-/** The result of a run, read from its folder. */
+/** Reads the result of a run from its results folder. */
 import { join } from "node:path";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
-import { checked } from "../../storage/folder/checksums.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damaged } from "../../storage/results-error.ts";
 import type { Table } from "../../tables/table.ts";
 import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
-import { DOWNTIME_COST, PAID } from "../definitions/cost.ts";
+import { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
 import { familiesBy, valuesBy } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
@@ -22,7 +22,7 @@ import { type ResolvedInputs, readResolvedInputs } from "./resolved-inputs.ts";
 import type { Result, ServiceResult } from "./result.ts";
 import { setsOf } from "./sets.ts";
 
-/** A result with the inputs that it was made from. */
+/** A stored result, with the inputs from which it was computed. */
 export interface StoredResult {
   readonly folder: string;
   readonly scenario: StoredScenario;
@@ -31,29 +31,29 @@ export interface StoredResult {
 }
 
 /**
- * Reads only what the run stored, and does not compile its scenario. `run` is the run.json of the folder. Rejects with a
- * ResultsError for files that are missing or damaged.
+ * Reads a result from the stored files alone, without compiling the scenario. `run` is the folder's run.json.
+ * Rejects with a ResultsError if a file is missing or damaged.
  */
 export async function readResult(folder: string, run: RunManifest): Promise<StoredResult> {
   const scenario = readStoredScenario(folder, run.scenario.sha256);
-  const read = <T extends Table>(table: T) => readRows(checked(folder, table.file), table);
+  const read = <T extends Table>(table: T) => readRows(verifiedPath(folder, table.file), table);
   const rows = await read(METRICS);
   const inputs = run.format < 3 ? inferredInputs(run, rows) : readResolvedInputs(folder);
   const metrics = new MetricLookup(rows);
   const importance = byService(await read(IMPORTANCE));
   const cutSets = byService(await read(CUT_SETS));
   const services = inputs.services.map(({ name, objective, yearly }): ServiceResult => {
-    const own = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
-    if (own.availability === undefined) {
+    const values = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
+    if (values.availability === undefined) {
       throw damaged(join(folder, METRICS.file), `it has no availability for the service ${name}`);
     }
     const each = familiesBy(SERVICE_FAMILIES, (family) => metrics.each(name, family));
     return {
       name,
       observed: run.horizon_s - run.warm_up_s,
-      objective: objectiveOf(objective, own.availability),
-      thresholds: thresholdsOf({ objective, yearly }, own.availability, each.years_keeping),
-      metrics: own,
+      objective: objectiveOf(objective, values.availability),
+      thresholds: thresholdsOf({ objective, yearly }, values.availability, each.years_keeping),
+      metrics: values,
       each,
       shares: familiesBy(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
       costOfDowntime: metrics.find(name, "cost_downtime_period"),
@@ -77,17 +77,17 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       must,
       metrics: valuesBy(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
     })),
-    cost: valuesBy({ ...PAID, ...DOWNTIME_COST }, ofScenario),
+    cost: valuesBy({ ...ITEM_TOTALS, ...DOWNTIME_COST }, ofScenario),
   };
   return { folder, scenario, inputs, result };
 }
 
 function byService<Row extends { readonly service: string }>(rows: readonly Row[]) {
-  const found = new Map<string, Row[]>();
+  const groups = new Map<string, Row[]>();
   for (const row of rows) {
-    const own = found.get(row.service);
-    if (own === undefined) found.set(row.service, [row]);
-    else own.push(row);
+    const group = groups.get(row.service);
+    if (group === undefined) groups.set(row.service, [row]);
+    else group.push(row);
   }
-  return found;
+  return groups;
 }

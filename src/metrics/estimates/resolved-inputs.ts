@@ -1,17 +1,22 @@
-/** resolved.json: the inputs of a run as they were resolved then, so that reading it does not depend on today's defaults. */
+/**
+ * Reads and writes resolved.json. It stores the inputs of a run as they were resolved at the time, so that
+ * reading the run does not depend on current defaults.
+ */
 import { z } from "zod";
 import type { Model } from "../../model/model.ts";
 import type { Service } from "../../model/services.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
-import { checked, readJson } from "../../storage/folder/checksums.ts";
+import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
 import { RESOLVED_FILE, writeJson } from "../../storage/run-folder.ts";
 
 export interface ResolvedInputs {
-  /** In the order of the scenario. */
+  /** The services and their SLOs, in scenario order. */
   readonly services: readonly Pick<Service, "name" | "objective" | "yearly" | "oneOf">[];
-  /** `must` is undefined in runs of releases that did not store it. */
+  /** The placement rules. `must` marks a hard rule, and is undefined for releases that did not store it. */
   readonly rules: readonly { readonly name: string; readonly must?: boolean }[];
-  /** Every value that was in force, with its origin. It is undefined in runs of releases that did not store them. */
+  /**
+   * Every effective value of the scenario, with its origin. Undefined for releases that did not store them.
+   */
   readonly values?: readonly ExplainedValue[];
 }
 
@@ -56,7 +61,7 @@ export function writeResolvedInputs(folder: string, model: Model, values: readon
   writeJson(folder, RESOLVED_FILE, inputs);
 }
 
-/** Throws a ResultsError if the file is missing or damaged. */
+/** Reads resolved.json from `folder`. Throws a ResultsError if the file is missing or damaged. */
 export function readResolvedInputs(folder: string): ResolvedInputs {
-  return readJson(checked(folder, RESOLVED_FILE), STORED);
+  return readJson(verifiedPath(folder, RESOLVED_FILE), STORED);
 }

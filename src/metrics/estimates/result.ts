@@ -3,8 +3,8 @@
  * replications (estimate.ts) or read from a results folder (read.ts).
  */
 import type { Interval } from "../../statistics/interval.ts";
-import type { DOWNTIME_COST, PAID } from "../definitions/cost.ts";
-import type { ValuesOf, ValuesOfEach } from "../definitions/metric.ts";
+import type { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import type { FamilyValuesOf, ValuesOf } from "../definitions/metric.ts";
 import type { PLATFORM_METRICS } from "../definitions/platform.ts";
 import type { RULE_METRICS } from "../definitions/rule.ts";
 import type { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
@@ -35,7 +35,7 @@ export interface Estimates {
   /** The violations of each placement rule. */
   readonly rules: readonly RuleResult[];
   /** The cost metrics. Empty if the scenario specifies no costs. */
-  readonly cost: Partial<ValuesOf<typeof PAID & typeof DOWNTIME_COST>>;
+  readonly cost: Partial<ValuesOf<typeof ITEM_TOTALS & typeof DOWNTIME_COST>>;
 }
 
 /** The estimates that follow from a service's outages alone. A sweep computes only these. */
@@ -50,12 +50,12 @@ export interface ServiceEstimates {
   /** The estimates, named as in metrics.arrow. */
   readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
   /** The metrics that have one value per yearly SLO or per uncertain parameter. */
-  readonly each: ValuesOfEach<typeof SERVICE_FAMILIES>;
+  readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
 }
 
 export interface ServiceResult extends ServiceEstimates {
   /** The shares of the downtime by root cause, level and recovery phase, largest first. */
-  readonly shares: ValuesOfEach<typeof DOWNTIME_SHARES>;
+  readonly shares: FamilyValuesOf<typeof DOWNTIME_SHARES>;
   /** The expected downtime cost over the cost period. Undefined if downtime has no price. */
   readonly costOfDowntime: Interval | undefined;
   /** Component importance, sorted by the downtime saved if the component never failed, highest first. */

@@ -1,4 +1,7 @@
-/** The risks of a design: root cause by root cause how often, how long, of what, and how dear. */
+/**
+ * Builds the risk table: the frequency, duration, affected services and cost of the outages from each root
+ * cause.
+ */
 
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
@@ -6,53 +9,59 @@ import { rowOf } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { RISKS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import type { ExperimentRecord } from "../accumulators/record.ts";
-import { shareOfTime, timesAYear } from "../definitions/estimators.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+import { ratePerYear, shareOfTime } from "../definitions/estimators.ts";
 
 /** A row of risks.arrow. */
 export type Risk = RowOf<typeof RISKS>;
 
-/** A service is taken down too if it is down for this part as long as the one that suffers most. */
-const TOO = 0.1;
+/**
+ * A root cause lists a service as affected if its downtime is at least this fraction of the most affected
+ * service's.
+ */
+const AFFECTED_RATIO = 0.1;
 
-/** The worst first. */
-export function risksOf(record: ExperimentRecord, confidence: number): Risk[] {
-  const causes = new Set(record.booked.flatMap(({ byCause }) => byCause.codes));
+/** Returns one risk per root cause, sorted by cost and then by downtime, highest first. */
+export function risksOf(accumulator: RunAccumulator, confidence: number): Risk[] {
+  const causes = new Set(accumulator.attributed.flatMap(({ byCause }) => byCause.codes));
   return [...causes]
-    .map((cause) => riskOf(cause, record, confidence))
+    .map((cause) => riskOf(cause, accumulator, confidence))
     .sort((a, b) => b.cost_per_year - a.cost_per_year || b.downtime_s_per_year - a.downtime_s_per_year);
 }
 
-function riskOf(cause: number, record: ExperimentRecord, confidence: number): Risk {
-  const { model, doubt } = record;
-  const { observed } = record.services[0];
-  const all = harmsBy(cause, record);
-  const [worst] = all;
-  const { booked } = worst;
-  const lasting = meanOf(booked.of(booked.lasting, cause));
-  // An election now and then says nothing of how often the hours come.
-  const isLasting = lasting >= worst.mean / 2;
-  const counts = booked.of(isLasting ? booked.lastingOutages : booked.outages, cause);
-  const rate = timesAYear(counts, observed, { confidence, doubt });
+function riskOf(cause: number, accumulator: RunAccumulator, confidence: number): Risk {
+  const { model, uncertainty } = accumulator;
+  const { observed } = accumulator.services[0];
+  const impacts = impactsOf(cause, accumulator);
+  const [worst] = impacts;
+  const { attributed } = worst;
+  const longDowntime = meanOf(attributed.of(attributed.longDowntime, cause));
+  // If long outages cause at least half the downtime, only they are counted. Brief ones, such as leader
+  // elections, would distort the frequency and mean duration.
+  const countsOnlyLong = longDowntime >= worst.mean / 2;
+  const counts = attributed.of(countsOnlyLong ? attributed.longOutages : attributed.outages, cause);
+  const rate = ratePerYear(counts, observed, { confidence, uncertainty });
   const perYear = (seconds: Float64Array) => {
-    const shares = seconds.map((own) => own / observed);
-    return scaleInterval(shareOfTime(shares, { confidence, doubt }), YEAR);
+    const shares = seconds.map((downtime) => downtime / observed);
+    return scaleInterval(shareOfTime(shares, { confidence, uncertainty }), YEAR);
   };
   const downtime = perYear(worst.seconds);
-  const price = all.reduce((sum, { perSecond }) => sum + perSecond, 0);
+  const price = impacts.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const weighted = worst.seconds.map((_, i) =>
-    all.reduce((sum, one) => sum + (one.perSecond / price) * one.seconds[i], 0),
+    impacts.reduce((sum, impact) => sum + (impact.perSecond / price) * impact.seconds[i], 0),
   );
   const cost: Partial<Interval> = price === 0 ? {} : scaleInterval(perYear(weighted), price);
   return rowOf(RISKS, {
     variant: model.name,
     cause: model.causes[cause] ?? "unknown",
     service: worst.name,
-    services: all.flatMap(({ name, mean }) => (mean >= TOO * worst.mean ? [name] : [])).join("|"),
+    services: impacts
+      .flatMap(({ name, mean }) => (mean >= AFFECTED_RATIO * worst.mean ? [name] : []))
+      .join("|"),
     per_year: rate.estimate,
     per_year_lower: rate.lower,
     per_year_upper: rate.upper,
-    duration_s: (isLasting ? lasting : worst.mean) / meanOf(counts),
+    duration_s: (countsOnlyLong ? longDowntime : worst.mean) / meanOf(counts),
     downtime_s_per_year: downtime.estimate,
     downtime_lower: downtime.lower,
     downtime_upper: downtime.upper,
@@ -62,14 +71,17 @@ function riskOf(cause: number, record: ExperimentRecord, confidence: number): Ri
   });
 }
 
-/** By service, the one that suffers most first: its downtime by a cause in each replication, s, and what a second costs. */
-function harmsBy(cause: number, { model, booked: all }: ExperimentRecord) {
+/**
+ * Returns the impact of `cause` on each service: its downtime per replication in seconds, and its price per
+ * second. The most affected service, by cost and then by downtime, comes first.
+ */
+function impactsOf(cause: number, { model, attributed: byService }: RunAccumulator) {
   const prices = new Map(model.cost?.downtime.map(({ service, perSecond }) => [service, perSecond]));
-  return all
-    .map((booked, service) => {
-      const seconds = booked.of(booked.byCause, cause);
+  return byService
+    .map((attributed, service) => {
+      const seconds = attributed.of(attributed.byCause, cause);
       const perSecond = prices.get(service) ?? 0;
-      return { name: model.services[service].name, booked, seconds, mean: meanOf(seconds), perSecond };
+      return { name: model.services[service].name, attributed, seconds, mean: meanOf(seconds), perSecond };
     })
     .sort((a, b) => b.mean * b.perSecond - a.mean * a.perSecond || b.mean - a.mean);
 }

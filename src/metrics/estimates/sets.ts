@@ -1,4 +1,7 @@
-/** Services alike by what they are written under, with their numbers; one alone is no set. */
+/**
+ * Groups identical services by the name of their common definition (`oneOf`). Returns the service indexes of
+ * each group with at least two members.
+ */
 export function setsOf(
   services: readonly { readonly oneOf?: string }[],
 ): { readonly name: string; readonly members: readonly number[] }[] {

@@ -1,12 +1,18 @@
-/** The migration of runs that were stored without `diagnostics`. */
+/** Migrates the warnings of runs from before 0.3.0, whose run.json has no `diagnostics` field. */
 import { toWarning } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import type { RunManifest } from "./manifest.ts";
 
-/** A stored statistical warning starts with its service, or with its set of services and a count. */
+/**
+ * Matches the start of a stored statistical warning: a service name, or the name of a service set with a
+ * count.
+ */
 const SUBJECT = /^(.+?)(?: \(\d+ of \d+\))?: /;
 
-/** Makes warnings from the stored strings, in the order and with the scope that a new run has. */
+/**
+ * Converts stored warning strings into structured warnings, with the same order and selection as in a new
+ * run.
+ */
 export function diagnosticsFromStrings(run: Omit<RunManifest, "diagnostics">): Warning[] {
   const stored = (text: string, parts: readonly string[] = []): Warning =>
     toWarning({ code: "stored-text", parts, figures: { text } });

@@ -1,11 +1,11 @@
-/** Why an SLO got its verdict. Every output takes the reason from here. */
+/** Explains why an SLO got its verdict. Every output format takes its explanation from here. */
 import { formatCount } from "../../text/format/format.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
 import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
 export interface VerdictReason {
-  /** A few words for a table cell. */
+  /** A short form of the reason, for a table cell. Empty unless the verdict is undecided. */
   readonly label: string;
   /** A clause that completes "The SLO is met, not met or undecided because". */
   readonly clause: string;
@@ -35,12 +35,15 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
   return { label: undecidedLabel(observations), clause: `the ${interval} includes the target; ${advice}` };
 }
 
-/** The reason for an undecided verdict where only the number of replications is known. */
+/** Returns the short reason for an undecided verdict when only the number of replications is known. */
 export function undecidedLabel(replications: number): string {
   return replications < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "CI includes the SLO";
 }
 
-/** By chance alone, the interval with parameter uncertainty can be this many times as wide as that without. */
+/**
+ * By chance alone, an interval that includes parameter uncertainty can be this many times as wide as the
+ * sampling error.
+ */
 const WIDTH_RATIO_BY_CHANCE = 4;
 
 /** Returns whether parameter uncertainty widens the interval of the downtime well beyond the sampling error. */

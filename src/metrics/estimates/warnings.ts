@@ -1,66 +1,75 @@
-/** The warnings that follow from the results of a run: estimates that rest on little data or on a default. */
+/** Derives warnings from the results of a run, for estimates that rest on little data or on a default. */
 
-import type { UnsaidRate } from "../../scenario/index.ts";
+import type { DefaultRate } from "../../scenario/index.ts";
 import { effectiveNumber, replicationsHolding } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type Finding, toWarning } from "../../warnings/catalog.ts";
+import { toWarning, type WarningFinding } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { episodeDowntimes } from "../accumulators/episodes.ts";
-import type { ExperimentRecord } from "../accumulators/record.ts";
-import type { ServiceRecord } from "../accumulators/service-record.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import type { ServiceResult } from "./result.ts";
 import { setsOf } from "./sets.ts";
 
-/** Fewest replications with outages that an estimate should rest on. */
+/** The minimum number of replications with outages for a reliable estimate. */
 const REPLICATIONS_WITH_OUTAGES_MIN = 10;
-/** Half of all downtime in fewer replications than this means that a few long outages decide the estimate. */
+/**
+ * If fewer replications than this account for half of all downtime, a few long outages dominate the estimate.
+ */
 const HALF_OF_DOWNTIME_IN = 10;
-/** With branches: part of all downtime that one of them may make up, and how many alike they should be worth. */
+/**
+ * With importance sampling, the largest share of the total downtime that one episode (the outages of one
+ * branch) may contribute without a warning.
+ */
 const LARGEST_SHARE_MAX = 0.05;
+/** With importance sampling, the minimum effective sample size of episodes that avoids a warning. */
 const EPISODES_MIN = 100;
 
-type SampleFinding = Finding<
+type SampleFinding = WarningFinding<
   "no-outages" | "few-outages" | "long-outages-dominate" | "forced-failures-dominate"
 >;
 
 /** Warns about services whose estimates rest on few outages. Identical services share a warning. */
-export function warningsOf({ model, services }: ExperimentRecord): Warning[] {
+export function warningsOf({ model, services }: RunAccumulator): Warning[] {
   const sets = setsOf(model.services);
-  const found = services.flatMap((record, service) => {
-    const finding = findingOf(record, model.services[service].name);
+  const found = services.flatMap((accumulator, service) => {
+    const finding = findingOf(accumulator, model.services[service].name);
     const set = sets.find(({ members }) => members.includes(service));
     return finding === undefined ? [] : [{ finding, set }];
   });
   return grouped(found, ({ finding, set }) =>
     set === undefined ? finding : `${finding.code} ${set.name}`,
-  ).map(([, same]) => {
-    const [{ finding, set }] = same;
+  ).map(([, group]) => {
+    const [{ finding, set }] = group;
     if (set === undefined) return toWarning(finding);
     return toWarning({
       code: finding.code,
-      parts: same.flatMap((member) => member.finding.parts),
+      parts: group.flatMap((member) => member.finding.parts),
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });
 }
 
-function findingOf(record: ServiceRecord, service: string): SampleFinding | undefined {
-  const { replications, outageCounts, downtimeShares, hasBranches } = record;
+function findingOf(accumulator: ServiceAccumulator, service: string): SampleFinding | undefined {
+  const { replications, outageCounts, downtimeShares, hasBranches } = accumulator;
   const parts = [service];
   const withOutages = countNonZero(outageCounts.values());
   if (withOutages === 0) return { code: "no-outages", parts, figures: { replications } };
   if (withOutages < REPLICATIONS_WITH_OUTAGES_MIN)
     return { code: "few-outages", parts, figures: { replications, with_outages: withOutages } };
-  if (hasBranches) return forcedFailureFinding(record, service);
+  if (hasBranches) return forcedFailureFinding(accumulator, service);
   const half = replicationsHolding(downtimeShares.values(), 0.5);
   if (half >= HALF_OF_DOWNTIME_IN) return undefined;
   return { code: "long-outages-dominate", parts, figures: { replications, with_half_of_downtime: half } };
 }
 
-/** With importance sampling, a few heavily weighted samples are as unreliable as a few long outages. */
+/**
+ * Returns a warning if a few heavily weighted branches dominate an estimate, which makes it as unreliable as
+ * one that rests on a few long outages.
+ */
 function forcedFailureFinding(
-  { replications, outages }: ServiceRecord,
+  { replications, outages }: ServiceAccumulator,
   service: string,
 ): SampleFinding | undefined {
   const downtimes = episodeDowntimes(outages);
@@ -77,14 +86,14 @@ function forcedFailureFinding(
 
 /** Warns about each default failure rate that belongs to the largest root cause of some service. */
 export function defaultWarnings(
-  defaults: readonly UnsaidRate[],
+  defaults: readonly DefaultRate[],
   services: readonly ServiceResult[],
 ): Warning[] {
   const topCauses = new Set(services.map(({ shares }) => shares.downtime_share[0]?.of));
   return defaults
     .filter(({ cause }) => topCauses.has(cause))
     .map(({ cause, rate }) => {
-      // A cause is named after the failing part and its failure, as in "array outage".
+      // A cause is named after the failing component and its failure mode, as in "array outage".
       const [part] = cause.split(" ");
       return toWarning({ code: "depends-on-default", parts: [part], figures: { cause, rate } });
     });

@@ -1,10 +1,11 @@
-/** How much room a cluster keeps for failures. */
+/** Admission control, which determines how much capacity a cluster keeps free for failover. */
 
 export interface AdmissionPolicy {
   readonly policy: "none" | "percentage" | "slots" | "dedicated";
-  /** Host failures to tolerate. */
+  /** The number of host failures that the cluster must be able to tolerate. */
   readonly hosts: number;
-  /** Least slot, cores and bytes, used for instances without reservation. */
+  /** The minimum CPU size of a slot, in cores. It also applies to instances without a reservation. */
   readonly slotCpu: number;
+  /** The minimum memory size of a slot, in bytes. It also applies to instances without a reservation. */
   readonly slotMemory: number;
 }

@@ -1,16 +1,22 @@
-/** How a platform empties hosts for planned work. */
+/** The policy by which a platform drains hosts for planned maintenance. */
 import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface MaintenancePolicy {
-  /** Time a host is out of service once empty: patch, reboot, back in the cluster, s. */
+  /** The time for which a drained host is out of service (patching, rebooting and rejoining), in seconds. */
   readonly work: Distribution;
-  /** When an instance cannot be migrated: wait for it, or power it off. */
+  /** The action for an instance that cannot be migrated off a draining host: wait for it, or power it off. */
   readonly whenBlocked: "wait" | "power-off";
-  /** A host that cannot be emptied is tried again after this long, so many times, then left out of the round. */
+  /** The delay before a blocked drain is retried, in seconds. */
   readonly retryAfter: number;
+  /**
+   * The number of retries of a blocked drain, after which the host is skipped or its instances are powered
+   * off.
+   */
   readonly retries: number;
-  /** Nothing new is begun while a host of the cluster is down or an instance is not running. */
+  /**
+   * Whether new drains are held back while a host of the cluster is down or an instance is lost or starting.
+   */
   readonly pauseWhenDegraded: boolean;
-  /** One after the other, a host that cannot be emptied ends the round; otherwise the round goes on without it. */
+  /** Whether a host that cannot be drained ends a serial rollout. If not, the rollout skips that host. */
   readonly stopsWhenBlocked: boolean;
 }

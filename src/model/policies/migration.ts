@@ -1,28 +1,39 @@
-/** How instances are moved while they run. */
+/** The limits and behavior of live migration on a platform. */
 import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface MigrationPolicy {
   readonly enabled: boolean;
-  /** Migrations at once that may touch one host, leave it, use its network, and run in the whole cluster. */
+  /** The maximum number of concurrent migrations to or from one host. */
   readonly perHost: number;
+  /** The maximum number of concurrent migrations from one host. */
   readonly outboundPerHost: number;
+  /** The maximum number of concurrent migrations on one host's network. */
   readonly perNetwork: number;
+  /** The maximum number of concurrent migrations in the cluster. */
   readonly perCluster: number;
-  /** Most one migration can use, bytes/s. */
+  /** The maximum bandwidth of a single migration, in bytes per second. */
   readonly streamBandwidth: number;
-  /** Pause aimed at for the switch-over, s, and the pause at which it fails and the source goes on, s. */
+  /** The target length of the guest's pause at switchover, in seconds. */
   readonly downtimeTarget: number;
+  /**
+   * The switchover pause, in seconds, beyond which the migration is aborted and the guest continues on the
+   * source.
+   */
   readonly switchoverLimit: number;
-  /** Setting up and tearing down, s. */
+  /** The time to set up and tear down a migration, in seconds. */
   readonly overhead: Distribution;
   /**
-   * What happens when the guest dirties faster than the link: slow it until it converges (vSphere), throttle it step by
-   * step (QEMU), go on until the timeout, or give up.
+   * The action when the guest dirties memory faster than it can be sent: slow the guest until the migration
+   * converges (vSphere), throttle it in steps (QEMU), continue until the timeout, or abort.
    */
   readonly whenNotConverging: "slow-guest" | "throttle" | "go-on" | "abort";
-  /** Time out after this long per byte of memory, s (Infinity: never), counting at least so many bytes. */
+  /** The migration timeout per byte of guest memory, in seconds, or Infinity for no timeout. */
   readonly timeoutPerByte: number;
+  /** The minimum memory size used to compute the timeout, in bytes. */
   readonly timeoutLeastMemory: number;
-  /** At the timeout: give up, run on at the target and fetch memory from there, or pause until all is sent. */
+  /**
+   * The action when a migration times out: abort, switch to post-copy, or pause the guest until all its
+   * memory is sent.
+   */
   readonly timeoutAction: "abort" | "post-copy" | "pause";
 }

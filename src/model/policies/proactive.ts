@@ -1,10 +1,14 @@
-/** What is done with a host whose failure is announced. */
+/** Proactive HA, which reacts to warnings of host failures. */
 import type { Distribution } from "../../kernel/distributions.ts";
 
-/** What is done with a host whose failure is announced. */
+/** The reaction of a platform to a warning that a host is about to fail. */
 export interface ProactivePolicy {
-  /** Quarantine: nothing new, and what can go without breaking a rule goes; mixed: maintenance if severe. */
+  /**
+   * The reaction to a warning. "maintenance" drains the host. "quarantine" avoids it and moves only the
+   * instances that can leave without breaking a rule. "mixed" uses maintenance for severe warnings and
+   * quarantine for the others.
+   */
   readonly mode: "off" | "quarantine" | "mixed" | "maintenance";
-  /** From the warning to the reaction, s. */
+  /** The delay between the warning and the reaction, in seconds. */
   readonly delay: Distribution;
 }

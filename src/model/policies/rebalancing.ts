@@ -1,21 +1,29 @@
-/** When and how load is moved between hosts. */
+/** The policy by which a platform migrates instances to balance the load of its hosts. */
 
 export interface RebalancingPolicy {
   readonly enabled: boolean;
   readonly strategy: "drs" | "deviation" | "overload" | "low-utilization";
-  /** drs: 1 (rule violations and evacuation only) .. 5 (any gain). */
+  /**
+   * The migration threshold of the "drs" strategy, from 1 (only rule violations and evacuations) to 5 (any
+   * gain).
+   */
   readonly threshold: number;
-  /** deviation: acts while the standard deviation of the hosts' loads is larger. */
+  /** The standard deviation of host loads above which the "deviation" strategy acts. */
   readonly deviation: number;
-  /** overload, low-utilization: loads of hosts to move from and to. */
+  /** The load above which the "overload" and "low-utilization" strategies move instances off a host. */
   readonly above: number;
+  /** The load at or below which the "low-utilization" strategy moves instances onto a host. */
   readonly below: number;
-  /** Moves instances that break rules. */
+  /** Whether the controller also moves instances that violate placement rules. */
   readonly repairsRules: boolean;
+  /** The time between runs of the controller, in seconds. */
   readonly interval: number;
-  /** How long a load is taken to stay as it is when the gain of a move is weighed, s. */
+  /**
+   * The time for which loads are assumed to stay constant when the gain of a move is weighed against its
+   * cost, in seconds.
+   */
   readonly stability: number;
-  /** CPU used by a migration on both hosts together, cores. */
+  /** The CPU that one migration uses on its source and target together, in cores. */
   readonly migrationCpu: number;
   readonly movesPerRun: number;
 }

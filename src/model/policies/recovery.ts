@@ -1,72 +1,122 @@
-/** How a cluster notices lost hosts and restarts what they ran. */
+/** The policy by which a cluster detects failed hosts and restarts their instances. */
 import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface RecoveryPolicy {
-  /** Who notices that a host is gone: a primary among the hosts, the cluster's management service, or nobody. */
+  /** The observer that detects failed hosts: a primary host, the cluster's management plane, or none. */
   readonly detection: "primary" | "management" | "none";
-  /** Who restarts what a dead host ran: the platform, an operator who is told, or nobody but the host's return. */
+  /**
+   * The party that restarts a dead host's instances elsewhere: the platform, an operator, or nobody, in which
+   * case they wait for the host to return.
+   */
   readonly by: "automatic" | "operator" | "nobody";
-  /** From the death of a host until it is declared dead, s. */
+  /** The detection timeout: the time from the failure of a host until it is declared dead, in seconds. */
   readonly deadAfter: Distribution;
-  /** From the death of the primary until its successor restarts instances, s. */
+  /** The time from the failure of the primary host until its successor can restart instances, in seconds. */
   readonly primaryLostAfter: Distribution;
-  /** The management service may be away for so long before whoever watches has to begin anew, s. */
+  /** The longest outage of the management plane that does not reset the detection timers, in seconds. */
   readonly managementGrace: number;
-  /** From the return of the management service until it sees hosts as they are, s. */
+  /** The time from the return of the management plane until it resumes monitoring hosts, in seconds. */
   readonly managementBackAfter: Distribution;
-  /** What becomes of a host that runs but is cut off: nothing; it is power-cycled at the verdict; or it is given up. */
+  /**
+   * The action on a host that is running but disconnected: leave it alone, power-cycle it when it is declared
+   * dead, or evict its instances.
+   */
   readonly whenSilent: "leave" | "fence" | "evict";
-  /** Evict: so much later than a dead host would be declared dead, s. */
+  /** The toleration period before a disconnected host is evicted, in seconds, in addition to `deadAfter`. */
   readonly tolerates: number;
-  /** A host whose agent is dead is as good as cut off; otherwise its instances run on and nothing is done. */
+  /**
+   * Whether the platform's agent sends the heartbeats, so that a host with a dead agent looks disconnected.
+   * If not, the host's instances keep running and the platform does not react.
+   */
   readonly agentIsHeartbeat: boolean;
-  /** From the verdict until the host is surely off, s. */
+  /** The time from the detection timeout until the host is known to be off, in seconds. */
   readonly fencing: Distribution;
-  /** A host out of touch, or without management, that runs restartable instances resets itself after so long, s. */
+  /**
+   * The time after which a host with restartable instances resets itself if it is disconnected or has no
+   * management plane, in seconds.
+   */
   readonly selfFenceAfter: number;
-  /** No verdict while a smaller share of the hosts is healthy. */
+  /** The fraction of the cluster's hosts that must be reachable for any host to be declared dead. */
   readonly minHealthy: number;
-  /** From the verdict to the first power-on, s. */
+  /** The time from declaring a host dead to the first restart of its instances, in seconds. */
   readonly preparation: Distribution;
+  /** The action that a host takes on its instances when it finds itself isolated. */
   readonly isolationResponse: "leave" | "power-off" | "shut-down";
-  /** From losing the management network until a secondary, or the primary, declares itself isolated, s. */
+  /**
+   * The time from losing the management network until a secondary host declares itself isolated, in seconds.
+   */
   readonly isolatedAfter: Distribution;
+  /**
+   * The time from losing the management network until the primary host declares itself isolated, in seconds.
+   */
   readonly primaryIsolatedAfter: Distribution;
-  /** From being isolated to the response, s; and how long a guest takes to shut down that is told to. */
+  /** The delay between a host declaring itself isolated and its isolation response, in seconds. */
   readonly isolationDelay: Distribution;
+  /** The time that a guest takes to shut down gracefully, in seconds. */
   readonly shutDown: Distribution;
+  /** The maximum number of concurrent restarts onto one host. */
   readonly concurrencyPerHost: number;
-  /** Instances of one lost host that are handled at once; and how long each is, from being taken up to power-on, s. */
+  /** The maximum number of concurrent restarts of instances from one failed host. */
   readonly concurrencyPerLostHost: number;
+  /** The time for which a restart occupies its slots before the instance is powered on, in seconds. */
   readonly handling: Distribution;
-  /** Without storage: times of the attempts to start after the first, s; none: a start waits for the storage. */
+  /**
+   * The times at which a start that lacks storage is retried, in seconds after the first attempt. If the list
+   * is empty, the start waits for the storage instead.
+   */
   readonly attempts: readonly number[];
-  /** Between further attempts, s; never: people must act. */
+  /**
+   * The interval between further retries once `attempts` is exhausted, in seconds. If it is infinite,
+   * responders must start the instance.
+   */
   readonly retryEvery: Distribution;
-  /** From what calls for an operator (a verdict, the last failed attempt) to the operator's power-on, s. */
+  /**
+   * The operator's response time, in seconds: from the event that requires an operator, such as the last
+   * failed restart attempt, until the operator powers the instance on.
+   */
   readonly operator: Distribution;
-  /** A guest bears that its disks stand still for so long, s; then it needs a reset. */
+  /**
+   * The longest storage stall that a guest survives, in seconds. After a longer stall, the guest needs a
+   * reset.
+   */
   readonly diskTimeout: number;
-  /** From the return of the disks until a guest that bore it goes on, s: any time up to this, and to how long it hung. */
+  /**
+   * The maximum time that a guest takes to resume after a storage stall that it survived, in seconds. The
+   * actual delay is random, and no longer than the stall.
+   */
   readonly resumedWithin: number;
-  /** From the crash of a guest until the platform resets it, s; never: people do. */
+  /**
+   * The time from a guest crash until the platform resets the guest, in seconds. If it is infinite,
+   * responders do so.
+   */
   readonly resetsAfter: Distribution;
-  /** The platform resets guests that hang; otherwise people do, each in so long, s. */
+  /** Whether the platform resets hung guests. If not, responders reset them one at a time. */
   readonly monitorsGuests: boolean;
+  /** The time that a responder takes to reset one hung guest, in seconds. */
   readonly reset: Distribution;
-  /** An instance nothing has room for waits until something has, or is left to an operator. */
+  /**
+   * The fate of a lost instance for which no host has capacity: it waits for capacity, or is left to an
+   * operator.
+   */
   readonly whenNoRoom: "wait" | "operator";
-  /** Restart rather break a must rule that separates instances. */
+  /** Whether restarts obey hard rules that keep instances apart. If not, a restart may violate them. */
   readonly respectSeparation: boolean;
-  /** Restarts wait for the management plane. */
+  /** Whether restarts have to wait until the management plane is up. */
   readonly needsManagement: boolean;
-  /** A host that returns powers on the instances it still holds. */
+  /** Whether a returning host powers on the lost instances that are still assigned to it. */
   readonly restartOnReturn: boolean;
-  /** What was shut down in good order with its host is restarted like all else; otherwise it is left to people. */
+  /**
+   * Whether the platform restarts instances that were shut down gracefully with their host. If not,
+   * responders must start them.
+   */
   readonly restartsShutDown: boolean;
-  /** Instances on a host that lost its shared storage wait for it, or are restarted elsewhere after so long, s. */
+  /**
+   * The action for instances whose host has lost its shared storage: wait for the storage, or restart
+   * elsewhere.
+   */
   readonly storageLoss: "wait" | "restart";
+  /** The delay before instances are restarted elsewhere after their host has lost its storage, in seconds. */
   readonly storageLossAfter: Distribution;
-  /** Instances that were restarted elsewhere migrate back when their host returns. */
+  /** Whether instances that were restarted elsewhere migrate back when their host returns. */
   readonly returnsHome: boolean;
 }

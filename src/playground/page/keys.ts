@@ -1,7 +1,7 @@
-/** The keyboard. */
+/** Handles the playground's keyboard shortcuts and keyboard navigation. */
 import { clock, session } from "./state/session.ts";
 
-export const KEYS_TOLD =
+export const KEYBOARD_HELP =
   "Keyboard: Space plays or pauses, ← and → step through events, N and P jump to the next and previous outage, U undoes. In the topology, the arrow keys move the focus and Enter selects a component.";
 
 export function toOutage(direction: 1 | -1): void {
@@ -24,7 +24,7 @@ const KEYS: Readonly<Record<string, () => void>> = {
   u: () => session.undo(),
 };
 
-/** Keys that mean something where the focus is are left to that. */
+/** Runs the shortcut for a key press, unless the focused element uses that key itself. */
 export function onKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey, defaultPrevented } = event;
   const takers = [
@@ -46,7 +46,10 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** In the picture, which is one stop of the Tab key: an arrow moves the focus to the nearest button that way. */
+/**
+ * Moves the focus to the nearest button in the direction of an arrow key. This is needed because the topology
+ * diagram is a single tab stop.
+ */
 export function moveFocus(event: KeyboardEvent): void {
   if (!Object.hasOwn(DIRECTIONS, event.key)) return;
   event.preventDefault();
@@ -61,8 +64,8 @@ export function moveFocus(event: KeyboardEvent): void {
       from.top - to.bottom,
     ];
     const ahead = x > 0 ? right : x < 0 ? left : y > 0 ? down : up;
-    const aside = x === 0 ? Math.max(0, right, left) : Math.max(0, down, up);
-    return { button, distance: ahead < -1 ? Infinity : ahead + 3 * aside };
+    const sideways = x === 0 ? Math.max(0, right, left) : Math.max(0, down, up);
+    return { button, distance: ahead < -1 ? Infinity : ahead + 3 * sideways };
   });
   const next =
     event.target === event.currentTarget

@@ -1,4 +1,7 @@
-/** Brings the page to life: what was drawn once stays until the history has been simulated up to there. */
+/**
+ * The entry point of the playground page. It replaces the static rendering with the live page once the
+ * simulation has reached the opening time.
+ */
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import { onKey } from "./keys.ts";
@@ -21,5 +24,5 @@ const stopWaiting = effect(() => {
   });
 });
 
-// After the first picture is on the screen, which a thread that starts would delay on a small machine.
+// Start the worker after the first paint, which it would otherwise delay on a slow machine.
 requestAnimationFrame(() => setTimeout(() => void session.choose({})));

@@ -1,27 +1,27 @@
-/** Axes: a light grid, the labels of its lines, and what the axis shows. */
+/** Draws chart axes: grid lines, tick labels and the axis title. All positions are in pixels. */
 import type { ScaleContinuousNumeric } from "d3-scale";
 import { widthOf } from "../svg/text.ts";
 import { type Canvas, horizontal, SMALL, vertical } from "./drawing.ts";
-import { drawCentred, drawLabel, QUIET } from "./labels.ts";
+import { drawCentered, drawLabel, QUIET } from "./labels.ts";
 
-/** From values to px. */
-export type Scale = ScaleContinuousNumeric<number, number>;
+/** A mapping from data values to pixel positions. */
+export type AxisScale = ScaleContinuousNumeric<number, number>;
 
 export interface XAxis {
-  readonly scale: Scale;
-  /** Round values within the domain of the scale, in the order of their px, about `count` of them. */
-  readonly ticks: (scale: Scale, count: number) => readonly number[];
+  readonly scale: AxisScale;
+  /** Returns about `count` round values within the domain of `scale`, from left to right. */
+  readonly ticks: (scale: AxisScale, count: number) => readonly number[];
   readonly format: (value: number) => string;
-  /** What it shows, with its unit. */
+  /** The title of the axis, including its unit. */
   readonly label: string;
 }
 
-/** Height of an axis below the marks, px. */
+/** The height of the tick labels and the title below a plot, in pixels. */
 export const AXIS_HEIGHT = 44;
 
 const GRID = { stroke: "var(--line)" };
 
-/** Vertical grid lines from `top` to `bottom` (px), their labels below, and what the axis shows below these. */
+/** Draws vertical grid lines from `top` to `bottom`, with the tick labels and the title below them. */
 export function drawXAxis(axis: XAxis, top: number, bottom: number, { width, isNarrow }: Canvas): string[] {
   const { scale, format, label } = axis;
   const left = isNarrow ? 0 : scale.range()[0];
@@ -29,26 +29,26 @@ export function drawXAxis(axis: XAxis, top: number, bottom: number, { width, isN
   return [
     ...ticks.map((value) => vertical(scale(value), top, bottom, GRID)),
     ...ticks.map((value) =>
-      drawCentred({ ...QUIET, text: format(value), x: scale(value), y: bottom + 13 }, width),
+      drawCentered({ ...QUIET, text: format(value), x: scale(value), y: bottom + 13 }, width),
     ),
-    drawLabel({ ...QUIET, text: label, x: left, y: bottom + 34, room: width - left }),
+    drawLabel({ ...QUIET, text: label, x: left, y: bottom + 34, maxWidth: width - left }),
   ];
 }
 
 export interface YAxis {
-  readonly scale: Scale;
+  readonly scale: AxisScale;
   readonly ticks: readonly number[];
   readonly format: (value: number) => string;
 }
 
 const Y_LABEL_GAP = 8;
 
-/** Room for its labels, px. */
+/** Returns the width that the tick labels of a y axis need, in pixels. */
 export function yAxisWidth({ ticks, format }: YAxis): number {
   return Math.ceil(Math.max(...ticks.map((value) => widthOf(format(value), SMALL)))) + Y_LABEL_GAP;
 }
 
-/** Horizontal grid lines from `left` to `right`, px, with their labels beside them. */
+/** Draws horizontal grid lines from `left` to `right`, with the tick labels to their left. */
 export function drawYAxis({ scale, ticks, format }: YAxis, left: number, right: number): string[] {
   return ticks.flatMap((value) => [
     horizontal(left, right, scale(value), GRID),
@@ -57,14 +57,14 @@ export function drawYAxis({ scale, ticks, format }: YAxis, left: number, right: 
 }
 
 const TICKS_MAX = 8;
-/** Least room between the labels of ticks, px. */
+/** The minimum gap between tick labels, in pixels. */
 const LABEL_GAP = 20;
 
-/** As many as have room for their labels. */
+/** Returns as many ticks as fit without their labels overlapping. */
 function fittingTicks({ scale, ticks, format }: XAxis): readonly number[] {
   const halfWidth = (value: number) => widthOf(format(value), SMALL) / 2;
-  const isClear = (value: number, i: number, all: readonly number[]) =>
-    i === 0 || scale(value) - halfWidth(value) - LABEL_GAP >= scale(all[i - 1]) + halfWidth(all[i - 1]);
+  const isClear = (value: number, i: number, values: readonly number[]) =>
+    i === 0 || scale(value) - halfWidth(value) - LABEL_GAP >= scale(values[i - 1]) + halfWidth(values[i - 1]);
   let count = TICKS_MAX;
   while (count > 1 && !ticks(scale, count).every(isClear)) count--;
   return ticks(scale, count);

@@ -1,37 +1,36 @@
-/** What all charts of a page have in common for those who ask for them. */
+/** The input types that all charts share. */
 
-/** What a chart is called and what it says: read out by screen readers, not drawn. */
-export interface ChartWords {
-  /** Letters, digits and hyphens, unique on the page; all ids inside the chart begin with it. */
+/** The accessible text of a chart, which screen readers announce but which is not drawn. */
+export interface ChartText {
+  /** An id of letters, digits and hyphens, unique on the page, that prefixes all ids in the chart. */
   readonly id: string;
-  /** What the chart shows, on one line. */
   readonly title: string;
-  /** What is to be seen in it, with its numbers, for those who cannot see it. */
+  /** A text alternative to the chart that includes its numbers. */
   readonly description: string;
 }
 
-/** An estimate and how sure it is. A bound that is null or infinite is open: the bar runs to the edge with an arrow. */
-export interface Range {
+/** An estimate with its confidence interval. A null or infinite bound means that the side is open. */
+export interface ChartInterval {
   readonly estimate: number;
   readonly lower: number | null;
   readonly upper: number | null;
 }
 
-/** A curve that falls in steps: what share of something (outages, years) lasts longer than x. */
+/** A survival curve: the share of items, such as outages or years, whose duration exceeds x. */
 export interface StepCurve {
-  /** Name in the key above the chart, such as that of a variant; any text. */
+  /** The name of the curve in the legend, such as the name of a variant. */
   readonly label: string;
-  /** Shown after the name in the key, quietly, such as "no downtime in 72 % of years". */
+  /** Secondary text after the name in the legend, such as "no downtime in 72 % of years". */
   readonly detail?: string;
   /**
-   * Share, 0 to 1, of what is longer than x, from x on until the next point; x (s) ascending. Before the first point
-   * the share is 1. The pointwise interval is drawn as a band where all points have one.
+   * The steps in ascending order of `x`. Each share (0 to 1) holds until the next point, and the share before
+   * the first point is 1. A confidence band is drawn if every point has `lower` and `upper`.
    */
   readonly points: readonly StepPoint[];
 }
 
 export interface StepPoint {
-  /** s */
+  /** The duration in seconds. */
   readonly x: number;
   readonly share: number;
   readonly lower?: number;

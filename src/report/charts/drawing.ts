@@ -1,39 +1,36 @@
-/** A chart as SVG text, drawn twice: for wide pages and for narrow ones. */
+/** Renders a chart as SVG twice, for wide pages and for narrow ones. All sizes are in pixels. */
 import type { Font } from "../svg/text.ts";
 import { element, escaped } from "../svg/xml.ts";
-import type { ChartWords } from "./chart.ts";
+import type { ChartText } from "./chart.ts";
 
-/** What a chart is drawn on. */
 export interface Canvas {
-  /** px */
   readonly width: number;
-  /** Labels stand above their rows instead of beside them, and details are left out. */
+  /** On a narrow canvas, labels go above their rows instead of beside them, and details are omitted. */
   readonly isNarrow: boolean;
 }
 
 export interface Drawing {
-  /** px */
   readonly height: number;
-  /** SVG elements; what comes later lies above. */
+  /** The SVG elements in painting order. */
   readonly marks: readonly string[];
 }
 
 const WIDE: Canvas = { width: 720, isNarrow: false };
 const NARROW: Canvas = { width: 328, isNarrow: true };
 
-/** Sizes of text, px, the same in both drawings, so that it never shrinks to nothing. */
+/** The fonts of a chart. They are the same in both drawings, so text stays legible on narrow pages. */
 export const TEXT: Font = { size: 13 };
 export const HEADING: Font = { size: 13, isBold: true };
 export const SMALL: Font = { size: 12 };
 
-/** Throws when the id is none. */
-export function drawChart(words: ChartWords, draw: (canvas: Canvas) => Drawing): string {
-  if (!/^[A-Za-z][\w-]*$/.test(words.id)) throw new Error(`not an id of a chart: ${words.id}`);
-  const drawings = [WIDE, NARROW].map((canvas) => toSvg(words, canvas, draw(canvas)));
+/** Returns the HTML of a chart with its wide and narrow drawings. Throws if the chart's id is invalid. */
+export function drawChart(text: ChartText, draw: (canvas: Canvas) => Drawing): string {
+  if (!/^[A-Za-z][\w-]*$/.test(text.id)) throw new Error(`not an id of a chart: ${text.id}`);
+  const drawings = [WIDE, NARROW].map((canvas) => toSvg(text, canvas, draw(canvas)));
   return element("div", { class: "chart" }, drawings);
 }
 
-function toSvg({ id, title, description }: ChartWords, canvas: Canvas, { height, marks }: Drawing): string {
+function toSvg({ id, title, description }: ChartText, canvas: Canvas, { height, marks }: Drawing): string {
   const { width, isNarrow } = canvas;
   const size = isNarrow ? "narrow" : "wide";
   const names = { title: `${id}-${size}-title`, description: `${id}-${size}-description` };
@@ -54,18 +51,16 @@ function toSvg({ id, title, description }: ChartWords, canvas: Canvas, { height,
   ]);
 }
 
-/** How a line looks, as attributes of SVG. */
+/** The SVG attributes that style a line. */
 export type Stroke = Readonly<Record<`stroke${string}`, string | number | undefined>>;
 
-/** What values are compared with. */
+/** The dashed style of a reference line, such as an SLO. */
 export const MARK: Stroke = { stroke: "var(--ink)", "stroke-dasharray": "4 3" };
 
-/** From left to right; all px. */
 export function horizontal(x1: number, x2: number, y: number, stroke: Stroke): string {
   return element("line", { x1, x2, y1: y, y2: y, ...stroke });
 }
 
-/** From top to bottom; all px. */
 export function vertical(x: number, y1: number, y2: number, stroke: Stroke): string {
   return element("line", { x1: x, x2: x, y1, y2, ...stroke });
 }

@@ -1,12 +1,12 @@
 /**
  * The charts of a report.
  *
- * A chart is HTML text, the same bytes for the same input: an element of class `chart` that holds two drawings of it as SVG,
- * one for wide and one for narrow pages, of which `THEME` shows the one that fits. It has no script, no inline style and
- * no reference to anything outside. Its colours and its font are the page's (see theme.ts).
- * A name may hold what it likes, markup among it. Without anything to draw (no rows, no curves, an empty window) it is undefined.
+ * Each function returns deterministic HTML, or undefined if there is nothing to draw. The HTML is an element
+ * of class `chart` with a wide and a narrow SVG drawing, of which `THEME` shows the one that fits. It has no
+ * script, inline style or external reference, and inherits the page's colors and font (see theme.ts). All
+ * labels are escaped, so they may contain any text.
  */
-export type { ChartWords, Range, StepCurve, StepPoint } from "./chart.ts";
+export type { ChartInterval, ChartText, StepCurve, StepPoint } from "./chart.ts";
 export { drawIntervals, type IntervalChart, type IntervalRow } from "./interval-chart.ts";
 export { drawShares, type ShareRow, type SharesChart } from "./shares-chart.ts";
 export { drawSurvival, type SurvivalChart } from "./survival-chart.ts";

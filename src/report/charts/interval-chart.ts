@@ -1,49 +1,49 @@
-/** Estimates as dots with interval bars, a row each, beside what they are compared with. */
+/** A forest plot: one row per estimate, with a dot, an interval bar and an optional reference line. */
 import { scaleLinear, scaleLog } from "d3-scale";
 import { formatExactPercent } from "../../text/format/format.ts";
 import { element, escaped, rounded } from "../svg/xml.ts";
-import { AXIS_HEIGHT, drawXAxis, type Scale, type XAxis } from "./axis.ts";
-import type { ChartWords, Range } from "./chart.ts";
+import { AXIS_HEIGHT, type AxisScale, drawXAxis, type XAxis } from "./axis.ts";
+import type { ChartInterval, ChartText } from "./chart.ts";
 import { type Canvas, type Drawing, drawChart, horizontal, MARK, vertical } from "./drawing.ts";
-import { drawCentred, oneLine } from "./labels.ts";
-import { layRows, type RowWords } from "./rows.ts";
+import { drawCentered, oneLine } from "./labels.ts";
+import { layOutRows, type RowText } from "./rows.ts";
 import { durationTicks, formatTime, ninesTicks } from "./ticks.ts";
 
-export interface IntervalRow extends Range, RowWords {
-  /** What it means: in the colour of good or bad, or hollow when undecided; plain when left out. */
+export interface IntervalRow extends ChartInterval, RowText {
+  /** The verdict that styles the row: green if good, red if bad, and a hollow dot if undecided. */
   readonly verdict?: "good" | "bad" | "undecided";
-  /** The value it is compared with, marked by a line: 0 for a difference, the objective for an availability. */
+  /** The value at which to draw a reference line: 0 for a difference, or the SLO for an availability. */
   readonly reference?: number;
 }
 
-export interface IntervalChart extends ChartWords {
+export interface IntervalChart extends ChartText {
   readonly rows: readonly IntervalRow[];
   /**
-   * duration: s, with ticks at round minutes, hours, days; availability: shares of time (0 to 1) on an axis with the same
-   * room for each nine, where 1 is open to the right.
+   * The kind of axis. `duration` is linear, in seconds. `availability` takes values from 0 to 1 and gives
+   * each nine the same width, so a value of 1 is drawn as an open bound on the right.
    */
   readonly scale: "duration" | "availability";
-  /** What the axis shows, with its unit: "difference in downtime, per year". */
+  /** The title of the axis, including its unit, such as "change in downtime per year". */
   readonly axis: string;
-  /** What the references of the rows are, such as "objective". */
+  /** The label of the reference lines, such as "SLO". */
   readonly reference: string;
 }
 
-/** Rows whose estimate is not a number are left out; undefined when no row is left. */
+/** Draws the rows whose estimate is not NaN. Returns undefined if there are none. */
 export function drawIntervals(chart: IntervalChart): string | undefined {
   const rows = chart.rows.filter(({ estimate }) => !Number.isNaN(estimate));
   if (rows.length === 0) return undefined;
   return drawChart(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
 }
 
-/** Room above the rows for the label of the references, px. */
+/** The height above the rows that is reserved for the label of the reference lines, in pixels. */
 const REFERENCE_HEIGHT = 28;
 
 function drawOn(canvas: Canvas, chart: IntervalChart): Drawing {
   const { rows } = chart;
   const top = rows.some(({ reference }) => reference !== undefined) ? REFERENCE_HEIGHT : 4;
-  const { left, right, bottom, middles, labels } = layRows(rows, canvas, top);
-  const { axis, place } = scaled(chart, left, right);
+  const { left, right, bottom, middles, labels } = layOutRows(rows, canvas, top);
+  const { axis, place } = fitAxis(chart, left, right);
   return {
     height: bottom + AXIS_HEIGHT,
     marks: [
@@ -55,15 +55,15 @@ function drawOn(canvas: Canvas, chart: IntervalChart): Drawing {
   };
 }
 
-interface Kind extends Pick<XAxis, "ticks" | "format"> {
-  readonly scaleOf: (domain: Iterable<number>, range: Iterable<number>) => Scale;
-  /** A value as the scale takes it; not finite where that has no place for it. */
+interface AxisKind extends Pick<XAxis, "ticks" | "format"> {
+  readonly scaleOf: (domain: Iterable<number>, range: Iterable<number>) => AxisScale;
+  /** Converts a value to the domain of the scale. The result is not finite if it cannot be plotted. */
   readonly toScale: (value: number) => number;
 }
 
-const KINDS: Readonly<Record<IntervalChart["scale"], Kind>> = {
+const KINDS: Readonly<Record<IntervalChart["scale"], AxisKind>> = {
   duration: { scaleOf: scaleLinear, toScale: (seconds) => seconds, ticks: durationTicks, format: formatTime },
-  // On a logarithmic axis of unavailability every nine has the same room, and an availability of 1 has no place.
+  // A logarithmic axis of unavailability gives each nine the same width, but cannot show 100 %.
   availability: {
     scaleOf: scaleLog,
     toScale: (share) => (share < 1 ? 1 - share : Number.NaN),
@@ -72,15 +72,15 @@ const KINDS: Readonly<Record<IntervalChart["scale"], Kind>> = {
   },
 };
 
-/** Where a value stands, px; undefined when it is open or has no place on the axis. */
-type Place = (value: number | null | undefined) => number | undefined;
+/** Returns the x position of a value in pixels, or undefined for an open or unplottable value. */
+type PositionOf = (value: number | null | undefined) => number | undefined;
 
-/** Room on the axis beside all that is known, px, and where a bar is open on that side. */
+/** The padding at each end of the axis, in pixels. It is larger on a side where an interval is open. */
 const INSET = 12;
 const OPEN_INSET = 44;
 
-/** The axis from `left` to `right`, px, for all that is known of the rows. */
-function scaled({ rows, scale: kind, axis: label }: IntervalChart, left: number, right: number) {
+/** Fits an axis from `left` to `right`, in pixels, to all plottable values of the rows. */
+function fitAxis({ rows, scale: kind, axis: label }: IntervalChart, left: number, right: number) {
   const { scaleOf, toScale, ticks, format } = KINDS[kind];
   const isPlaced = (value: number | null | undefined): value is number =>
     typeof value === "number" && Number.isFinite(toScale(value));
@@ -88,7 +88,7 @@ function scaled({ rows, scale: kind, axis: label }: IntervalChart, left: number,
     .flatMap(({ estimate, lower, upper, reference }) => [estimate, lower, upper, reference])
     .filter(isPlaced);
   const [low, high] = known.length === 0 ? [0, 0] : [Math.min(...known), Math.max(...known)];
-  const scale: Scale = scaleOf(
+  const scale: AxisScale = scaleOf(
     [toScale(low), toScale(high)],
     [
       left + (rows.every(({ lower }) => isPlaced(lower)) ? INSET : OPEN_INSET),
@@ -98,20 +98,17 @@ function scaled({ rows, scale: kind, axis: label }: IntervalChart, left: number,
   if (low < high) scale.domain([scale.invert(left), scale.invert(right)]);
   scale.range([left, right]);
   const axis: XAxis = { label, scale, ticks, format };
-  const place: Place = (value) => (isPlaced(value) ? scale(toScale(value)) : undefined);
+  const place: PositionOf = (value) => (isPlaced(value) ? scale(toScale(value)) : undefined);
   return { axis, place };
 }
 
-/**
- * Height of a reference above and below the middle of its row, px:
- * those of a wide canvas meet, on a narrow one labels lie between.
- */
+/** Half the height of a row's reference line, in pixels. A narrow canvas leaves gaps for labels. */
 const REACH = { wide: 14, narrow: 11 };
 
 function drawReferences(
   { rows, reference: label }: IntervalChart,
   middles: readonly number[],
-  place: Place,
+  place: PositionOf,
   { width, isNarrow }: Canvas,
 ): string[] {
   const reach = isNarrow ? REACH.narrow : REACH.wide;
@@ -121,7 +118,7 @@ function drawReferences(
     ...places.map((x, i) =>
       x === undefined ? "" : vertical(x, middles[i] - reach, middles[i] + reach, MARK),
     ),
-    first === undefined ? "" : drawCentred({ text: label, x: first, y: 9 }, width),
+    first === undefined ? "" : drawCentered({ text: label, x: first, y: 9 }, width),
   ];
 }
 
@@ -129,14 +126,14 @@ const COLORS = { good: "var(--good)", bad: "var(--bad)", undecided: "var(--quiet
 
 const CAP = 5;
 
-/** Runs to the edges, px, with an arrow there, where a bound is open. */
-function drawBar(row: IntervalRow, y: number, place: Place, left: number, right: number): string[] {
+/** Draws the dot and the interval of a row. An open bound extends to the edge and ends in an arrow. */
+function drawBar(row: IntervalRow, y: number, place: PositionOf, left: number, right: number): string[] {
   const { verdict, label, value, detail } = row;
   const [estimate, lower, upper] = [row.estimate, row.lower, row.upper].map(place);
   const color = verdict === undefined ? "var(--accent)" : COLORS[verdict];
   const line = { stroke: color, "stroke-width": 2 };
   const dot = { cx: estimate, cy: y, r: 5, fill: verdict === "undecided" ? "var(--paper)" : color, ...line };
-  const title = [label, value, detail].filter((words) => words !== undefined).join(" · ");
+  const title = [label, value, detail].filter((part) => part !== undefined).join(" · ");
   return [
     horizontal(lower ?? left, upper ?? right, y, line),
     lower === undefined ? drawArrow(left, y, -1, color) : vertical(lower, y - CAP, y + CAP, line),
@@ -145,7 +142,6 @@ function drawBar(row: IntervalRow, y: number, place: Place, left: number, right:
   ];
 }
 
-/** To the right, or to the left for a direction of -1. */
 function drawArrow(x: number, y: number, direction: 1 | -1, fill: string): string {
   const d = `M${rounded(x)},${y - CAP}l${9 * direction},${CAP}l${-9 * direction},${CAP}z`;
   return element("path", { d, fill });

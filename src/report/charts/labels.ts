@@ -1,30 +1,30 @@
-/** Text in a chart: on one line, and no wider than there is room. */
+/** Draws single-line text labels in a chart. All positions and widths are in pixels. */
 import { type Font, shortened, widthOf } from "../svg/text.ts";
 import { element, escaped } from "../svg/xml.ts";
 import { SMALL, TEXT } from "./drawing.ts";
 
 export interface Label {
   readonly text: string;
-  /** Where it begins, ends or has its middle, as the anchor says, px. */
+  /** The position of the start, middle or end of the text, depending on `anchor`. */
   readonly x: number;
-  /** Middle of its line, px. */
+  /** The vertical center of the text. */
   readonly y: number;
   readonly anchor?: "start" | "middle" | "end";
   readonly font?: Font;
   readonly color?: string;
-  /** Room it has, px; what does not fit is shortened in its middle and shown in full when pointed at. */
-  readonly room?: number;
+  /** The available width. Longer text is shortened in the middle and shown in full in a tooltip. */
+  readonly maxWidth?: number;
 }
 
-/** Look of what is said besides. */
+/** The style of secondary text. */
 export const QUIET = { font: SMALL, color: "var(--quiet)" };
 
-/** Nothing for a label without text, or without room for a character. */
+/** Returns an SVG text element, or an empty string if the label is empty or no character fits. */
 export function drawLabel(label: Label): string {
-  const { x, y, anchor, font = TEXT, color = "var(--ink)", room = Number.POSITIVE_INFINITY } = label;
+  const { x, y, anchor, font = TEXT, color = "var(--ink)", maxWidth = Number.POSITIVE_INFINITY } = label;
   const line = oneLine(label.text);
-  if (line === "" || room < font.size) return "";
-  const shown = shortened(line, room, font);
+  if (line === "" || maxWidth < font.size) return "";
+  const shown = shortened(line, maxWidth, font);
   const attributes = {
     x,
     y,
@@ -39,14 +39,14 @@ export function drawLabel(label: Label): string {
   return element("text", attributes, [...full, escaped(shown)]);
 }
 
-/** A small label with its middle as near to its `x` as it fits on a canvas of this width, px. */
-export function drawCentred(label: Omit<Label, "anchor" | "font" | "room">, width: number): string {
+/** Draws a small label centered on its `x`, shifted as needed to stay within a canvas of `width`. */
+export function drawCentered(label: Omit<Label, "anchor" | "font" | "maxWidth">, width: number): string {
   const half = Math.min(widthOf(oneLine(label.text), SMALL), width) / 2;
   const x = Math.max(half, Math.min(label.x, width - half));
-  return drawLabel({ ...label, x, anchor: "middle", font: SMALL, room: width });
+  return drawLabel({ ...label, x, anchor: "middle", font: SMALL, maxWidth: width });
 }
 
-/** Line breaks, which would make several lines, and runs of blanks become one blank. */
+/** Collapses line breaks and other runs of whitespace into single spaces. */
 export function oneLine(text: string): string {
   return text.replace(/\s+/g, " ").trim();
 }

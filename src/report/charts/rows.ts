@@ -1,34 +1,31 @@
-/**
- * Rows of a chart with their labels: beside the marks on a wide canvas, above them on a narrow one; the value of a row
- * stands to the right, and groups have headings.
- */
+/** Lays out the rows of a chart with their labels, values and group headings. Sizes are in pixels. */
 import { type Font, widthOf } from "../svg/text.ts";
 import { type Canvas, HEADING, SMALL, TEXT } from "./drawing.ts";
 import { drawLabel, oneLine, QUIET } from "./labels.ts";
 
-/** Any text; what does not fit is shortened in its middle. */
-export interface RowWords {
+/** The text of a chart row. Text that does not fit is shortened in the middle. */
+export interface RowText {
   readonly label: string;
-  /** Rows of the same group stand under it as a heading; they must follow each other. */
+  /** The heading above the row. Rows with the same heading must be adjacent. */
   readonly group?: string;
-  /** What the row comes to, such as "52 min/year". */
+  /** The formatted value of the row, such as "52 min/year". */
   readonly value?: string;
-  /** More about it, quietly, such as its interval; left out of the narrow drawing. */
+  /** Secondary text, such as a confidence interval, that only the wide drawing shows. */
   readonly detail?: string;
 }
 
 export interface RowLayout {
-  /** Edges of where marks go, px. */
+  /** The left and right edges of the plot area. */
   readonly left: number;
   readonly right: number;
-  /** Lower edge of the last row, px. */
+  /** The lower edge of the last row. */
   readonly bottom: number;
-  /** Middle of the marks of each row, px. */
+  /** The vertical center of the marks in each row. */
   readonly middles: readonly number[];
   readonly labels: readonly string[];
 }
 
-/** Heights, px; where the label and the marks of a row have their middles, from its upper edge. */
+/** The height of a row, and the vertical centers of its label and marks relative to its upper edge. */
 const WIDE_ROW = { height: 28, label: 14, marks: 14 };
 const NARROW_ROW = { height: 46, label: 12, marks: 32 };
 const GROUP_HEIGHT = 34;
@@ -37,54 +34,54 @@ const GAP = 16;
 const DETAIL_GAP = 10;
 const LABELS_WIDTH_MAX = 230;
 const VALUES_WIDTH_MAX = 270;
-/** Room beside the marks of a narrow canvas, for the labels of ticks at its ends. */
+/** The margin on each side of a narrow plot, which leaves space for the outermost tick labels. */
 const NARROW_INSET = 26;
 
 const VALUE: Font = { ...TEXT, isBold: true };
 
-/** Places rows from `top` (px) downwards. */
-export function layRows(rows: readonly RowWords[], canvas: Canvas, top: number): RowLayout {
+/** Stacks the rows from `top` down. Labels go beside the marks, or above them on a narrow canvas. */
+export function layOutRows(rows: readonly RowText[], canvas: Canvas, top: number): RowLayout {
   const { width, isNarrow } = canvas;
   const { height, label, marks } = isNarrow ? NARROW_ROW : WIDE_ROW;
-  const { left, right, drawWords } = isNarrow ? wordsAbove(canvas) : wordsBeside(rows, canvas);
+  const { left, right, drawText } = isNarrow ? textAbove(canvas) : textBeside(rows, canvas);
   const middles: number[] = [];
   const labels: string[] = [];
   let y = top;
   for (const [i, row] of rows.entries()) {
     const { group = "" } = row;
     if (group !== "" && group !== rows[i - 1]?.group) {
-      labels.push(drawLabel({ text: group, x: 0, y: y + 20, font: HEADING, room: width }));
+      labels.push(drawLabel({ text: group, x: 0, y: y + 20, font: HEADING, maxWidth: width }));
       y += GROUP_HEIGHT;
     }
-    labels.push(...drawWords(row, y + label));
+    labels.push(...drawText(row, y + label));
     middles.push(y + marks);
     y += height;
   }
   return { left, right, bottom: y, middles, labels };
 }
 
-/** Where the marks of rows go, and how their words are drawn. */
-interface Columns {
+/** The horizontal extent of the plot area, and a function that draws the text of a row. */
+interface RowColumns {
   readonly left: number;
   readonly right: number;
-  readonly drawWords: (row: RowWords, y: number) => string[];
+  readonly drawText: (row: RowText, y: number) => string[];
 }
 
-function wordsAbove({ width }: Canvas): Columns {
+function textAbove({ width }: Canvas): RowColumns {
   return {
     left: NARROW_INSET,
     right: width - NARROW_INSET,
-    drawWords({ label, value = "" }, y) {
-      const room = Math.min(widthOf(oneLine(value), VALUE), width / 2);
+    drawText({ label, value = "" }, y) {
+      const maxWidth = Math.min(widthOf(oneLine(value), VALUE), width / 2);
       return [
-        drawLabel({ text: label, x: 0, y, room: width - room - (room > 0 ? GAP : 0) }),
-        drawLabel({ text: value, x: width, y, anchor: "end", font: VALUE, room }),
+        drawLabel({ text: label, x: 0, y, maxWidth: width - maxWidth - (maxWidth > 0 ? GAP : 0) }),
+        drawLabel({ text: value, x: width, y, anchor: "end", font: VALUE, maxWidth }),
       ];
     },
   };
 }
 
-function wordsBeside(rows: readonly RowWords[], { width }: Canvas): Columns {
+function textBeside(rows: readonly RowText[], { width }: Canvas): RowColumns {
   const widest = (name: "label" | "value" | "detail", font: Font, most: number) =>
     Math.min(Math.ceil(Math.max(...rows.map((row) => widthOf(oneLine(row[name] ?? ""), font)))), most);
   const labels = widest("label", TEXT, LABELS_WIDTH_MAX);
@@ -96,10 +93,10 @@ function wordsBeside(rows: readonly RowWords[], { width }: Canvas): Columns {
   return {
     left: labels + GAP,
     right: valuesFrom - GAP,
-    drawWords: ({ label, value = "", detail = "" }, y) => [
-      drawLabel({ text: label, x: 0, y, room: labels }),
-      drawLabel({ text: value, x: valuesFrom, y, font: VALUE, room: values }),
-      drawLabel({ ...QUIET, text: detail, x: detailsFrom, y, room: details }),
+    drawText: ({ label, value = "", detail = "" }, y) => [
+      drawLabel({ text: label, x: 0, y, maxWidth: labels }),
+      drawLabel({ text: value, x: valuesFrom, y, font: VALUE, maxWidth: values }),
+      drawLabel({ ...QUIET, text: detail, x: detailsFrom, y, maxWidth: details }),
     ],
   };
 }

@@ -1,28 +1,28 @@
-/** Curves that fall in steps over a logarithmic axis of time, with their bands and a key. */
+/** Draws survival curves as steps over a logarithmic time axis, with confidence bands and a legend. */
 import { scaleLinear, scaleLog } from "d3-scale";
 import { area, curveStepAfter, line } from "d3-shape";
 import { element } from "../svg/xml.ts";
-import { AXIS_HEIGHT, drawXAxis, drawYAxis, type Scale, yAxisWidth } from "./axis.ts";
-import type { ChartWords, StepCurve, StepPoint } from "./chart.ts";
+import { AXIS_HEIGHT, type AxisScale, drawXAxis, drawYAxis, yAxisWidth } from "./axis.ts";
+import type { ChartText, StepCurve, StepPoint } from "./chart.ts";
 import { type Canvas, type Drawing, drawChart, horizontal, MARK, type Stroke, vertical } from "./drawing.ts";
-import { drawKey, SAMPLE_WIDTH } from "./key.ts";
-import { drawCentred, drawLabel, QUIET } from "./labels.ts";
+import { drawCentered, drawLabel, QUIET } from "./labels.ts";
+import { drawLegend, SAMPLE_WIDTH } from "./legend.ts";
 import { SERIES_COLORS } from "./theme.ts";
 import { formatShareTick, formatTime, logTicks, roundSpan } from "./ticks.ts";
 
 export interface StepCurves {
-  /** Those without points are left out. */
+  /** The curves to draw. A curve without points is skipped. */
   readonly curves: readonly StepCurve[];
-  /** What the x axis shows. */
+  /** The title of the x axis. */
   readonly axis: string;
-  /** What the y axis shows; stands above it. */
+  /** The title of the y axis, which is drawn above the plot. */
   readonly shares: string;
-  /** A vertical line at a time, s, above 0. */
+  /** A labeled vertical line at `at` seconds, which must be positive. */
   readonly mark?: { readonly at: number; readonly label: string };
 }
 
-/** Undefined when no curve has a time above 0: there is nothing to place on a logarithmic axis. */
-export function drawStepCurves(words: ChartWords, chart: StepCurves): string | undefined {
+/** Returns undefined if no curve has a positive time, because a logarithmic axis cannot show 0. */
+export function drawStepCurves(text: ChartText, chart: StepCurves): string | undefined {
   const curves = chart.curves.filter(({ points }) => points.length > 0);
   const times = curves
     .flatMap(({ points }) => [points.find(({ x }) => x > 0)?.x, points[points.length - 1].x])
@@ -30,11 +30,11 @@ export function drawStepCurves(words: ChartWords, chart: StepCurves): string | u
   if (times.length === 0) return undefined;
   const marked = chart.mark === undefined ? times : [...times, chart.mark.at];
   const span = roundSpan(Math.min(...marked), Math.max(...marked));
-  return drawChart(words, (canvas) => drawOn(canvas, { ...chart, curves }, span));
+  return drawChart(text, (canvas) => drawOn(canvas, { ...chart, curves }, span));
 }
 
 const PLOT_HEIGHT = { wide: 240, narrow: 200 };
-/** Room to the right of the marks, for half of a tick's label; px. */
+/** The right margin of the plot, which leaves space for half a tick label, in pixels. */
 const RIGHT = 24;
 const LINE_HEIGHT = 20;
 const SHARE_TICKS = 5;
@@ -45,11 +45,11 @@ function drawOn(
   span: readonly [number, number],
 ): Drawing {
   const { width, isNarrow } = canvas;
-  const key = drawKey(
+  const legend = drawLegend(
     curves.map((curve, i) => ({ ...curve, sample: curves.length > 1 ? sampleOf(i) : undefined })),
     width,
   );
-  const sharesAt = key.bottom + LINE_HEIGHT / 2;
+  const sharesAt = legend.bottom + LINE_HEIGHT / 2;
   const markAt = mark === undefined ? sharesAt : sharesAt + LINE_HEIGHT;
   const top = markAt + LINE_HEIGHT;
   const bottom = top + (isNarrow ? PLOT_HEIGHT.narrow : PLOT_HEIGHT.wide);
@@ -61,24 +61,24 @@ function drawOn(
   return {
     height: bottom + AXIS_HEIGHT,
     marks: [
-      drawLabel({ ...QUIET, text: shares, x: 0, y: sharesAt, room: width }),
+      drawLabel({ ...QUIET, text: shares, x: 0, y: sharesAt, maxWidth: width }),
       ...drawYAxis(yAxis, left, width - RIGHT),
       ...drawXAxis({ label, scale: x, ticks: logTicks, format: formatTime }, top, bottom, canvas),
       ...curves.flatMap(({ points }, i) => drawCurve(points, i, x, y)),
       ...(mark === undefined ? [] : drawMark(mark.label, x(mark.at), { y: markAt, bottom, width })),
-      ...key.marks,
+      ...legend.marks,
     ],
   };
 }
 
 const DASHES = [undefined, "7 3", "2 3", "9 3 2 3", "14 4", "4 2 1 2 1 2"];
 
-/** Colour and dashes of a curve: no two alike among the first 36. */
+/** Returns the color and dash pattern of curve `index`. The first 36 combinations are distinct. */
 function strokeOf(index: number): Stroke & { readonly stroke: string } {
-  const round = Math.floor(index / SERIES_COLORS);
+  const cycle = Math.floor(index / SERIES_COLORS);
   return {
     stroke: `var(--series-${(index % SERIES_COLORS) + 1})`,
-    "stroke-dasharray": DASHES[(index + round) % DASHES.length],
+    "stroke-dasharray": DASHES[(index + cycle) % DASHES.length],
     "stroke-width": 2,
   };
 }
@@ -87,7 +87,7 @@ function sampleOf(index: number) {
   return (x: number, y: number) => horizontal(x, x + SAMPLE_WIDTH, y, strokeOf(index));
 }
 
-function drawCurve(points: readonly StepPoint[], index: number, x: Scale, y: Scale): string[] {
+function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y: AxisScale): string[] {
   const drawn = visible(points, x);
   const left = (point: StepPoint) => x(point.x);
   const curve = line(left, ({ share }: StepPoint) => y(share))
@@ -101,15 +101,15 @@ function drawCurve(points: readonly StepPoint[], index: number, x: Scale, y: Sca
     .curve(curveStepAfter)
     .digits(1);
   const hasBand = points.every(({ lower, upper }) => lower !== undefined && upper !== undefined);
-  const look = strokeOf(index);
+  const style = strokeOf(index);
   return [
-    hasBand ? element("path", { d: band(drawn) ?? undefined, fill: look.stroke, "fill-opacity": 0.14 }) : "",
-    element("path", { d: curve(drawn) ?? undefined, fill: "none", ...look }),
+    hasBand ? element("path", { d: band(drawn) ?? undefined, fill: style.stroke, "fill-opacity": 0.14 }) : "",
+    element("path", { d: curve(drawn) ?? undefined, fill: "none", ...style }),
   ];
 }
 
-/** From the edge of the axis to the last point, as nothing was seen beyond; of the points within a pixel only the last. */
-function visible(points: readonly StepPoint[], scale: Scale): StepPoint[] {
+/** Returns the points to draw: a start at the left edge, then the last point in each pixel column. */
+function visible(points: readonly StepPoint[], scale: AxisScale): StepPoint[] {
   const drawn: StepPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];
   for (const point of points) {
     if (Math.floor(scale(point.x)) === Math.floor(scale(drawn[drawn.length - 1].x))) drawn.pop();
@@ -123,5 +123,5 @@ function drawMark(
   x: number,
   { y, bottom, width }: { y: number; bottom: number; width: number },
 ): string[] {
-  return [vertical(x, y + 9, bottom, MARK), drawCentred({ text: label, x, y }, width)];
+  return [vertical(x, y + 9, bottom, MARK), drawCentered({ text: label, x, y }, width)];
 }

@@ -1,17 +1,14 @@
-/** Share of outages that last longer than x: one curve per variant, with its confidence band. */
-import type { ChartWords, StepCurve } from "./chart.ts";
+/** A chart of the share of outages that last longer than a given duration, with confidence bands. */
+import type { ChartText, StepCurve } from "./chart.ts";
 import { drawStepCurves } from "./step-curves.ts";
 
-export interface SurvivalChart extends ChartWords {
+export interface SurvivalChart extends ChartText {
   readonly curves: readonly StepCurve[];
-  /** What the shares are of, above the chart: "share of outages that last longer". */
+  /** The title of the y axis, such as "share of outages that last longer". */
   readonly axis: string;
 }
 
-/**
- * Durations on a logarithmic axis. Curves without points are left out; undefined when none is left, or none has a
- * duration above 0.
- */
+/** Draws the curves over a logarithmic axis. Returns undefined if none has a positive duration. */
 export function drawSurvival(chart: SurvivalChart): string | undefined {
   return drawStepCurves(chart, { curves: chart.curves, axis: "duration", shares: chart.axis });
 }

@@ -1,31 +1,28 @@
 /**
- * Colours of the page and of its charts as CSS custom properties, for light, dark and print, and the few rules charts need.
- * A page has this text in a style element of its own and uses the variables for everything coloured:
+ * The colors of pages and charts as CSS custom properties, for light mode, dark mode and print.
  *
- * | variable | for |
- * |---|---|
- * | --paper | background of the page; in charts what is hollow |
- * | --ink | text and what matters most |
- * | --quiet | secondary text, axes; 4.5:1 against paper and wash at least |
- * | --line | grid, borders, rules between rows; not for text |
- * | --wash | background of blocks: code, table heads |
- * | --accent | links, focus, the plain colour of data; 4.5:1 against paper and wash at least |
- * | --bar | filling of bars; 3:1 against paper at least |
- * | --good, --bad, --warn | verdicts, as text or filled: better or met, worse or missed, at risk; 4.5:1 at least |
- * | --series-1 ... --series-6 | variants, in their order; 3:1 against paper at least |
+ * | variable | use | minimum contrast |
+ * |---|---|---|
+ * | --paper | page background, and the fill of hollow marks | |
+ * | --ink | primary text and marks | |
+ * | --quiet | secondary text and axes | 4.5:1 on paper and wash |
+ * | --line | grid lines and borders, but never text | |
+ * | --wash | background of code and table headings | |
+ * | --accent | links, focus and the default color of data | 4.5:1 on paper and wash |
+ * | --bar | fill of bars | 3:1 on paper |
+ * | --good, --bad, --warn | verdicts: better or met, worse or missed, at risk | 4.5:1 |
+ * | --series-1 to --series-6 | variants, in order | 3:1 on paper |
  *
- * Charts are in elements of class `chart`; no other class name is taken.
- *
- * Series are colours of Okabe and Ito, "Color Universal Design" (2008), which colour-blind people can tell apart, darkened
- * for a light page and lightened for a dark one; nothing is said by colour alone.
+ * The series use the colorblind-safe palette of Okabe and Ito, "Color Universal Design" (2008), darkened for
+ * light pages and lightened for dark ones. Color is never the only cue.
  */
 
-/** Variants after the sixth have the colours once more, with other dashes. */
+/** The number of series colors. Further series reuse the colors with different dash patterns. */
 export const SERIES_COLORS = 6;
 
-type Colors = Readonly<Record<string, string>>;
+type Palette = Readonly<Record<string, string>>;
 
-export const LIGHT: Colors = {
+export const LIGHT: Palette = {
   paper: "#ffffff",
   ink: "#1c2329",
   quiet: "#55616d",
@@ -44,7 +41,7 @@ export const LIGHT: Colors = {
   "series-6": "#7a6a55",
 };
 
-export const DARK: Colors = {
+export const DARK: Palette = {
   paper: "#14181c",
   ink: "#e8ecf0",
   quiet: "#a3afba",
@@ -63,22 +60,22 @@ export const DARK: Colors = {
   "series-6": "#c9b493",
 };
 
-/** Pages narrower than this, px, show the narrow drawing of each chart. */
+/** Pages up to this width, in pixels, show the narrow drawing of each chart. */
 const NARROW_BELOW = 640;
 
-function variables(colors: Colors): string {
+function variables(colors: Palette): string {
   return Object.entries(colors)
     .map(([name, color]) => `--${name}:${color}`)
     .join(";");
 }
 
-/** CSS without "<" and "&". Print is always light. */
+/** The CSS that every page embeds. It contains no "<" or "&", and always prints in light colors. */
 export const THEME = [
   `:root{color-scheme:light dark;${variables(LIGHT)}}`,
   `@media screen and (prefers-color-scheme:dark){:root{${variables(DARK)}}}`,
   "@media print{:root{color-scheme:light}.chart{break-inside:avoid}}",
   ".chart svg{display:block;max-width:100%;height:auto;font-variant-numeric:tabular-nums}",
-  // Text has a rim that keeps lines behind it away.
+  // A halo in the background color keeps text legible where it crosses a line.
   ".chart text{paint-order:stroke;stroke:var(--paper);stroke-width:4px;stroke-linejoin:round}",
   ".chart .narrow{display:none}",
   `@media (max-width:${NARROW_BELOW}px){.chart .wide{display:none}.chart .narrow{display:block}}`,

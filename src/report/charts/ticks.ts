@@ -1,12 +1,12 @@
-/** Where people expect the ticks of durations (s) and of shares of time. */
+/** Chooses and formats axis ticks for durations, which are in seconds, and for shares of time. */
 import { scaleLinear } from "d3-scale";
 import { formatCount } from "../../text/format/format.ts";
-import type { Scale } from "./axis.ts";
+import type { AxisScale } from "./axis.ts";
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
-/** 8,760 h, the year of objectives. */
+/** A year has 8,760 hours, as it does in SLOs. */
 const YEAR = 365 * DAY;
 
 /** Round durations, from 1 ms to 1,000 years. */
@@ -18,8 +18,8 @@ const ROUND = [
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500, 1000].map((n) => n * YEAR),
 ];
 
-/** Multiples of a round duration, about `count` of them, on a linear axis. */
-export function durationTicks(scale: Scale, count: number): number[] {
+/** Returns about `count` ticks for a linear axis, at multiples of a round duration. */
+export function durationTicks(scale: AxisScale, count: number): number[] {
   const [from, to] = scale.domain();
   const least = (to - from) / count;
   if (least < 1) return scale.ticks(count);
@@ -32,7 +32,7 @@ export function durationTicks(scale: Scale, count: number): number[] {
   return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, i) => (first + i) * step);
 }
 
-/** `0`, `−30 min`, `1 h 30 min`, `12 d`, `3 y`: a round duration in the units that it is made of. */
+/** Formats a tick's duration, for example as `0`, `−30 min`, `1 h 30 min`, `12 d` or `3 y`. */
 export function formatTime(seconds: number): string {
   if (seconds < 0) return `−${formatTime(-seconds)}`;
   if (seconds === 0) return "0";
@@ -55,7 +55,7 @@ const UNITS = [
   { size: 1, name: "s" },
 ];
 
-/** The next round durations below and above a span, between which a logarithmic axis can hold it. */
+/** Returns the nearest round durations below `from` and above `to`, as the ends of a logarithmic axis. */
 export function roundSpan(from: number, to: number): [number, number] {
   return [
     ROUND.slice(0, -1).findLast((duration) => duration < from) ?? ROUND[0],
@@ -63,34 +63,34 @@ export function roundSpan(from: number, to: number): [number, number] {
   ];
 }
 
-/** One of each unit and its powers of ten, the best known first. */
+/** The preferred ticks of a logarithmic axis, the most familiar first: whole units, then powers of ten. */
 const LANDMARKS = [
   ...[1, MINUTE, HOUR, DAY, YEAR],
   ...[10, 10 * MINUTE, 10 * DAY, 10 * YEAR],
   ...[0.1, 0.01, 1e-3, 100 * DAY, 100 * YEAR],
 ];
 
-/** Ticks of a logarithmic axis of durations: landmarks, and other round ones where there is room, `count` at most. */
-export function logTicks(scale: Scale, count: number): number[] {
+/** Returns about `count` ticks for a logarithmic axis: landmarks, then other round durations that fit. */
+export function logTicks(scale: AxisScale, count: number): number[] {
   const [from, to] = scale.domain();
   const [left, right] = scale.range();
-  const room = (right - left) / count;
+  const minGap = (right - left) / count;
   const chosen: number[] = [];
   for (const duration of [...LANDMARKS, ...ROUND]) {
     if (duration < from || duration > to) continue;
-    if (chosen.every((other) => Math.abs(scale(other) - scale(duration)) >= room)) chosen.push(duration);
+    if (chosen.every((other) => Math.abs(scale(other) - scale(duration)) >= minGap)) chosen.push(duration);
   }
   return chosen.sort((a, b) => a - b);
 }
 
-/** Ticks of a logarithmic axis of unavailability: as many of its leading digits as `count` allows. */
-export function ninesTicks(scale: Scale, count: number): number[] {
-  const all = scale.ticks(count);
-  const rounder = [/^[125]e/, /^1e/].map((digit) => all.filter((tick) => digit.test(tick.toExponential())));
-  return [all, ...rounder].find(({ length }) => length > 1 && length <= count) ?? all;
+/** Returns ticks for a logarithmic unavailability axis, keeping only the roundest if `count` requires it. */
+export function ninesTicks(scale: AxisScale, count: number): number[] {
+  const ticks = scale.ticks(count);
+  const rounder = [/^[125]e/, /^1e/].map((digit) => ticks.filter((tick) => digit.test(tick.toExponential())));
+  return [ticks, ...rounder].find(({ length }) => length > 1 && length <= count) ?? ticks;
 }
 
-/** `25 %`: a share as it stands at a tick. */
+/** Formats a share from 0 to 1 as a tick label, such as `25 %`. */
 export function formatShareTick(share: number): string {
   return `${Number((share * 100).toPrecision(6))} %`;
 }

@@ -1,29 +1,26 @@
 /**
- * Downtime of years as the share of years with more than x of it. With many years without any and a few very bad ones,
- * a histogram shows one bar and nothing else; here both can be read, and so can the share of years beyond a budget.
+ * An exceedance curve of yearly downtime. When most years have no downtime and a few have a lot, a histogram
+ * shows a single bar, whereas this curve shows both ends and the share of years over the error budget.
  */
 import { formatCount, formatDuration } from "../../text/format/format.ts";
-import type { ChartWords, StepCurve, StepPoint } from "./chart.ts";
+import type { ChartText, StepCurve, StepPoint } from "./chart.ts";
 import { drawStepCurves } from "./step-curves.ts";
 
 export interface YearsOfVariant {
-  /** Name in the key, such as that of the variant; may be empty when there is only one. */
+  /** The name of the variant in the legend. It may be empty if there is only one variant. */
   readonly label: string;
-  /** Downtime of each year, s, in any order; up to millions. */
+  /** The downtime of each year in seconds, in any order. There may be millions of values. */
   readonly downtimes: ArrayLike<number>;
 }
 
-/** Years of one service. */
-export interface YearsChart extends ChartWords {
+/** The yearly downtimes of one service in each variant. */
+export interface YearsChart extends ChartText {
   readonly variants: readonly YearsOfVariant[];
-  /** Downtime an objective allows in a year, s. */
+  /** The error budget, in seconds per year. */
   readonly budget?: number;
 }
 
-/**
- * Downtime on a logarithmic axis; the key says the share of years without any and, with a budget, the share beyond it.
- * Variants without years are left out; undefined when no year has any downtime: that is better said in words.
- */
+/** Draws one curve for each variant that has years. Returns undefined if no year has any downtime. */
 export function drawYears(chart: YearsChart): string | undefined {
   const { variants, budget = 0 } = chart;
   return drawStepCurves(chart, {
@@ -40,16 +37,16 @@ function curveOf({ label, downtimes }: YearsOfVariant, budget: number | undefine
   const sorted = Float64Array.from(downtimes).sort();
   const years = sorted.length;
   const none = countUpTo(sorted, 0);
-  const words = [
+  const phrases = [
     none === 0 ? `downtime in ${formatYears(years, years)}` : `no downtime in ${formatYears(none, years)}`,
   ];
   if (budget !== undefined) {
-    words.push(`SLO breached in ${formatYears(years - countUpTo(sorted, budget), years)}`);
+    phrases.push(`SLO breached in ${formatYears(years - countUpTo(sorted, budget), years)}`);
   }
-  return { label, detail: words.join(", "), points: exceedance(sorted) };
+  return { label, detail: phrases.join(", "), points: exceedance(sorted) };
 }
 
-/** Share of values beyond x, from 0 on, at every value. `sorted` ascending. */
+/** Returns the share of values that exceed 0 and each distinct value. `sorted` must be ascending. */
 function exceedance(sorted: Float64Array): StepPoint[] {
   const points: StepPoint[] = [];
   for (const [i, x] of sorted.entries()) {
@@ -58,13 +55,13 @@ function exceedance(sorted: Float64Array): StepPoint[] {
   return points[0].x > 0 ? [{ x: 0, share: 1 }, ...points] : points;
 }
 
-/** How many are at most `limit`. */
+/** Returns the number of values in `sorted` that are at most `limit`. */
 function countUpTo(sorted: Float64Array, limit: number): number {
   const beyond = sorted.findIndex((value) => value > limit);
   return beyond < 0 ? sorted.length : beyond;
 }
 
-/** `72 % of years`, `3 of 100,000 years`, `all but 2 of 50 years`: a share of years, never rounded to none or all. */
+/** Formats a share of years, as in `72 % of years` or `3 of 900 years`, never rounding to 0 or 100 %. */
 function formatYears(count: number, years: number): string {
   const whole = `${formatCount(years)} years`;
   const others = years - count;
@@ -73,7 +70,7 @@ function formatYears(count: number, years: number): string {
   if (count < 10) return `${count} of ${whole}`;
   if (others < 10) return `all but ${others} of ${whole}`;
   const percent = (100 * count) / years;
-  // Two digits of the smaller one of the share and what it lacks to the whole.
+  // Keep two significant digits of the percentage or of its complement, whichever is smaller.
   const decimals = 1 - Math.floor(Math.log10(Math.min(percent, 100 - percent)));
   return `${percent.toFixed(Math.max(0, decimals))} % of years`;
 }

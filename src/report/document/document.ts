@@ -12,7 +12,7 @@ export interface Document {
 /** Blocks in reading order. Lists may be nested, and `false` and `undefined` are skipped. */
 export type Blocks = Block | false | undefined | readonly Blocks[];
 
-export type Block = Section | Text | List | Table | Figure | Code;
+export type Block = Section | Text | List | TableBlock | Figure | Code;
 
 /** Whether a statement is good news, bad news, a warning or a secondary remark. */
 export type Tone = "good" | "bad" | "warn" | "quiet";
@@ -25,13 +25,13 @@ export interface Section {
   readonly id?: string;
   /** A shorter title for the navigation. */
   readonly label?: string;
-  /** One line after the title. That of a folded section stands in for its content, so only HTML shows it. */
+  /** One line after the title. In a folded section it previews the content, so only HTML shows it. */
   readonly summary?: string;
-  /** In HTML, the section opens on demand. With `screen` it is always printed; with `always`, only when open. */
+  /** Collapses the section in HTML. On paper, `screen` expands it, whereas `always` leaves it is. */
   readonly fold?: "screen" | "always";
 }
 
-/** Statements that each start on a new line. Those with the tone `bad` or `warn` are marked as warnings. */
+/** Statements that each start on a new line. Lines with the tone `bad` or `warn` get a warning mark. */
 export interface Text {
   readonly kind: "text";
   readonly lines: readonly Line[];
@@ -47,21 +47,21 @@ export interface List {
   readonly items: readonly string[];
 }
 
-export interface Table {
+export interface TableBlock {
   readonly kind: "table";
   /** Screen readers always announce the caption. It is visible only with `hasTitle`. */
   readonly caption: string;
-  readonly columns: readonly Column[];
-  /** The first cell of each row is its heading. */
+  readonly columns: readonly ColumnHead[];
+  /** The rows, in groups. The first cell of each row is its heading. */
   readonly groups: readonly RowGroup[];
   readonly hasTitle?: boolean;
   /** On a narrow HTML page, each row becomes a card instead of scrolling sideways. */
   readonly isStacked?: boolean;
 }
 
-export interface Column {
+export interface ColumnHead {
   readonly title: string;
-  /** A heading above this column and its neighbours with the same `span`. */
+  /** A heading above this column and its neighbors with the same `span`. */
   readonly span?: string;
   /** HTML aligns numeric columns to the right. */
   readonly isNumeric?: boolean;
@@ -103,12 +103,12 @@ export function flatten(blocks: Blocks): Block[] {
   return "kind" in blocks ? [blocks] : blocks.flatMap(flatten);
 }
 
-/** Returns undefined if the section would be empty. */
+/** Creates a section, or returns undefined if it would be empty. */
 export function section(heading: Omit<Section, "kind" | "blocks">, ...blocks: Blocks[]): Section | undefined {
   return flatten(blocks).length === 0 ? undefined : { kind: "section", ...heading, blocks };
 }
 
-/** Returns undefined if no line is given. */
+/** Creates a text block from the lines that are present, or returns undefined if there are none. */
 export function text(...lines: (Line | string | false | undefined)[]): Text | undefined {
   const present = lines.flatMap((line) => (typeof line === "string" ? { text: line } : line || []));
   return present.length === 0 ? undefined : { kind: "text", lines: present };
@@ -122,7 +122,7 @@ export function warn(text: string): Line {
   return { text, tone: "warn" };
 }
 
-/** Returns undefined if there is no item. */
+/** Creates a list, or returns undefined if `items` is empty. */
 export function list(items: readonly string[]): List | undefined {
   return items.length === 0 ? undefined : { kind: "list", items };
 }
@@ -137,34 +137,34 @@ export function figure(title: string, draw: Figure["draw"], data?: Blocks): Figu
 
 /** A column, given by its title alone or in full, and the function that returns its cell for an item. */
 export type ColumnOf<Item> = readonly [
-  column: Column | string,
+  column: ColumnHead | string,
   cellOf: (item: Item) => Cell | string | false | undefined,
 ];
 
-type TableOptions = Pick<Table, "hasTitle" | "isStacked">;
+type TableOptions = Pick<TableBlock, "hasTitle" | "isStacked">;
 
-/** A numeric column, optionally under a heading that it shares with its neighbours. */
-export function numeric(title: string, span?: string): Column {
+/** Returns a numeric column, optionally under the heading `span` that it shares with its neighbors. */
+export function numeric(title: string, span?: string): ColumnHead {
   return { title, span, isNumeric: true };
 }
 
-/** A table with one row per item. Empty columns are dropped; returns undefined if only the first is left. */
+/** Creates a table with a row per item, without empty columns. Returns undefined if only one remains. */
 export function table<Item>(
   caption: string,
   items: readonly Item[],
   columns: readonly ColumnOf<Item>[],
   options: TableOptions = {},
-): Table | undefined {
+): TableBlock | undefined {
   return groupedTable(caption, [{ title: "", rows: items }], columns, options);
 }
 
-/** Like `table`, with the rows under group headings. Empty groups are dropped. */
+/** Creates a table whose rows are under group headings. Empty groups and columns are dropped. */
 export function groupedTable<Item>(
   caption: string,
   groups: readonly RowGroup<Item>[],
   columns: readonly ColumnOf<Item>[],
   options: TableOptions = {},
-): Table | undefined {
+): TableBlock | undefined {
   const filled = groups
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) => ({
@@ -183,8 +183,8 @@ function toCell(value: Cell | string | false | undefined): Cell {
   return typeof value === "object" ? value : { estimate: value || "", interval: "" };
 }
 
-/** Runs of neighbouring columns with the same `span`, as column indexes. A column without one stands alone. */
-export function spansOf(columns: readonly Column[]): number[][] {
+/** Groups the indexes of adjacent columns with the same `span`. A column without a span stands alone. */
+export function spansOf(columns: readonly ColumnHead[]): number[][] {
   const spans: number[][] = [];
   for (const [i, { span }] of columns.entries()) {
     if (span !== undefined && span === columns[i - 1]?.span) spans[spans.length - 1].push(i);
@@ -193,8 +193,8 @@ export function spansOf(columns: readonly Column[]): number[][] {
   return spans;
 }
 
-/** The title of a column for places that cannot show its span above it. */
-export function fullTitle({ title, span }: Column): string {
+/** Returns the title of a column prefixed with its `span`, for layouts that have only one heading row. */
+export function fullTitle({ title, span }: ColumnHead): string {
   return span === undefined ? title : `${span}: ${title}`;
 }
 

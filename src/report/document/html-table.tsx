@@ -1,8 +1,8 @@
 /** Renders a table of the document model as HTML. The table scrolls sideways where it does not fit. */
 import type { VNode } from "preact";
-import { type Cell, type Column, fullTitle, spansOf, type Table, unbroken } from "./document.ts";
+import { type Cell, type ColumnHead, fullTitle, spansOf, type TableBlock, unbroken } from "./document.ts";
 
-export function TableView({ table }: { readonly table: Table }): VNode {
+export function TableView({ table }: { readonly table: TableBlock }): VNode {
   const { caption, columns, groups, hasTitle, isStacked } = table;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
@@ -29,8 +29,8 @@ export function TableView({ table }: { readonly table: Table }): VNode {
   );
 }
 
-function Headings({ columns }: { readonly columns: readonly Column[] }): VNode {
-  const heading = ({ title, isNumeric }: Column): VNode =>
+function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNode {
+  const heading = ({ title, isNumeric }: ColumnHead): VNode =>
     title === "" ? (
       <td />
     ) : (
@@ -58,8 +58,8 @@ function Headings({ columns }: { readonly columns: readonly Column[] }): VNode {
   );
 }
 
-/** A cell of a stacked table repeats its column's title, which screen readers already get from the table. */
-function cellView(cell: Cell, column: Column, isFirst: boolean, isStacked = false): VNode {
+/** Renders a cell. In a stacked table it repeats the column's title, hidden from screen readers. */
+function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = false): VNode {
   const { estimate, interval, tone, bar } = cell;
   if (estimate === "") return <td />;
   const content = (

@@ -2,9 +2,9 @@
 import type { ComponentChildren, VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { version } from "../../version.ts";
-import { built } from "../built.ts";
+import { readBundle } from "../bundles.ts";
 import { THEME } from "../charts/theme.ts";
-import { legal } from "../svg/xml.ts";
+import { toValidXml } from "../svg/xml.ts";
 import {
   type Block,
   type Blocks,
@@ -16,10 +16,10 @@ import {
 } from "./document.ts";
 import { TableView } from "./html-table.tsx";
 
-/** The policy blocks every script and every request, whatever a scenario's names contain. */
+/** A content security policy that blocks all scripts and requests, whatever a scenario's names contain. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
-/** `kind` is the line above the title, which says what the page is. */
+/** Renders the page. `kind` is the line above the title that says what kind of report it is. */
 export function renderHtml({ title, blocks }: Document, kind: string): string {
   const body = (
     <body>
@@ -36,7 +36,7 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
       </main>
     </body>
   );
-  return legal(`<!doctype html>
+  return toValidXml(`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -46,7 +46,7 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
 ${renderToString(<title>{title}</title>)}
 <style>
 ${THEME}
-${built("report.css")}
+${readBundle("report.css")}
 </style>
 </head>
 ${renderToString(body)}
@@ -54,7 +54,7 @@ ${renderToString(body)}
 `);
 }
 
-/** A link to a folded section points at its content, because browsers open a `details` element to show that. */
+/** Links to a folded section target its content, because browsers then open the `details` element. */
 function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
   const sections = flatten(blocks).filter((block) => block.kind === "section");
   const links = sections.flatMap(({ id, label, title, fold }) =>
@@ -73,7 +73,7 @@ function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
   );
 }
 
-/** `level` is that of the next heading: 2 at the top of the page. */
+/** Renders blocks whose headings have the given `level`, which is 2 at the top of the page. */
 function BlockViews({ blocks, level }: { readonly blocks: Blocks; readonly level: number }): VNode {
   return <>{flatten(blocks).map((block) => blockView(block, level))}</>;
 }
@@ -109,7 +109,7 @@ function blockView(block: Block, level: number): ComponentChildren {
   }
 }
 
-/** Only top-level sections are landmarks, since the variants of a comparison repeat the titles below that. */
+/** Only top-level sections are ARIA landmarks, because variants repeat the titles of deeper sections. */
 function SectionView({ section, level }: { readonly section: Section; readonly level: number }): VNode {
   const { id, title, summary, fold, blocks } = section;
   const Heading = `h${Math.min(level, 6)}` as "h2";

@@ -1,6 +1,6 @@
 /** Renders a document as the Markdown of GitHub and GitLab. */
 import { inBrackets } from "../../text/format/rough.ts";
-import { type Blocks, type Document, flatten, fullTitle, type Table, type Tone } from "./document.ts";
+import { type Blocks, type Document, flatten, fullTitle, type TableBlock, type Tone } from "./document.ts";
 
 const SIGNS: Readonly<Record<Tone, string>> = { good: "✅ ", bad: "❌ ", warn: "⚠️ ", quiet: "" };
 
@@ -36,7 +36,7 @@ function heading(title: string, level: number): string {
   return `${"#".repeat(Math.min(level, 6))} ${escaped(title)}`;
 }
 
-function tableText({ columns, groups }: Table): string {
+function tableText({ columns, groups }: TableBlock): string {
   const rows = groups.flatMap(({ title, rows }) => [
     ...(title === "" ? [] : [columns.map((_, i) => (i === 0 ? `**${escaped(title)}**` : ""))]),
     ...rows.map((row) => row.map((cell) => signed(inBrackets(cell), cell.tone))),
@@ -46,7 +46,7 @@ function tableText({ columns, groups }: Table): string {
     .join("\n");
 }
 
-/** The fence is longer than any run of backticks in the text, so the text cannot close it. */
+/** Wraps `text` in a code fence that is longer than any run of backticks inside it. */
 function fenced(text: string): string {
   const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
   const fence = "`".repeat(longest + 1);
@@ -57,7 +57,7 @@ function signed(text: string, tone: Tone | undefined): string {
   return `${tone === undefined ? "" : SIGNS[tone]}${escaped(text)}`;
 }
 
-/** Names come from the author of the pull request, so they must not create markup or mention anyone. */
+/** Escapes Markdown and @-mentions, because names come from the untrusted author of a pull request. */
 function escaped(text: string): string {
   return text
     .replace(/[\\`*_[\]<>|~&#$]/g, "\\$&")

@@ -1,43 +1,43 @@
 /**
- * Lays out a table for a terminal. If the table is too wide, these steps apply in order until it fits: wrap the
- * headings, drop the bars and the optional columns, wrap the cells, continue the remaining columns in a second
- * table, and break words. No digit is ever cut off.
+ * Lays out a table for a terminal. If the table is too wide, these steps apply in order until it fits: wrap
+ * the headings, drop the bars and the optional columns, wrap the cells, continue the remaining columns in a
+ * second table, and break words. No digit is ever cut off.
  */
 import { inBrackets } from "../../text/format/rough.ts";
 import type { Appearance, Colors } from "../terminal/appearance.ts";
 import { wrap } from "../terminal/wrap.ts";
-import { type Cell, type Column, spansOf, type Table, type Tone, unbroken } from "./document.ts";
+import { type Cell, type ColumnHead, spansOf, type TableBlock, type Tone, unbroken } from "./document.ts";
 
-/** Widths in characters: between columns, of a full bar, and the least to which prose is wrapped. */
+/** The gap between columns, the width of a full bar and the narrowest wrapped cell, in characters. */
 const GAP = 2;
 const BAR_WIDTH = 7;
 const PROSE_WIDTH_MIN = 16;
 
 /** A column with its cells, and the widths that it needs at each stage of narrowing. */
-interface Measured extends Column {
+interface Measured extends ColumnHead {
   readonly cells: readonly Cell[];
-  readonly widths: Readonly<Record<Stage, number>>;
+  readonly widths: Readonly<Record<LayoutStage, number>>;
 }
 
-type Stage = "natural" | "wrappedHeadings" | "wrappedCells";
+type LayoutStage = "natural" | "wrappedHeadings" | "wrappedCells";
 
 export function painter(tone: Tone | undefined, colors: Colors): (text: string) => string {
   const byTone = { good: colors.green, bad: colors.red, warn: colors.yellow, quiet: colors.dim };
   return tone === undefined ? (text) => text : byTone[tone];
 }
 
-export function tableLines(table: Table, style: Appearance): string[] {
-  const all = measuredColumns(table);
-  const isFitting = total(all, "wrappedHeadings") <= style.width;
-  const columns = isFitting ? all : all.filter(({ isOptional }) => !isOptional);
+export function tableLines(table: TableBlock, style: Appearance): string[] {
+  const allColumns = measuredColumns(table);
+  const isFitting = total(allColumns, "wrappedHeadings") <= style.width;
+  const columns = isFitting ? allColumns : allColumns.filter(({ isOptional }) => !isOptional);
   return split(columns, style.width).flatMap((part, i) => [
     ...(i === 0 ? [] : [""]),
     ...partLines(part, table, style),
   ]);
 }
 
-/** Bars become an optional column after their values. The rows of a titled group are indented. */
-function measuredColumns({ columns, groups }: Table): Measured[] {
+/** Measures each column, adds an optional column for its bars, and indents the rows of titled groups. */
+function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   const indent = groups.some(({ title }) => title !== "") ? GAP : 0;
   return columns.flatMap((column, i) => {
     const cells = groups.flatMap(({ rows }) => rows.map((row) => row[i]));
@@ -52,8 +52,8 @@ function measuredColumns({ columns, groups }: Table): Measured[] {
   });
 }
 
-/** The column is at least as wide as each word of `span`. */
-function measured(column: Column, cells: readonly Cell[], indent: number, span = ""): Measured {
+/** Measures a column at each stage of narrowing. It is always at least as wide as each word of `span`. */
+function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 1);
   const words = (text: string): string[] => unbroken(text).split(" ");
@@ -73,7 +73,7 @@ function cellParts({ estimate, interval }: Cell): string[] {
   return interval === "" ? [estimate] : [estimate, `(${interval})`];
 }
 
-function total(columns: readonly Measured[], stage: Stage): number {
+function total(columns: readonly Measured[], stage: LayoutStage): number {
   return widthOfAll(columns.map(({ widths }) => widths[stage]));
 }
 
@@ -93,8 +93,8 @@ function split([first, ...others]: readonly Measured[], width: number): Measured
 }
 
 /**
- * Starts from the narrowest layout. Spare room goes first to whole cells, then to whole headings, each time to
- * the columns that lack least, and the rest is shared among the columns that still wrap.
+ * Returns the width of each column. Starting from the narrowest layout, spare width first unwraps cells and
+ * then headings, favoring the columns that need the least. The columns that still wrap share the rest.
  */
 function fittedWidths(columns: readonly Measured[], width: number): number[] {
   const widths = columns.map((column) => column.widths.wrappedCells);
@@ -117,7 +117,11 @@ function fittedWidths(columns: readonly Measured[], width: number): number[] {
   return widths;
 }
 
-function partLines(columns: readonly Measured[], { groups }: Table, { colors, width }: Appearance): string[] {
+function partLines(
+  columns: readonly Measured[],
+  { groups }: TableBlock,
+  { colors, width }: Appearance,
+): string[] {
   const widths = fittedWidths(columns, width);
   let next = 0;
   const body = groups.flatMap(({ title, rows }) => {
@@ -149,7 +153,7 @@ function cellLines(cell: Cell, width: number): string[] {
   });
 }
 
-/** All headings end on the same line, and a span stands above the headings of its columns. */
+/** Lays out the column headings, aligned at the bottom, with each span above its columns. */
 function headingLines(columns: readonly Measured[], widths: readonly number[]): string[] {
   const fromBottom = (stacks: readonly string[][], stackWidths: readonly number[]): string[] =>
     sideBySide(
@@ -172,7 +176,7 @@ function headingLines(columns: readonly Measured[], widths: readonly number[]): 
   ).filter((line) => line !== "");
 }
 
-/** A heading may be a scenario path, which can be broken after its dots. */
+/** Wraps a heading at spaces, and after dots because a heading may be a scenario path. */
 function titleLines(title: string, width: number): string[] {
   const lines: string[] = [];
   for (const piece of unbroken(title).split(/(?<=\.)(?=\D)|(?= )/)) {

@@ -20,7 +20,7 @@ function finished(lines: readonly string[]): string {
   return lines.map((line) => `${line.replaceAll("\u00a0", " ")}\n`).join("");
 }
 
-/** An empty line separates the blocks. */
+/** Renders blocks as lines of text, with an empty line between blocks. */
 function blockLines(blocks: Blocks, style: Appearance): string[] {
   return flatten(blocks)
     .map((block) => linesOf(block, style))

@@ -1,11 +1,11 @@
-/** What `quorate backtest --json` prints; times in s. What is not known or has no end is null. */
+/** The output of `quorate backtest --json`. Times are in seconds; unknown or infinite values are null. */
 import {
   type Backtest,
-  EXPECTED,
-  FALSE_ALARMS,
+  EXPECTED_COVERAGE,
+  FALSE_ALARM_RATE,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
-import type { Measure } from "../../text/logs/figures.ts";
+import type { Measure } from "../../text/logs/statistics.ts";
 import { mtbfRange } from "../views/backtest.ts";
 
 const KEYS: Readonly<Record<Measure, string>> = {
@@ -30,8 +30,8 @@ export function backtestJson(scenario: string, log: string, seed: string, backte
     planned: withPlanned,
     alarm: isAlarm,
     chance,
-    false_alarms: FALSE_ALARMS,
-    expected_share: EXPECTED,
+    false_alarms: FALSE_ALARM_RATE,
+    expected_share: EXPECTED_COVERAGE,
     subjects: subjects.map((subject) => subjectJson(subject, histories)),
     notes,
   };

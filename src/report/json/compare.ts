@@ -1,4 +1,4 @@
-/** What `quorate compare --json` prints: each run as if run alone, their differences, and what they say. */
+/** The output of `quorate compare --json`: each run, the paired differences and the conclusions. */
 import { join } from "node:path";
 import type { CompareOutcome } from "../../analysis/compare/compare.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";

@@ -1,4 +1,4 @@
-/** The result of a contingency analysis for machines: what `--json` prints. */
+/** The output of `quorate contingency --json`. */
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { SetGroup } from "../../analysis/contingency/groups.ts";
 import type { WorstCase } from "../../analysis/contingency/record.ts";

@@ -1,8 +1,8 @@
-/** What `quorate fit --json` prints; times in s. */
+/** The output of `quorate fit --json`. Times are in seconds. */
 
 import type { Analysis, TestedFit } from "../../analysis/fit/analysis.ts";
 import { fragmentLines, fragmentValue, scenarioDistribution } from "../../analysis/fit/fragment.ts";
-import type { Reading } from "../../analysis/fit/observed.ts";
+import type { FitInput } from "../../analysis/fit/observed.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { verdictText } from "../views/fit/verdict.ts";
 
@@ -18,7 +18,7 @@ export function fitJson(
   file: string,
   seed: string,
   confidence: number,
-  reading: Reading,
+  reading: FitInput,
   analyses: readonly Analysis[],
 ): Record<string, unknown> {
   const columns = reading.columns.map(({ role, name, isGuessed }) => ({
@@ -86,7 +86,7 @@ function family(fit: TestedFit): Record<string, unknown> {
   };
 }
 
-/** JSON has no infinity: a limit that the data do not give is null. */
+/** Converts an interval to JSON, which has no infinity, so an unbounded side becomes null. */
 function bounds({ estimate, lower, upper }: Interval) {
   return { estimate: finite(estimate), lower: finite(lower), upper: finite(upper) };
 }

@@ -1,15 +1,15 @@
-/** What `quorate replay --json` prints: the replication, and the selected outages, incidents and events. */
+/** The output of `quorate replay --json`: the selected outages, incidents and events of a replication. */
 
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../analysis/replay/replay.ts";
-import type { Selection } from "../../analysis/replay/selection.ts";
+import type { ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { ReplaySource } from "../../analysis/replay/source.ts";
 import { withComponent } from "../../compat/storage/old-columns.ts";
 import { ENGINE_VERSION } from "../../storage/provenance.ts";
 
-/** Fields may be added within a version. */
+/** The version of the JSON format. Fields may be added without changing it. */
 const REPLAY_FORMAT = 1;
 
-/** Whether the timeline has the outages that its run stored, and the warning about it; both are undefined for a scenario file. */
+/** Whether a replay reproduces its run's stored outages, and any warning. Undefined for a scenario file. */
 interface Fidelity {
   readonly matches: boolean | undefined;
   readonly warning: string | undefined;
@@ -17,11 +17,11 @@ interface Fidelity {
 
 export function replayJson(
   { scenario, model, run }: ReplaySource,
-  selection: Selection,
+  selection: ReplaySelection,
   version: string,
   { matches, warning }: Fidelity,
 ): Record<string, unknown> {
-  const { overview, byIncident, history } = selection;
+  const { overview, byIncident, samplePath } = selection;
   return {
     version: REPLAY_FORMAT,
     quorate: version,
@@ -30,9 +30,9 @@ export function replayJson(
     run: run === undefined ? null : { ...run.provenance, matches_stored_outages: matches ?? null },
     warnings: warning === undefined ? [] : [warning],
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
-    seed: history.seed,
-    replication: history.replication,
-    branch: history.branch?.number ?? null,
+    seed: samplePath.seed,
+    replication: samplePath.replication,
+    branch: samplePath.branch?.number ?? null,
     horizon_s: model.horizon,
     warm_up_s: model.warmUp,
     simulation_events: overview.events,
@@ -84,7 +84,7 @@ function incidentRow({
   };
 }
 
-/** The columns of the timeline table; null where there is nothing to say. */
+/** Converts an event to a row of the timeline table, with null for absent values. */
 function eventRow({ time, incident, cause, event, part, at, target, detail, duration }: ReplayedEvent) {
   return {
     time_s: time,

@@ -1,4 +1,4 @@
-/** What `quorate run --json` prints: run.json, the folder, and the rows of the metrics table. */
+/** The output of `quorate run --json`: run.json, the folder, and the rows of the metrics table. */
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 

@@ -1,10 +1,10 @@
-/** What `quorate run --json` prints of several scenarios: each run as if run alone, and what a nine more costs. */
+/** The output of `quorate run --json` for several scenarios: each run, and the cost per nine gained. */
 import { type CostPerNine, costsPerNine } from "../../analysis/compare/cost-per-nine.ts";
 import { JSON_VERSION } from "../../metrics/estimates/manifest.ts";
 import type { FinishedRun } from "../views/run/output.ts";
 import { runJson } from "./run.ts";
 
-/** `notRun` are the names of scenarios that an interruption left undone. */
+/** Builds the JSON of several runs. `notRun` names the scenarios that an interruption skipped. */
 export function severalJson(
   runs: readonly FinishedRun[],
   notRun: readonly string[],

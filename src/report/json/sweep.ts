@@ -1,4 +1,4 @@
-/** The output of `quorate sweep --json`: run.json, the conclusion, the folder and the rows of both tables. */
+/** The output of `quorate sweep --json`: run.json, the conclusion, the folder and both tables. */
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
 import { sweepRows } from "../../analysis/sweep/tables.ts";
 import { type SweepData, sweepDataOf } from "../read/sweep.ts";
@@ -25,8 +25,8 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
 }
 
 /**
- * Returns null if there is neither a selection nor an SLO. Without a selection, `design` is only ever the
- * cheapest design that meets every SLO, and it is not decided at any confidence level.
+ * Returns the conclusion of a sweep, or null if it has neither a selection nor an SLO. Without a selection,
+ * `design` can only be the cheapest design that meets every SLO, and carries no confidence level.
  */
 function conclusionOf(data: SweepData): Record<string, unknown> | null {
   const { selection } = data.run;

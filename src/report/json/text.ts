@@ -1,4 +1,4 @@
-/** A value as the JSON that `--json` prints. */
+/** Serializes `value` in the layout that `--json` prints. */
 export function jsonText(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }

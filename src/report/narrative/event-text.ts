@@ -1,36 +1,36 @@
 /**
- * The events of an incident as lines in words. What happens at one instant is told once (a host that goes down because
- * a process fails is one line) and in the order of cause and effect, from domains up to services; many events of a kind
- * make one line. What goes on for a while without anything else happening, such as restarts, is drawn together.
+ * Turns the events of an incident into sentences. Simultaneous events are ordered from cause to effect, from
+ * domains up to services, and an event that another one implies is omitted. Events of the same kind share a
+ * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
 import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
 import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline.ts";
 import type { Effect } from "../../model/effects.ts";
-import { BY_HAND } from "../../model/levers.ts";
+import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
 
-/** How a line is meant: trouble for users, trouble below that, relief, or neither. */
-export type Tone = "bad" | "warning" | "good" | "plain";
+/** The tone of a line: `bad` affects users, `warning` affects infrastructure, and `good` is a recovery. */
+export type EventTone = "bad" | "warning" | "good" | "plain";
 
-export interface Line {
-  /** When it begins, s. */
+export interface EventLine {
+  /** The time of the line's first event, in seconds. */
   readonly time: number;
   readonly text: string;
-  readonly tone: Tone;
+  readonly tone: EventTone;
 }
 
-/** What a line says of one or of several things. */
-interface Phrase {
-  /** Order within an instant. */
+/** The wording of one kind of event, and the rules for merging such events into a line. */
+interface EventPhrase {
+  /** The sort order among simultaneous events, with causes before effects. */
   readonly layer: number;
-  readonly tone?: Tone;
-  /** Does not interrupt what goes on for a while. */
+  readonly tone?: EventTone;
+  /** Whether the event is routine: it can merge into a series and does not interrupt other series. */
   readonly isQuiet?: boolean;
-  /** Longest gap in what goes on for a while, s. */
+  /** The longest gap between two events of a series, in seconds. The default is `GAP_MAX`. */
   readonly gap?: number;
-  /** What several of them are called. */
+  /** The plural noun for the affected components, such as "hosts". */
   readonly noun: string;
   /** The predicate in the singular and in the plural. */
   readonly one: string;
@@ -39,8 +39,8 @@ interface Phrase {
 
 const DOMAIN = 0;
 const EFFECT = 1;
-/** Migrations empty a host before it is taken out. */
-const MOVE = 2;
+/** Migrations sort before host events, because a host is drained before it enters maintenance. */
+const MIGRATION = 2;
 const HOST = 3;
 const VOLUME = 4;
 const INSTANCE = 5;
@@ -49,15 +49,15 @@ const SERVICE = 7;
 
 /** Returns a constructor for the phrases about one kind of component. */
 function phrasesAbout(
-  common: Omit<Phrase, "one" | "many">,
-): (one: string, many: string, overrides?: Partial<Phrase>) => Phrase {
+  common: Omit<EventPhrase, "one" | "many">,
+): (one: string, many: string, overrides?: Partial<EventPhrase>) => EventPhrase {
   return (one, many, overrides) => ({ ...common, one, many, ...overrides });
 }
 
 const components = phrasesAbout({ layer: DOMAIN, noun: "components" });
 const domains = phrasesAbout({ layer: DOMAIN, noun: "failure domains" });
 const effects = phrasesAbout({ layer: EFFECT, noun: "hosts" });
-const migrations = phrasesAbout({ layer: MOVE, noun: "instances", isQuiet: true });
+const migrations = phrasesAbout({ layer: MIGRATION, noun: "instances", isQuiet: true });
 const hosts = phrasesAbout({ layer: HOST, noun: "hosts" });
 const volumes = phrasesAbout({ layer: VOLUME, noun: "instances" });
 const instances = phrasesAbout({ layer: INSTANCE, noun: "instances" });
@@ -71,8 +71,8 @@ const BAD = { tone: "bad" } as const;
 const PLAIN = { tone: "plain" } as const;
 const QUIET = { isQuiet: true } as const;
 
-/** What a line can be about: an event, or one of the things it can mean. */
-type Kind =
+/** The key of a phrase: an event type, refined by its detail where that changes the wording. */
+type PhraseKey =
   | Exclude<
       TimelineEvent,
       | "incident opened"
@@ -92,7 +92,7 @@ type Kind =
   | "migration failed"
   | "quorum without majority";
 
-const PHRASES: Readonly<Record<Kind, Phrase>> = {
+const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
   "process failed": components("fails", "fail"),
   "process repaired": components("is repaired", "are repaired", QUIET),
   "fault noticed": components("is detected as failed", "are detected as failed"),
@@ -196,31 +196,31 @@ const PHRASES: Readonly<Record<Kind, Phrase>> = {
   "service up": services("comes back up", "come back up", GOOD),
 };
 
-/** An event on its way to a line. */
-interface Happening {
-  readonly phrase: Phrase;
+/** An event together with the phrase that describes it. */
+interface PhrasedEvent {
+  readonly phrase: EventPhrase;
   /** Events with the same kind and note share a line. */
-  readonly kind: Kind;
+  readonly kind: PhraseKey;
   readonly note: string;
   readonly event: ReplayedEvent;
 }
 
-/** A line that may still grow. */
-interface Growing {
-  readonly happenings: Happening[];
-  /** Instances that were lost and not back when it began. */
+/** A group of events that will become one line, and to which later events may still be added. */
+interface LineDraft {
+  readonly phrased: PhrasedEvent[];
+  /** The number of instances that were down when the line's first event occurred. */
   readonly lost: number;
 }
 
-/** What goes on for a while has no gap longer than this unless its phrase says so, s. */
+/** The default for the longest gap between two events that share a line, in seconds. */
 const GAP_MAX = 300;
 
-/** Most names on a line, and most of what is told once more (started, running). */
+/** The most names on a line, and the most if earlier lines have already named those instances. */
 const NAMES_MAX = 6;
-const TOLD_AGAIN_MAX = 4;
+const REPEATED_NAMES_MAX = 4;
 
-/** What tells of instances for the first time. */
-const TELLS_NAMES: readonly Kind[] = [
+/** The kinds of event that first mention an instance in an incident, and therefore list its name. */
+const FIRST_MENTIONS: readonly PhraseKey[] = [
   "instance lost with its host",
   "instance lost stopped",
   "instance lost no room",
@@ -229,41 +229,41 @@ const TELLS_NAMES: readonly Kind[] = [
   "instance unavailable volume",
 ];
 
-/** All events of an incident that began at `start` s, in order, one line each, but for its opening, which its heading tells. */
-export function everyLine(events: readonly ReplayedEvent[], start: number): Line[] {
-  const nothing = new Instant([]);
+/** Returns one line per event, except "incident opened". `start` is the incident's start in seconds. */
+export function everyLine(events: readonly ReplayedEvent[], start: number): EventLine[] {
+  const emptyInstant = new Instant([]);
   return events
     .filter(({ event }) => event !== "incident opened")
-    .map((event) => lineOf([happeningOf(event, nothing)], 0, start));
+    .map((event) => lineOf([withPhrase(event, emptyInstant)], 0, start));
 }
 
-/** The lines of an incident that began at `start` s, or of what belongs to none, from its events in order. */
-export function foldedLines(events: readonly ReplayedEvent[], start: number): Line[] {
-  const growing: Growing[] = [];
-  let open = new Map<string, Growing>();
+/** Merges chronological `events` into a few lines. `start` is the start of their incident in seconds. */
+export function foldedLines(events: readonly ReplayedEvent[], start: number): EventLine[] {
+  const drafts: LineDraft[] = [];
+  let open = new Map<string, LineDraft>();
   const lost = new Set<string>();
   for (const instant of instantsOf(events)) {
     for (const { event, part } of instant.events) if (event === "instance lost") lost.add(part);
-    for (const happenings of instant.groups()) {
-      const [{ phrase, kind, note }] = happenings;
+    for (const phrased of instant.groups()) {
+      const [{ phrase, kind, note }] = phrased;
       const key = `${kind}\n${note}`;
-      const goesOn = phrase.isQuiet ? open.get(key) : undefined;
-      const last = goesOn?.happenings.at(-1)?.event.time ?? Number.NEGATIVE_INFINITY;
-      if (goesOn !== undefined && happenings[0].event.time - last <= (phrase.gap ?? GAP_MAX)) {
-        goesOn.happenings.push(...happenings);
+      const series = phrase.isQuiet ? open.get(key) : undefined;
+      const last = series?.phrased.at(-1)?.event.time ?? Number.NEGATIVE_INFINITY;
+      if (series !== undefined && phrased[0].event.time - last <= (phrase.gap ?? GAP_MAX)) {
+        series.phrased.push(...phrased);
         continue;
       }
       if (!phrase.isQuiet) open = new Map();
-      const next = { happenings, lost: lost.size };
-      growing.push(next);
+      const next = { phrased, lost: lost.size };
+      drafts.push(next);
       if (phrase.isQuiet) open.set(key, next);
     }
     for (const { event, part } of instant.events) if (event === "instance running") lost.delete(part);
   }
-  return growing.map((line) => lineOf(line.happenings, line.lost, start));
+  return drafts.map((line) => lineOf(line.phrased, line.lost, start));
 }
 
-/** What happens at one instant. */
+/** The events that occur at the same simulated time. */
 class Instant {
   readonly events: readonly ReplayedEvent[];
   readonly #seen: ReadonlySet<string>;
@@ -277,7 +277,7 @@ class Instant {
     return this.#seen.has(`${event}\n${part}`);
   }
 
-  /** Causes of the processes of a part that fail now. */
+  /** Returns the causes of the failures of component `name` at this instant, separated by commas. */
   causesOf(name: string): string {
     const causes = this.events.flatMap(({ event, part, detail }) =>
       event === "process failed" && part === name ? [causeText(detail)] : [],
@@ -285,16 +285,16 @@ class Instant {
     return [...new Set(causes)].join(", ");
   }
 
-  /** What is worth a line, alike events together, causes before effects. */
-  groups(): Happening[][] {
-    const groups = new Map<string, Happening[]>();
+  /** Groups the events by kind and note, omitting implied events and putting causes before effects. */
+  groups(): PhrasedEvent[][] {
+    const groups = new Map<string, PhrasedEvent[]>();
     for (const event of this.events) {
-      if (isToldBy(event, this)) continue;
-      const happening = happeningOf(event, this);
-      const key = `${happening.kind}\n${happening.note}`;
+      if (isImplied(event, this)) continue;
+      const entry = withPhrase(event, this);
+      const key = `${entry.kind}\n${entry.note}`;
       const group = groups.get(key);
-      if (group === undefined) groups.set(key, [happening]);
-      else group.push(happening);
+      if (group === undefined) groups.set(key, [entry]);
+      else group.push(entry);
     }
     return [...groups.values()].sort(([a], [b]) => a.phrase.layer - b.phrase.layer);
   }
@@ -307,13 +307,13 @@ function instantsOf(events: readonly ReplayedEvent[]): Instant[] {
     if (last?.[0].time === event.time) last.push(event);
     else instants.push([event]);
   }
-  return instants.map((same) => new Instant(same));
+  return instants.map((simultaneous) => new Instant(simultaneous));
 }
 
 const ENDS_OF_FAULTS = ["host back", "host booting", "domain up", "instance lost"] as const;
 
-/** Whether another event of the same instant says it too, or one that will come. */
-function isToldBy({ event, part, duration }: ReplayedEvent, now: Instant): boolean {
+/** Returns whether an event needs no line, because a simultaneous or later event implies it. */
+function isImplied({ event, part, duration }: ReplayedEvent, now: Instant): boolean {
   switch (event) {
     case "incident opened":
     case "migration started":
@@ -348,13 +348,13 @@ function isToldBy({ event, part, duration }: ReplayedEvent, now: Instant): boole
   }
 }
 
-/** The words for an event, which depend on what else happens at the instant. */
-function happeningOf(event: ReplayedEvent, now: Instant): Happening {
+/** Chooses the wording of `event`, which depends on the other events at the same instant. */
+function withPhrase(event: ReplayedEvent, now: Instant): PhrasedEvent {
   const kind = kindOf(event, now);
   return { phrase: PHRASES[kind], kind, note: noteOf(event, now), event };
 }
 
-function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Kind {
+function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): PhraseKey {
   switch (event) {
     case "effect began":
     case "effect ended":
@@ -378,7 +378,7 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ki
   }
 }
 
-/** What is added after a colon. */
+/** Returns the detail that follows the colon in an event's line, such as its cause, or an empty string. */
 function noteOf({ event, part, detail }: ReplayedEvent, now: Instant): string {
   switch (event) {
     case "process failed":
@@ -396,24 +396,23 @@ function noteOf({ event, part, detail }: ReplayedEvent, now: Instant): string {
 }
 
 function causeText(cause = ""): string {
-  return cause === BY_HAND ? "injected failure" : cause;
+  return cause === INJECTED_CAUSE ? "injected failure" : cause;
 }
 
-function lineOf(happenings: readonly Happening[], lost: number, start: number): Line {
-  const [{ phrase, event }] = happenings;
-  const text =
-    happenings.length === 1 ? sentenceOfOne(happenings[0], start) : sentenceOfMany(happenings, lost);
+function lineOf(phrased: readonly PhrasedEvent[], lost: number, start: number): EventLine {
+  const [{ phrase, event }] = phrased;
+  const text = phrased.length === 1 ? sentenceOfOne(phrased[0], start) : sentenceOfMany(phrased, lost);
   return { time: event.time, text, tone: phrase.tone ?? "plain" };
 }
 
-/** `prod/host-15 goes down: host crash`, `etcd has a leader again after 2.0 s`. */
-function sentenceOfOne({ phrase, note, event }: Happening, start: number): string {
+/** Describes a single event, for example `prod/host-15 goes down: host crash`. */
+function sentenceOfOne({ phrase, note, event }: PhrasedEvent, start: number): string {
   const { part, at, target, duration } = event;
   const where = placeOf(event, at, target);
   const length = duration === undefined ? "" : formatDuration(duration);
-  // That it has been so since the incident began, the line says already.
-  const isPlain = phrase.layer !== SERVICE && length === formatDuration(event.time - start);
-  const after = length === "" || isPlain ? "" : ` after ${length}`;
+  // Omit a duration that only repeats the line's offset from the start of the incident.
+  const isRedundant = phrase.layer !== SERVICE && length === formatDuration(event.time - start);
+  const after = length === "" || isRedundant ? "" : ` after ${length}`;
   return `${part} ${phrase.one}${where}${after}${note === "" ? "" : `: ${note}`}`;
 }
 
@@ -432,32 +431,32 @@ function placeOf({ event }: ReplayedEvent, at: string | undefined, target: strin
   }
 }
 
-/** `5 hosts go down: rack outage (prod/host-11 to host-15)`. */
-function sentenceOfMany(happenings: readonly Happening[], lost: number): string {
-  const [{ phrase, kind, note }] = happenings;
-  const { length } = happenings;
-  const events = happenings.map(({ event }) => event);
+/** Describes several events, for example `5 hosts go down: rack outage (prod/host-11 to host-15)`. */
+function sentenceOfMany(phrased: readonly PhrasedEvent[], lost: number): string {
+  const [{ phrase, kind, note }] = phrased;
+  const { length } = phrased;
+  const events = phrased.map(({ event }) => event);
   const lastTime = events[events.length - 1].time;
   const within =
     lastTime > events[0].time ? ` within the next ${formatDuration(lastTime - events[0].time)}` : "";
   if (kind === "piece rebuilt")
     return `${formatCount(length)} ${phrase.noun} ${phrase.many} in ${nameList(namesOf(events), NAMES_MAX)}${within}`;
-  const isPart = kind === "instance running" && length < lost;
-  const count = `${formatCount(length)}${isPart ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
+  const isSubset = kind === "instance running" && length < lost;
+  const count = `${formatCount(length)}${isSubset ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
   const what = `${phrase.many}${within}${note === "" ? "" : `: ${note}`}`;
-  const names = namesOfMany(happenings[0], events);
+  const names = namesOfMany(phrased[0], events);
   return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 
-/** All names where a line is the first to tell of them; afterwards only few. */
-function namesOfMany({ phrase, kind }: Happening, events: readonly ReplayedEvent[]): string {
+/** Lists the affected components. Instances that earlier lines named are listed again only if few. */
+function namesOfMany({ phrase, kind }: PhrasedEvent, events: readonly ReplayedEvent[]): string {
   const names = namesOf(events);
-  const isFirst = phrase.noun !== "instances" || TELLS_NAMES.includes(kind);
-  if (isFirst || names.length <= TOLD_AGAIN_MAX) return nameList(names, NAMES_MAX);
+  const isFirst = phrase.noun !== "instances" || FIRST_MENTIONS.includes(kind);
+  if (isFirst || names.length <= REPEATED_NAMES_MAX) return nameList(names, NAMES_MAX);
   if (kind !== "instance starting") return "";
   return `on ${nameList(
     events.flatMap(({ at }) => at ?? []),
-    TOLD_AGAIN_MAX,
+    REPEATED_NAMES_MAX,
   )}`;
 }
 

@@ -1,60 +1,60 @@
-/** What a page is made of: the result of a run, and what is read or simulated for its charts. */
+/** The data behind a run's HTML report: its result, and what is read or simulated for the charts. */
 import type { WorstTimeline } from "../../analysis/replay/worst-timeline.ts";
 import type { StoredResult } from "../../metrics/estimates/read.ts";
 import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import type { StepPoint } from "../charts/index.ts";
-import type { Still } from "../topology/still.ts";
+import type { SiteSnapshot } from "../topology/snapshot.ts";
 
 export interface RunData extends StoredResult {
-  /** Services that are shown one by one: all but most of those alike. */
+  /** The services that the report shows in detail. A set of identical services has one representative. */
   readonly shown: readonly ShownService[];
 }
 
-/** A service with what is read of it from the larger tables. */
+/** The result of a service, with chart data from the outages and replications tables. */
 export interface ShownService extends ServiceResult {
-  /** Its place among those shown. */
+  /** The position of the service in `RunData.shown`. */
   readonly index: number;
-  /** Whether branches found some of its outages: years are then put together from them, and outages count as often as they come. */
+  /** Whether rare-event branches sampled outages, which are then weighted and combined into years. */
   readonly hasBranches: boolean;
-  /** Share of its outages that last longer than x, thinned; empty without outages. */
+  /** The thinned survival curve of outage durations; empty if there were no outages. */
   readonly survival: readonly StepPoint[];
-  /** Outages behind the curve, and how many of them the horizon cut off. */
+  /** The number of outages behind the curve, and how many of them the end of a replication censored. */
   readonly outages: number;
   readonly censored: number;
-  /** Downtime of each simulated year, or of years that stand for all, s; empty when a replication is shorter than a year. */
+  /** The downtime in seconds of each simulated or synthesized year; empty if the horizon is under a year. */
   readonly years: Float64Array;
 }
 
 /** The parts of the page that come from a simulation. */
-export interface Retold {
-  /** The site at the beginning; undefined if the installed engine refuses the scenario. */
-  readonly still: Still | undefined;
-  /** Undefined if no service was ever down, or if the run stored no timeline and the installed engine does not reproduce it. */
-  readonly history: WorstTimeline | undefined;
-  /** False if `history` was simulated again for this page. */
-  readonly isHistoryStored: boolean;
-  /** What happened in it around its longest outage, in words. */
-  readonly story: readonly StoryLine[];
+export interface ReplayedData {
+  /** The site at time 0, or undefined if the installed engine rejects the scenario. */
+  readonly snapshot: SiteSnapshot | undefined;
+  /** The worst timeline. Undefined if no service was down, or if it is neither stored nor reproducible. */
+  readonly timeline: WorstTimeline | undefined;
+  /** False if the timeline had to be simulated again for this report. */
+  readonly isTimelineStored: boolean;
+  /** The sentences that describe the events around the timeline's longest outage. */
+  readonly narrative: readonly NarrativeLine[];
 }
 
-/** Something to type, and what for. */
+/** A command that the report suggests, with a caption that says what it does. */
 export interface ShellCommand {
   readonly purpose: string;
   readonly command: string;
 }
 
-export interface StoryLine {
-  /** s */
+export interface NarrativeLine {
+  /** The time of the event, in seconds. */
   readonly time: number;
   readonly text: string;
   readonly tone: "bad" | "warning" | "good" | "plain";
 }
 
-/** All that the page of a run shows. */
-export interface RunPage extends RunData, Retold {}
+/** Everything that the HTML report of a run shows. */
+export interface RunPage extends RunData, ReplayedData {}
 
-/** A run with what there is to type to get it again. */
-export interface ToldRun {
+/** The report data of a run, with the commands that reproduce it. */
+export interface ReportedRun {
   readonly run: RunPage;
   readonly commands: readonly ShellCommand[];
 }

@@ -1,13 +1,13 @@
-/** A run's folder read for its page: its result, and of the larger tables what is shown. */
+/** Reads the folder of a run for its HTML report: the result, and chart data from the larger tables. */
 
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
-import type { ServiceRecord } from "../../metrics/accumulators/service-record.ts";
-import { ServiceRecords } from "../../metrics/accumulators/service-records.ts";
+import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
+import { ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
-import { yearsOf } from "../../metrics/definitions/service/spans.ts";
+import { yearsOf } from "../../metrics/definitions/service/periods.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import { readResult, type StoredResult } from "../../metrics/estimates/read.ts";
-import { doubtOf } from "../../model/unknowns.ts";
+import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
@@ -16,16 +16,16 @@ import { leadingServices } from "../views/services.ts";
 import type { RunData, ShownService } from "./run-data.ts";
 import { thinned } from "./thin.ts";
 
-/** Services that are shown one by one; the others are in the list of all. */
+/** The most services that the report shows in detail. The others appear only under "All metrics". */
 const SHOWN_MAX = 10;
 
-/** Rejects as `readResult` does. */
+/** Reads the run in `folder`. Rejects with a ResultsError if a file is missing or damaged. */
 export async function readRun(folder: string, run: RunManifest): Promise<RunData> {
   const stored = await readResult(folder, run);
   return { ...stored, shown: await readShown(stored) };
 }
 
-/** Their outages and years, from the tables. */
+/** Reads the outage durations and yearly downtimes of the services that are shown in detail. */
 async function readShown({ folder, inputs, result }: StoredResult): Promise<ShownService[]> {
   const services = leadingServices(result, SHOWN_MAX);
   if (services.length === 0) return [];
@@ -36,8 +36,8 @@ async function readShown({ folder, inputs, result }: StoredResult): Promise<Show
     horizon,
     warmUp,
   };
-  const doubt = doubtOf(seed, { unknowns: { inputs: unknowns } });
-  const records = new ServiceRecords(model, numbers);
+  const uncertainty = uncertaintyOf(seed, { unknowns: { inputs: unknowns } });
+  const records = new ServiceAccumulators(model, numbers);
   const run = { folder, model, finished: result.run.replications.finished };
   for await (const { batches } of storedRows(run, [REPLICATIONS, OUTAGES]))
     records.add(rowsOf(batches, REPLICATIONS), rowsOf(batches, OUTAGES));
@@ -52,24 +52,24 @@ async function readShown({ folder, inputs, result }: StoredResult): Promise<Show
       survival: hasBranches ? weightedSurvival(record, confidence) : survivalOf(record, confidence),
       outages: outages.length,
       censored: outages.ended.values().filter((ended) => ended === 0).length,
-      years: yearsOf(record, confidence, doubt)?.downtimes() ?? new Float64Array(0),
+      years: yearsOf(record, confidence, uncertainty)?.downtimes() ?? new Float64Array(0),
     };
   });
 }
 
-function survivalOf({ outages: { durations, ended } }: ServiceRecord, confidence: number): StepPoint[] {
+function survivalOf({ outages: { durations, ended } }: ServiceAccumulator, confidence: number): StepPoint[] {
   if (durations.length === 0) return [];
   const { times, survival, lower, upper } = survivalCurve(durations.values(), ended.values(), confidence);
   const points = Array.from(times, (x, i) => ({ x, share: survival[i], lower: lower[i], upper: upper[i] }));
   return thinned(points);
 }
 
-/** Points of a curve of outages that count more or less often. */
+/** The approximate number of points in the survival curve of weighted outages. */
 const POINTS = 100;
 
-function weightedSurvival({ outages }: ServiceRecord, confidence: number): StepPoint[] {
-  const [values, weights, clusters] = [outages.durations, outages.weights, outages.histories].map((one) =>
-    one.values(),
+function weightedSurvival({ outages }: ServiceAccumulator, confidence: number): StepPoint[] {
+  const [values, weights, clusters] = [outages.durations, outages.weights, outages.replicationIndexes].map(
+    (column) => column.values(),
   );
   const shareUpTo = weightedShares({ values, weights, clusters }, confidence);
   const levels = distinct(values);

@@ -1,14 +1,14 @@
-/** The data that the views of a sweep show. It is read from a results folder, or made from an outcome. */
+/** The data that the views of a sweep show, read from a results folder or built from a finished sweep. */
 
 import { SWEEP_MANIFEST, type SweepManifest, sweepManifest } from "../../analysis/sweep/manifest.ts";
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
 import type { Sensitivity } from "../../analysis/sweep/sensitivity.ts";
 import { sweepRows, writtenName } from "../../analysis/sweep/tables.ts";
 import { sweepWarnings } from "../../analysis/sweep/warnings.ts";
-import type { Verdict } from "../../metrics/definitions/service/objective.ts";
+import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { earlierResultIn, type Request } from "../../runner/checkpoints/request.ts";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
-import { checked, readJson } from "../../storage/folder/checksums.ts";
+import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damaged } from "../../storage/results-error.ts";
@@ -34,28 +34,28 @@ export interface DesignResult {
   readonly values: readonly (string | undefined)[];
   readonly cost: number | undefined;
   readonly replications: number;
-  /** In the order of `run.services`. */
-  readonly services: readonly ServiceResult[];
+  /** The result of each service, in the order of `run.services`. */
+  readonly services: readonly DesignService[];
 }
 
-export interface ServiceResult {
+export interface DesignService {
   readonly name: string;
   readonly availability: Estimate;
-  /** In seconds per year. */
+  /** The expected downtime, in seconds per year. */
   readonly downtime: Estimate;
-  readonly slo: { readonly availability: number; readonly verdict: Verdict } | undefined;
+  readonly slo: { readonly availability: number; readonly verdict: SloVerdict } | undefined;
 }
 
 /** A sweep with the inputs that are needed to reproduce it. */
 export interface StoredSweep extends SweepData {
   readonly scenario: StoredScenario;
-  /** Undefined for quorate 0.1.0, which did not store it. */
+  /** The options of the sweep. Undefined for quorate 0.1.0, which did not store them. */
   readonly request: Request | undefined;
 }
 
-type Row = Readonly<Record<string, CellValue>>;
+type SweepRow = Readonly<Record<string, CellValue>>;
 
-const VERDICT_NAMES: readonly Verdict[] = ["met", "missed", "undecided"];
+const VERDICT_NAMES: readonly SloVerdict[] = ["met", "missed", "undecided"];
 
 /** The columns that the views need, apart from the parameters. Every release wrote them. */
 const COLUMN_TYPES: Readonly<Record<string, ColumnType>> = {
@@ -79,12 +79,12 @@ export function sweepDataOf(outcome: SweepOutcome): SweepData {
   return { run, designs, sensitivities: outcome.sensitivities, currency: run.cost?.currency ?? "" };
 }
 
-/** Does not compile the scenario. Rejects with a ResultsError if a file is missing or damaged. */
+/** Reads a sweep without compiling its scenario. Rejects with a ResultsError for missing or bad files. */
 export async function readSweep(folder: string): Promise<StoredSweep> {
-  const runFile = checked(folder, RUN_FILE);
+  const runFile = verifiedPath(folder, RUN_FILE);
   readableProvenance(readJson(runFile, PROVENANCE), runFile);
   const run = readJson(runFile, SWEEP_MANIFEST);
-  const path = checked(folder, SWEEP_FILE);
+  const path = verifiedPath(folder, SWEEP_FILE);
   const { rows, currency } = await readDesignRows(path, run);
   const designs = designsOf(run, rows);
   const isComplete = ({ services }: DesignResult): boolean =>
@@ -94,15 +94,18 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
   return {
     run: { ...run, diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []) },
     designs,
-    sensitivities: await readRows(checked(folder, SENSITIVITY.file), SENSITIVITY),
+    sensitivities: await readRows(verifiedPath(folder, SENSITIVITY.file), SENSITIVITY),
     currency,
     scenario: readStoredScenario(folder, run.scenario.sha256),
     request: earlierResultIn(folder)?.request,
   };
 }
 
-/** The file's schema gives the currency, and which parameters have a separate column for their text. */
-async function readDesignRows(path: string, run: SweepManifest): Promise<{ rows: Row[]; currency: string }> {
+/** Reads the sweep table. Its schema gives the currency and says which parameters have a text column. */
+async function readDesignRows(
+  path: string,
+  run: SweepManifest,
+): Promise<{ rows: SweepRow[]; currency: string }> {
   const source = await openTable(path);
   await source.close();
   const units = new Map(source.columns.map(({ name, unit }) => [name, unit]));
@@ -122,15 +125,15 @@ async function readDesignRows(path: string, run: SweepManifest): Promise<{ rows:
   return { rows, currency: units.get("cost_period") ?? "" };
 }
 
-function designsOf({ parameters }: SweepManifest, rows: readonly Row[]): DesignResult[] {
-  const designs = new Map<CellValue, DesignResult & { services: ServiceResult[] }>();
+function designsOf({ parameters }: SweepManifest, rows: readonly SweepRow[]): DesignResult[] {
+  const designs = new Map<CellValue, DesignResult & { services: DesignService[] }>();
   for (const row of rows) {
     const design = designs.get(row.point) ?? {
       number: Number(row.point),
       values: parameters.map(({ name }) => (row[writtenName(name)] ?? row[name])?.toString()),
       cost: finite(row.cost_period),
       replications: Number(row.replications),
-      services: [] as ServiceResult[],
+      services: [] as DesignService[],
     };
     design.services.push(serviceOf(row));
     designs.set(row.point, design);
@@ -138,7 +141,7 @@ function designsOf({ parameters }: SweepManifest, rows: readonly Row[]): DesignR
   return [...designs.values()];
 }
 
-function serviceOf(row: Row): ServiceResult {
+function serviceOf(row: SweepRow): DesignService {
   const estimateOf = (column: string): Estimate => ({
     estimate: finite(row[column]) ?? Number.NaN,
     lower: finite(row[`${column}_lower`]) ?? Number.NEGATIVE_INFINITY,

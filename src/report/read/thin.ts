@@ -1,12 +1,11 @@
-/** Curves with as many points as can be seen. */
 import type { StepPoint } from "../charts/index.ts";
 
-/** Steps that are kept apart along each axis, of which the one along x is logarithmic. */
+/** The number of distinguishable steps along each axis of a chart. The x axis is logarithmic. */
 const STEPS = 140;
 
 /**
- * Of a falling curve those points where it has moved by a visible step since the last one kept; the first and the last are
- * always kept. x ascending. At most about 2 x 140 points.
+ * Thins a survival curve, sorted by `x`, to at most about 2 × `STEPS` points. It keeps the first point, the
+ * last, and each point that is at least one step away from the previously kept point on either axis.
  */
 export function thinned(points: readonly StepPoint[]): StepPoint[] {
   const positive = points.filter(({ x }) => x > 0);

@@ -1,9 +1,6 @@
-/**
- * How wide text is, without a browser to ask: the widths of DejaVu Sans, wider than the fonts of most systems, so that
- * what fits here fits there.
- */
+/** Estimates text widths without a browser, using DejaVu Sans, which is wider than most system fonts. */
 
-/** Widths of the ASCII characters from the space on, in thousandths of the size (DejaVu Sans 2.37, table hmtx). */
+/** The widths of printable ASCII characters in thousandths of an em (DejaVu Sans 2.37, hmtx table). */
 const REGULAR = [
   318, 401, 460, 838, 636, 950, 780, 275, 390, 390, 500, 838, 318, 361, 318, 337, 636, 636, 636, 636, 636,
   636, 636, 636, 636, 636, 337, 337, 838, 838, 838, 531, 1000, 684, 686, 698, 770, 632, 575, 775, 752, 295,
@@ -21,12 +18,12 @@ const BOLD = [
 ];
 
 export interface Font {
-  /** px. */
+  /** The font size in pixels. */
   readonly size: number;
   readonly isBold?: boolean;
 }
 
-/** Upper bound of the width of a text on one line, px. */
+/** Returns an upper bound on the width of one line of `text`, in pixels. */
 export function widthOf(text: string, { size, isBold = false }: Font): number {
   const ascii = isBold ? BOLD : REGULAR;
   let thousandths = 0;
@@ -43,7 +40,7 @@ function widthOfCharacter(character: string, ascii: readonly number[]): number {
 
 const ELLIPSIS = "…";
 
-/** The text, or its beginning and end with an ellipsis between, as wide as fits: numbers at the end tell names apart. */
+/** Fits `text` into `width` pixels with an ellipsis in the middle, as names often differ only at the end. */
 export function shortened(text: string, width: number, font: Font): string {
   if (widthOf(text, font) <= width) return text;
   const characters = [...text];
@@ -56,23 +53,23 @@ export function shortened(text: string, width: number, font: Font): string {
 }
 
 /**
- * Lines no wider than `width`, the first one no wider than `first`, broken at spaces; a word that is too wide alone is
- * broken anywhere. The first line is empty when nothing fits there.
+ * Wraps `text` at spaces to `width` pixels, or to `first` pixels on the first line, which stays empty if the
+ * first word does not fit there. A word that is wider than a line is broken anywhere.
  */
 export function wrapped(text: string, width: number, font: Font, first = width): string[] {
   const lines: string[] = [];
   let line = "";
-  const room = () => (lines.length === 0 ? first : width);
+  const limit = () => (lines.length === 0 ? first : width);
   for (const word of text.split(" ")) {
     const longer = line === "" ? word : `${line} ${word}`;
-    if (widthOf(longer, font) <= room()) {
+    if (widthOf(longer, font) <= limit()) {
       line = longer;
       continue;
     }
     if (line !== "" || lines.length === 0) lines.push(line);
     line = word;
-    while (widthOf(line, font) > room()) {
-      const fits = charactersWithin(line, room(), font);
+    while (widthOf(line, font) > limit()) {
+      const fits = charactersWithin(line, limit(), font);
       lines.push(line.slice(0, fits));
       line = line.slice(fits);
     }
@@ -80,7 +77,7 @@ export function wrapped(text: string, width: number, font: Font, first = width):
   return [...lines, line];
 }
 
-/** How much of a text fits, in UTF-16 units; at least one character. */
+/** Returns the UTF-16 length of the longest prefix that fits in `width` pixels, at least one character. */
 function charactersWithin(text: string, width: number, font: Font): number {
   let fits = 0;
   for (const character of text) {

@@ -1,6 +1,6 @@
-/** XML text from anything: names may hold what they like. */
+/** Builds well-formed XML from arbitrary text, such as the names in a scenario. */
 
-/** Characters that XML 1.0 does not have, halves of pairs among them. */
+/** Matches the characters that XML 1.0 forbids, including unpaired surrogates. */
 const NOT_XML = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -12,18 +12,18 @@ const ENTITIES: Readonly<Record<string, string>> = {
 };
 
 /** Replaces each character that XML cannot hold with the replacement character. */
-export function legal(text: string): string {
+export function toValidXml(text: string): string {
   return text.replace(NOT_XML, "\uFFFD");
 }
 
 /** Escapes text for an element's content or a quoted attribute. Line breaks become spaces. */
 export function escaped(text: string): string {
-  return legal(text)
+  return toValidXml(text)
     .replace(/[\t\n\r]+/g, " ")
     .replace(/[&<>"']/g, (character) => ENTITIES[character]);
 }
 
-/** `<name a="1">children</name>`; attributes that are undefined are left out, numbers have two decimals at most. */
+/** Returns an XML element. Undefined attributes are omitted, and numbers are rounded to two decimals. */
 export function element(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,
@@ -37,7 +37,7 @@ export function element(
   return children.length === 0 ? `${open}/>` : `${open}>${children.join("")}</${name}>`;
 }
 
-/** With two decimals at most. */
+/** Formats `value` with at most two decimals. */
 export function rounded(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

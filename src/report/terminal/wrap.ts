@@ -1,4 +1,4 @@
-/** Lines of at most `width` characters, broken at spaces where there are any. */
+/** Wraps `text` into lines of at most `width` characters, breaking at spaces where possible. */
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = "";
@@ -17,7 +17,7 @@ export function wrap(text: string, width: number): string[] {
   return [...lines, line];
 }
 
-/** Where to break a word that is too long: after a hyphen, or where there is no more room. */
+/** Returns where to break an overlong word: after the last hyphen that fits, or else at `width`. */
 function breakOf(word: string, width: number): number {
   const hyphen = word.lastIndexOf("-", width - 1);
   return hyphen > 0 ? hyphen + 1 : width;

@@ -1,54 +1,54 @@
-/** One failure, drawn in the time of its film, in which 35 s and 3 h are both wide enough. */
+/** Draws one incident on a nonlinear time axis, so that both a 35 s and a 3 h period are visible. */
 import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import type { Chapter, Span } from "../narrative/story.ts";
-import { Film, LEAD } from "./film.ts";
+import type { DownSpan, TimeSegment } from "../narrative/incident-narrative.ts";
+import { LEAD, TimeScale } from "./time-scale.ts";
 
-/** What happened on one site; of several each has a name. */
-export interface Course extends Pick<Chapter, "outages" | "faults"> {
+/** The events, outages and faults of one simulated site. `name` labels it if several are compared. */
+export interface SiteTrack extends Pick<TimeSegment, "outages" | "faults"> {
   readonly events: readonly ReplayedEvent[];
   readonly name?: string;
 }
 
-/** Parts of the width between times that are written out. */
+/** The minimum distance between time labels, as a fraction of the width. */
 const TICKS_APART = 0.13;
 
-/** `courses` have at least one event. */
-export function filmOf(courses: readonly Course[]): Film {
-  const spans = courses.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to]));
+/** Returns a time scale that covers all `tracks`, which together must have at least one event. */
+export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
+  const spans = tracks.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to]));
   const times = [
-    ...courses.flatMap(({ events }) => events.map(({ time }) => time)),
+    ...tracks.flatMap(({ events }) => events.map(({ time }) => time)),
     ...spans.filter(Number.isFinite),
   ].sort((a, b) => a - b);
-  return new Film(times[0] - LEAD, times[times.length - 1] + LEAD, times);
+  return new TimeScale(times[0] - LEAD, times[times.length - 1] + LEAD, times);
 }
 
 interface CloseUpProps {
-  readonly film: Film;
-  readonly courses: readonly Course[];
-  /** Most lanes of services, and of failed parts, in each course. */
+  readonly scale: TimeScale;
+  readonly tracks: readonly SiteTrack[];
+  /** The most lanes for services (`outages`) and for failed components (`faults`) in each track. */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 
-/** Red bars are outages, dark ones what is failed; the area behind them is the number of instances out of service. */
-export function CloseUp({ film, courses, lanes }: CloseUpProps) {
-  const at = (time: number) => Number(((100 * film.positionOf(time)) / film.length).toFixed(2));
-  const curves = courses.map(({ events }) => outOfService(events));
+/** Draws outages as red bars and faults as dark bars, over an area chart of unavailable instances. */
+export function CloseUp({ scale, tracks, lanes }: CloseUpProps) {
+  const at = (time: number) => Number(((100 * scale.positionOf(time)) / scale.length).toFixed(2));
+  const curves = tracks.map(({ events }) => outOfService(events));
   const most = curves.flat().reduce((highest, [, count]) => Math.max(highest, count), 1);
-  const draw = (kind: "down" | "failed", spans: readonly Span[], count: number) =>
-    lanesOf(spans, count).map((own) => (
-      <div key={own[0].part} class="lane">
-        {[...new Set(own.map(({ from, to }) => `left:${at(from)}%;right:${100 - at(to)}%`))].map((place) => (
+  const draw = (kind: "down" | "failed", spans: readonly DownSpan[], count: number) =>
+    lanesOf(spans, count).map((lane) => (
+      <div key={lane[0].part} class="lane">
+        {[...new Set(lane.map(({ from, to }) => `left:${at(from)}%;right:${100 - at(to)}%`))].map((place) => (
           <i key={place} class={kind} style={place} />
         ))}
-        <span style={`margin-left:${Math.min(55, at(own[0].from))}%`}>{labelOf(own, kind)}</span>
+        <span style={`margin-left:${Math.min(55, at(lane[0].from))}%`}>{labelOf(lane, kind)}</span>
       </div>
     ));
   return (
     <div class="close-up">
-      {courses.map(({ name, outages, faults }, i) => (
+      {tracks.map(({ name, outages, faults }, i) => (
         <div key={name} class="course">
           <svg viewBox={`0 0 100 ${most}`} preserveAspectRatio="none" aria-hidden="true">
             <path
@@ -61,14 +61,14 @@ export function CloseUp({ film, courses, lanes }: CloseUpProps) {
         </div>
       ))}
       <div class="axis">
-        {ticksOf(film).map((time) => (
+        {ticksOf(scale).map((time) => (
           <span key={time} style={`left:${at(time)}%`}>
-            +{formatDuration(time - film.times[1])}
+            +{formatDuration(time - scale.times[1])}
           </span>
         ))}
-        {film.times.length > 3 && (
-          <span class="last" style={`right:${100 - at(film.end - LEAD)}%`}>
-            +{formatDuration(film.end - LEAD - film.times[1])}
+        {scale.times.length > 3 && (
+          <span class="last" style={`right:${100 - at(scale.end - LEAD)}%`}>
+            +{formatDuration(scale.end - LEAD - scale.times[1])}
           </span>
         )}
       </div>
@@ -76,7 +76,7 @@ export function CloseUp({ film, courses, lanes }: CloseUpProps) {
   );
 }
 
-/** Times at which the number of instances out of service changes, with that number. */
+/** Returns the number of unavailable instances after each time at which it may have changed. */
 function outOfService(events: readonly ReplayedEvent[]): [time: number, count: number][] {
   const out = new Set<string>();
   const counts = new Map<number, number>();
@@ -89,19 +89,19 @@ function outOfService(events: readonly ReplayedEvent[]): [time: number, count: n
   return [...counts];
 }
 
-const lengthOf = (spans: readonly Span[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
+const lengthOf = (spans: readonly DownSpan[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
 
-/** A lane for each part, the longest first; those for which there are not enough share the last. */
-function lanesOf(spans: readonly Span[], most: number): (readonly Span[])[] {
-  const all = grouped(spans, ({ part }) => part)
-    .map(([, own]) => own)
+/** Gives each component a lane, the longest total first. Beyond `most` lanes, the rest share the last. */
+function lanesOf(spans: readonly DownSpan[], most: number): (readonly DownSpan[])[] {
+  const lanes = grouped(spans, ({ part }) => part)
+    .map(([, lane]) => lane)
     .sort((a, b) => lengthOf(b) - lengthOf(a) || 0);
-  return all.length <= most || most === 0
-    ? all.slice(0, most)
-    : [...all.slice(0, most - 1), all.slice(most - 1).flat()];
+  return lanes.length <= most || most === 0
+    ? lanes.slice(0, most)
+    : [...lanes.slice(0, most - 1), lanes.slice(most - 1).flat()];
 }
 
-function labelOf(lane: readonly Span[], kind: string): string {
+function labelOf(lane: readonly DownSpan[], kind: string): string {
   const first = lane.filter(({ part }) => part === lane[0].part);
   const length = lengthOf(first);
   const howLong =
@@ -114,13 +114,13 @@ function labelOf(lane: readonly Span[], kind: string): string {
   )} ${kind} ${howLong}`;
 }
 
-/** The first event, and others as far as there is room before the last. */
-function ticksOf(film: Film): number[] {
-  const apart = TICKS_APART * film.length;
+/** Returns the event times to label: the first, and later ones that do not crowd another label. */
+function ticksOf(scale: TimeScale): number[] {
+  const apart = TICKS_APART * scale.length;
   let free = 0;
-  return film.times.slice(1, -1).filter((time) => {
-    const position = film.positionOf(time);
-    if (position < free || (free > 0 && position > film.positionOf(film.end - LEAD) - 2 * apart))
+  return scale.times.slice(1, -1).filter((time) => {
+    const position = scale.positionOf(time);
+    if (position < free || (free > 0 && position > scale.positionOf(scale.end - LEAD) - 2 * apart))
       return false;
     free = position + apart;
     return true;

@@ -1,17 +1,17 @@
-/** A whole history, in even time: when services were down, and when something failed. */
+/** Draws a whole timeline on a linear time axis, showing when services were down and failures occurred. */
 import { DAY } from "../../text/units.ts";
-import type { Span } from "../narrative/story.ts";
+import type { DownSpan } from "../narrative/incident-narrative.ts";
 
 export interface OverviewRow {
   readonly name: string;
   readonly kind: "down" | "failed";
-  readonly spans: readonly Pick<Span, "from" | "to">[];
+  readonly spans: readonly Pick<DownSpan, "from" | "to">[];
 }
 
-/** Steps across the width; the shortest span has three. */
+/** The horizontal resolution of the chart. Every span is drawn at least three steps wide. */
 const STEPS = 1000;
 
-/** `horizon` in s; nothing is known after `until`, s. */
+/** Draws `rows` on an axis of `horizon` seconds, of which the first `until` have been simulated. */
 export function Overview({
   rows,
   horizon,
@@ -48,7 +48,7 @@ export function Overview({
   );
 }
 
-/** Round numbers of days, or of hours in a short history: eight at most. */
+/** Returns at most eight ticks at round numbers of days, or of hours if the horizon is short. */
 function ticksOf(horizon: number): { time: number; label: string }[] {
   const [unit, name] = horizon < 4 * DAY ? [3600, "hour"] : [DAY, "day"];
   const least = Math.max(1, horizon / unit / 8);

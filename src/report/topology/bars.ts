@@ -1,31 +1,31 @@
 /**
- * What hosts need and are not in (feeds, switches, storage) is a bar as wide as what hangs on it: across a box if hosts in every box
- * inside it do, and otherwise once in each of those in which some do.
+ * Turns the dependencies that do not enclose their hosts, such as feeds, switches and storage, into bars. A
+ * bar spans a box if hosts in all of its inner boxes depend on it, and otherwise repeats in those that do.
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { Box } from "./boxes.ts";
-import { type Nesting, SITE } from "./nesting.ts";
+import { type BoxNesting, SITE } from "./nesting.ts";
 
 export interface Bar {
   readonly domains: readonly number[];
-  /** So many of them are enough. */
+  /** The number of `domains` that must be up. */
   readonly need: number;
-  /** Hosts can do without any one of them. */
+  /** Whether the hosts survive the loss of any single one of `domains`. */
   readonly isRedundant: boolean;
-  /** Storage, and what only storage needs, is drawn below. */
+  /** Whether the bar is drawn below the hosts, as storage and the dependencies of storage are. */
   readonly isBelow: boolean;
-  /** Hosts of its box that hang on it; none on a witness, or on what only services need. */
+  /** The hosts in the box that depend on the bar; empty for a witness or a domain only services need. */
   readonly hosts: readonly number[];
 }
 
-type Needed = Omit<Bar, "hosts">;
+type BarDependency = Omit<Bar, "hosts">;
 
-/** Gives the boxes their bars. Returns by host the domains that are its own, as power supplies are, and get none. */
-export function addBars(model: Model, nesting: Nesting, boxes: ReadonlyMap<number, Box>): number[][] {
+/** Adds bars to `boxes`. Returns each host's dedicated domains, such as power supplies, which get no bar. */
+export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
   const site = boxes.get(SITE)!;
-  const bars = new Map<string, Needed & { hosts: Set<number> }>();
-  for (const host of site.all) {
+  const bars = new Map<string, BarDependency & { hosts: Set<number> }>();
+  for (const host of site.allHosts) {
     for (const needed of neededBy(model, host, boxes)) {
       const key = `${needed.need} ${needed.domains}`;
       const bar = bars.get(key) ?? { ...needed, hosts: new Set<number>() };
@@ -36,11 +36,11 @@ export function addBars(model: Model, nesting: Nesting, boxes: ReadonlyMap<numbe
       });
     }
   }
-  const own = model.hosts.map((): number[] => []);
+  const dedicated = model.hosts.map((): number[] => []);
   for (const { hosts, ...needed } of bars.values()) {
     const [first] = hosts;
-    const isOwn = hosts.size === 1 && boxes.get(nesting.domainOfHost[first])!.all.length > 1;
-    if (isOwn) own[first].push(...needed.domains);
+    const isDedicated = hosts.size === 1 && boxes.get(nesting.domainOfHost[first])!.allHosts.length > 1;
+    if (isDedicated) dedicated[first].push(...needed.domains);
     else place(needed, hosts, site);
   }
   const drawn = new Set([...boxes.keys(), ...[...bars.values()].flatMap(({ domains }) => domains)]);
@@ -49,41 +49,41 @@ export function addBars(model: Model, nesting: Nesting, boxes: ReadonlyMap<numbe
     const box = boxes.get(nesting.parentOfDomain[domain]) ?? site;
     box.bars.push({ domains: [domain], need: 1, isRedundant: false, isBelow: true, hosts: [] });
   }
-  return own;
+  return dedicated;
 }
 
-function place(needed: Needed, hosts: ReadonlySet<number>, box: Box): void {
-  const hangs = (host: number) => hosts.has(host);
-  const inner = box.boxes.filter(({ all }) => all.some(hangs));
+function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): void {
+  const depends = (host: number) => hosts.has(host);
+  const inner = box.boxes.filter(({ allHosts: members }) => members.some(depends));
   const isAcross = inner.length === box.boxes.length && (inner.length > 1 || box.hosts.length === 0);
-  if (isAcross || box.hosts.some(hangs)) box.bars.push({ ...needed, hosts: box.all.filter(hangs) });
-  else for (const one of inner) place(needed, hosts, one);
+  if (isAcross || box.hosts.some(depends)) box.bars.push({ ...needed, hosts: box.allHosts.filter(depends) });
+  else for (const innerBox of inner) place(needed, hosts, innerBox);
 }
 
-/** All that a host needs, itself or through others, but for boxes; what is further from it comes first. */
+/** Returns the transitive dependencies of `host` that are not boxes, the most distant first. */
 function neededBy(
   { hosts, domains, stores }: Model,
   host: number,
   boxes: ReadonlyMap<number, Box>,
-): Needed[] {
-  const found: Needed[] = [];
+): BarDependency[] {
+  const found: BarDependency[] = [];
   const seen = new Set<string>();
-  const visit = (requirement: Requirement, behind?: Needed) => {
-    const { need, domains: all, effect } = requirement;
-    const isRedundant = need < all.length || (behind?.isRedundant ?? false);
+  const visit = (requirement: Requirement, behind?: BarDependency) => {
+    const { need, domains: members, effect } = requirement;
+    const isRedundant = need < members.length || (behind?.isRedundant ?? false);
     const isBelow = effect === "stall" || (behind?.isBelow ?? false);
-    const needed = { domains: all, need, isRedundant, isBelow };
-    for (const domain of all) {
-      const way = `${domain} ${isRedundant}`;
-      if (seen.has(way)) continue;
-      seen.add(way);
-      // What another place needs is drawn there.
+    const needed = { domains: members, need, isRedundant, isBelow };
+    for (const domain of members) {
+      const key = `${domain} ${isRedundant}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      // Skip the dependencies of another box, because they are drawn in that box.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }
-    const apart =
-      need < all.length ? [needed] : all.map((domain) => ({ ...needed, domains: [domain], need: 1 }));
-    found.push(...apart.filter((one) => one.domains.some((domain) => !boxes.has(domain))));
+    const bars =
+      need < members.length ? [needed] : members.map((domain) => ({ ...needed, domains: [domain], need: 1 }));
+    found.push(...bars.filter((bar) => bar.domains.some((domain) => !boxes.has(domain))));
   };
   for (const requirement of hosts[host].requirements) visit(requirement);
   for (const store of stores) {

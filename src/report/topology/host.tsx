@@ -1,15 +1,18 @@
-/** A host with a cell for each instance on it; an instance that is a host itself has cells inside. */
+/** Draws a host with a cell for each instance. An instance that is a nested host contains further cells. */
 import { Component } from "preact";
 import { conditionOf, isInService } from "../../model/moment.ts";
 import { abbreviated, endOf } from "./names.ts";
-import { CONDITION_WORDS, Part, type View } from "./part.tsx";
-import type { Still } from "./still.ts";
+import { CONDITION_TEXT, Part, type PictureView } from "./part.tsx";
+import type { SiteSnapshot } from "./snapshot.ts";
 
-/** By host: the instances on it, as parts. */
+/** For each host, the component indexes of the instances that are placed on it. */
 export type Guests = readonly (readonly number[])[];
 
-/** Those that stand out come first. */
-export function guestsOf({ plan: { model, parts, roles }, moment }: Omit<Still, "fates">): Guests {
+/** Returns the instances on each host, with quorum members and required instances first. */
+export function guestsOf({
+  plan: { model, parts, roles },
+  moment,
+}: Omit<SiteSnapshot, "blastRadii">): Guests {
   const guests = model.hosts.map((): number[] => []);
   for (let part = parts.firstInstance; part < parts.firstDomain; part++) {
     if (roles.has(part)) guests[moment.hosts[part]]?.unshift(part);
@@ -19,54 +22,55 @@ export function guestsOf({ plan: { model, parts, roles }, moment }: Omit<Still, 
 }
 
 interface HostProps {
-  readonly view: View;
+  readonly view: PictureView;
   readonly guests: Guests;
   readonly host: number;
 }
 
-/** Drawn anew only when something of it has changed: in most frames that is so of few. */
-export class Host extends Component<HostProps> {
+/** Draws a host. It renders again only if its state changes, because few hosts change in each frame. */
+export class HostView extends Component<HostProps> {
   override shouldComponentUpdate(next: HostProps): boolean {
     const [{ view, host }, now] = [this.props, next.view];
     const isSame =
       view.plan === now.plan &&
       view.live?.needed === now.live?.needed &&
-      view.fates.get(host) === now.fates.get(host);
+      view.blastRadii.get(host) === now.blastRadii.get(host);
     return !isSame || hasChanged(this.props, next, host);
   }
 
   override render({ view, guests, host }: HostProps) {
     const { plan, moment } = view;
-    const lacking = ownParts(view, host).filter((part) => !isInService(moment, part));
+    const failed = dedicatedParts(view, host).filter((part) => !isInService(moment, part));
     return (
       <Part view={view} part={host} kind="host">
         <span class="bay" aria-hidden="true">
           {guests[host].map((part) => cell(view, guests, part))}
         </span>
-        {isInService(moment, host) && lacking.length > 0 && (
-          <span class="condition">{plan.names[lacking[0]]} down</span>
+        {isInService(moment, host) && failed.length > 0 && (
+          <span class="condition">{plan.names[failed[0]]} down</span>
         )}
       </Part>
     );
   }
 }
 
-function ownParts({ plan }: View, host: number): number[] {
-  return plan.ownDomains[host].map((domain) => plan.parts.firstDomain + domain);
+function dedicatedParts({ plan }: PictureView, host: number): number[] {
+  return plan.dedicatedDomains[host].map((domain) => plan.parts.firstDomain + domain);
 }
 
 function hasChanged(before: HostProps, now: HostProps, host: number): boolean {
   const { parts, hostIn } = now.view.plan;
   const differs = (part: number) => before.view.moment.conditions[part] !== now.view.moment.conditions[part];
   const [were, are] = [before.guests[host], now.guests[host]];
-  if (differs(host) || were.length !== are.length || ownParts(now.view, host).some(differs)) return true;
+  if (differs(host) || were.length !== are.length || dedicatedParts(now.view, host).some(differs))
+    return true;
   return are.some((part, i) => {
     const inner = hostIn[part - parts.firstInstance];
     return part !== were[i] || differs(part) || (inner >= 0 && hasChanged(before, now, inner));
   });
 }
 
-function cell(view: View, guests: Guests, part: number) {
+function cell(view: PictureView, guests: Guests, part: number) {
   const { plan, moment, live } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
   const isInnerOut = inner >= 0 && isInService(moment, part) && !isInService(moment, inner);
@@ -75,7 +79,7 @@ function cell(view: View, guests: Guests, part: number) {
   const isNeeded = live?.needed?.has(part) || live?.needed?.has(inner);
   const classes = ["cell", condition, role, inner >= 0 && "nest", isNeeded && "needed"];
   const label = inner >= 0 ? endOf(plan.names[part]) : role && abbreviated(plan.names[part]);
-  const title = [plan.names[part], CONDITION_WORDS[condition]].filter(Boolean).join(": ");
+  const title = [plan.names[part], CONDITION_TEXT[condition]].filter(Boolean).join(": ");
   return (
     <i key={part} class={classes.filter(Boolean).join(" ")} data-part={live && part} title={title}>
       {plan.scale === "rows" && label}

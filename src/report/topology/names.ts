@@ -1,7 +1,7 @@
-/** Names as a picture writes them: without the cluster where that is clear, and as a few letters. */
+/** Short names and abbreviations for the labels of the topology picture. */
 import { formatCount } from "../../text/format/format.ts";
 
-/** What follows the cluster in `prod/host-01`, unless a name of another cluster ends like one of that cluster. */
+/** Drops the cluster from names such as `prod/host-01`, except in clusters where that would be ambiguous. */
 export function shortNames(names: readonly string[]): string[] {
   const clustersOf = new Map<string, Set<string>>();
   for (const name of names) {
@@ -15,7 +15,7 @@ export function shortNames(names: readonly string[]): string[] {
   return names.map((name) => (clear.has(clusterOf(name)) ? endOf(name) : name));
 }
 
-/** "host-01" of `prod/host-01`. */
+/** Returns a name without its cluster prefix: "host-01" for `prod/host-01`. */
 export function endOf(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }
@@ -24,7 +24,7 @@ function clusterOf(name: string): string {
   return name.slice(0, Math.max(0, name.indexOf("/")));
 }
 
-/** What stands for each name, a different one for each: "K" of kubernetes-api, "T3" of tenant-3. */
+/** Returns a distinct short code for each name, such as "K" for kubernetes-api or "T3" for tenant-3. */
 export function lettersFor(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name, index) => {
@@ -33,20 +33,20 @@ export function lettersFor(names: readonly string[]): string[] {
     const wanted = [...initials, ...(name.match(/\p{L}/gu) ?? [])].map(
       (letter) => letter.toUpperCase() + number,
     );
-    const letter = wanted.find((one) => !taken.has(one)) ?? String(index + 1);
+    const letter = wanted.find((code) => !taken.has(code)) ?? String(index + 1);
     taken.add(letter);
     return letter;
   });
 }
 
-/** "cp2" of `prod/control-plane-2`, "vc1" of `prod/vcenter-1`. */
+/** Abbreviates an instance name: "cp2" for `prod/control-plane-2`, or "vc1" for `prod/vcenter-1`. */
 export function abbreviated(name: string): string {
   const words = endOf(name).match(/\p{L}+/gu) ?? [];
   const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
   return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
 }
 
-/** "1 host", "2,500 hosts". */
+/** Formats a count with its noun, such as "1 host" or "2,500 hosts". */
 export function counted(count: number, word: string): string {
   return `${formatCount(count)} ${word}${count === 1 ? "" : "s"}`;
 }

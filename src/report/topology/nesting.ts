@@ -1,52 +1,52 @@
 /**
- * Which box is in which. A host or domain is drawn inside the domain whose loss takes it down, and that inside the next.
- * A picture can show one such chain; what else a host or domain needs (one of two feeds, a switch, storage, a hardware
- * batch across racks) becomes a bar: see bars.ts.
+ * Decides how the boxes of the topology picture nest. A host or domain is drawn inside a domain whose loss
+ * takes it down. The picture can show only one such chain, so other dependencies, such as a redundant feed, a
+ * switch, storage or a hardware batch that spans racks, become bars (see bars.ts).
  */
 
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 
-/** Stands for the site itself, which is in no domain. */
+/** The domain index that stands for the whole site, which is the outermost box. */
 export const SITE = -1;
 
-export interface Nesting {
-  /** By domain: the domain it is in, or SITE. */
+export interface BoxNesting {
+  /** For each domain, the domain that it is drawn in, or `SITE`. */
   readonly parentOfDomain: readonly number[];
-  /** By host: the domain it is in, or SITE. Hosts that are instances are inside those instead. */
+  /** For each host, the domain that it is drawn in, or `SITE`. A nested host is drawn in its instance. */
   readonly domainOfHost: readonly number[];
 }
 
-/** Levels that are places, the outermost first: where something stands is drawn rather than what it is fed from. */
+/** The domain levels that are locations, outermost first. They are preferred over other domains as boxes. */
 const PLACES = ["site", "zone", "room", "row", "rack"];
 
-export function nest(model: Model): Nesting {
+export function nest(model: Model): BoxNesting {
   const { domains, hosts } = model;
   const ancestors = ancestorsOf(model);
-  const parentOfDomain = domains.map(({ requirements }) => chosen(model, ancestors, requirements));
+  const parentOfDomain = domains.map(({ requirements }) => chooseParent(model, ancestors, requirements));
   const domainOfHost = hosts.map((host) =>
-    host.nestedIn !== undefined ? SITE : chosen(model, ancestors, host.requirements),
+    host.nestedIn !== undefined ? SITE : chooseParent(model, ancestors, host.requirements),
   );
   encloseRoots(model, parentOfDomain, domainOfHost);
   return { parentOfDomain, domainOfHost };
 }
 
-/** A domain and all it is drawn in, from the inside out. */
+/** Returns `domain` and all domains that it is drawn in, from the innermost to the outermost. */
 export function chainOf(domain: number, parentOfDomain: readonly number[]): number[] {
   const chain: number[] = [];
   for (let at = domain; at !== SITE; at = parentOfDomain[at]) chain.push(at);
   return chain;
 }
 
-/** Domains whose loss alone takes the owner down, directly. */
+/** Returns the domains in `requirements` whose loss alone takes the dependent host or domain down. */
 function indispensable(requirements: readonly Requirement[]): number[] {
-  const all = requirements.filter(
+  const strict = requirements.filter(
     ({ effect, need, domains }) => effect === "down" && need === domains.length,
   );
-  return [...new Set(all.flatMap(({ domains }) => domains))];
+  return [...new Set(strict.flatMap(({ domains }) => domains))];
 }
 
-/** By domain: all whose loss takes it down, directly or through others. */
+/** Returns, for each domain, all domains whose loss takes it down directly or indirectly. */
 function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
   return domains.map(({ requirements }) => {
     const found = new Set(indispensable(requirements));
@@ -56,8 +56,8 @@ function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
   });
 }
 
-/** The innermost place among the domains that are indispensable; without places the one that is deepest in others. */
-function chosen(
+/** Picks the domain to draw something in: its innermost required location, or else the most deeply nested. */
+function chooseParent(
   { domains }: Model,
   ancestors: readonly ReadonlySet<number>[],
   requirements: readonly Requirement[],
@@ -76,13 +76,13 @@ function chosen(
 }
 
 /**
- * Puts outermost boxes into the place that all hosts in them need too: hosts that name rack and room each for itself
- * make a rack inside a room.
+ * Nests each outermost box in a location that all of its hosts also require. For example, if hosts list their
+ * rack and their room separately, the rack is drawn inside the room.
  */
 function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: readonly number[]): void {
   const { domains } = model;
   const rankOf = domains.map(({ level }) => placeRank(level));
-  // From the inside out: what is put around racks may itself be put into something.
+  // Work from the inside out, because a box that encloses racks may itself be enclosed later.
   for (let rank = PLACES.length - 1; rank > 0; rank--) {
     const roots = [...domains.keys()].filter(
       (domain) => rankOf[domain] === rank && parentOfDomain[domain] === SITE,
@@ -102,7 +102,7 @@ function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: read
   }
 }
 
-/** By domain: the domains that are indispensable to every host in it. */
+/** Returns, for each domain, the domains that every host in it cannot run without. */
 function neededByAll(
   { hosts }: Model,
   parentOfDomain: readonly number[],
@@ -120,7 +120,7 @@ function neededByAll(
 
 const UNKNOWN = -1;
 
-/** Larger is further inside; UNKNOWN for what is no place. */
+/** Returns a rank that is higher for more deeply nested locations, or `UNKNOWN` for other levels. */
 function placeRank(level: string): number {
   return PLACES.indexOf(level.toLowerCase());
 }

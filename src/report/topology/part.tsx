@@ -1,22 +1,22 @@
-/** What all parts in the picture have: something to press, a word for their condition, the letters of what hangs on them. */
+/** Draws one component of the topology picture, with its name, its condition and its blast radius. */
 import type { ComponentChildren } from "preact";
 import { type Condition, conditionOf } from "../../model/moment.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import type { Box } from "./boxes.ts";
-import type { Still } from "./still.ts";
+import type { SiteSnapshot } from "./snapshot.ts";
 
-export interface View extends Still {
-  /** Of a picture that can be used. Its parts are buttons, and have their numbers in `data-part`. */
+export interface PictureView extends SiteSnapshot {
+  /** The state of an interactive picture, whose components are buttons with their index in `data-part`. */
   readonly live?: {
     readonly unfolded: ReadonlySet<Box>;
     readonly toggle: (box: Box) => void;
-    /** What the service needs that is pointed at. */
+    /** The components needed by the service that the user is pointing at. */
     readonly needed: ReadonlySet<number> | undefined;
   };
 }
 
-/** Nothing is told by colour alone. */
-export const CONDITION_WORDS: Readonly<Record<Condition, string>> = {
+/** The text label of each condition, so that the picture never relies on color alone. */
+export const CONDITION_TEXT: Readonly<Record<Condition, string>> = {
   up: "",
   slow: "slow",
   isolated: "unmanaged",
@@ -39,10 +39,10 @@ export const CONDITION_WORDS: Readonly<Record<Condition, string>> = {
 export const LETTERS_MAX = 3;
 
 interface PartProps {
-  readonly view: View;
+  readonly view: PictureView;
   readonly part: number;
   readonly kind: string;
-  /** After its name. */
+  /** The content to show after the component's name. */
   readonly children?: ComponentChildren;
 }
 
@@ -50,39 +50,39 @@ export function Part({ view, part, kind, children }: PartProps) {
   const { plan, moment, live } = view;
   const condition = conditionOf(moment, part);
   const classes = ["part", kind, condition, plan.roles.get(part), live?.needed?.has(part) && "needed"];
-  const looks = { class: classes.filter(Boolean).join(" "), title: plan.names[part] };
+  const attributes = { class: classes.filter(Boolean).join(" "), title: plan.names[part] };
   const content = (
     <>
       <b>{plan.names[part]}</b> {children}
-      {condition !== "up" && <span class="condition">{CONDITION_WORDS[condition]}</span>}
+      {condition !== "up" && <span class="condition">{CONDITION_TEXT[condition]}</span>}
       <Letters view={view} part={part} />
     </>
   );
-  if (live === undefined) return <div {...looks}>{content}</div>;
+  if (live === undefined) return <div {...attributes}>{content}</div>;
   return (
-    <button type="button" tabIndex={-1} data-part={part} {...looks}>
+    <button type="button" tabIndex={-1} data-part={part} {...attributes}>
       {content}
     </button>
   );
 }
 
-function Letters({ view: { plan, fates }, part }: Pick<PartProps, "view" | "part">) {
-  const all = (fates.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
-  if (all.length === 0) return null;
-  const shown = all.length > LETTERS_MAX ? all.slice(0, LETTERS_MAX - 1) : all;
-  const each = all.map(
+function Letters({ view: { plan, blastRadii }, part }: Pick<PartProps, "view" | "part">) {
+  const outages = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
+  if (outages.length === 0) return null;
+  const shown = outages.length > LETTERS_MAX ? outages.slice(0, LETTERS_MAX - 1) : outages;
+  const details = outages.map(
     ({ service, down, lasts }) =>
       `${plan.model.services[service].name} ${lasts ? "still down 1 h later" : `down for ${formatDuration(down)}`}`,
   );
-  const words = `Blast radius: ${each.join(", ")}`;
+  const label = `Blast radius: ${details.join(", ")}`;
   return (
-    <span class="fate" role="img" aria-label={words} title={words}>
+    <span class="fate" role="img" aria-label={label} title={label}>
       {shown.map(({ service, lasts }) => (
         <i key={service} class={lasts ? "letter lasts" : "letter"}>
           {plan.letters[service]}
         </i>
       ))}
-      {shown.length < all.length && <i class="letter more">+{all.length - shown.length}</i>}
+      {shown.length < outages.length && <i class="letter more">+{outages.length - shown.length}</i>}
     </span>
   );
 }

@@ -1,16 +1,16 @@
-/** The picture of a site at a moment: places as boxes, what hosts need as bars, hosts with their instances. picture.css lays it out. */
+/** Draws a site at one moment: locations as boxes, dependencies as bars, and hosts. See picture.css. */
 
 import type { VNode } from "preact";
 import { isInService } from "../../model/moment.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { Bar } from "./bars.ts";
 import type { Box } from "./boxes.ts";
-import { type Guests, guestsOf, Host } from "./host.tsx";
+import { type Guests, guestsOf, HostView } from "./host.tsx";
 import { counted } from "./names.ts";
-import { LETTERS_MAX, Part, type View } from "./part.tsx";
+import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";
 import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
 
-export function Picture({ view }: { readonly view: View }) {
+export function Picture({ view }: { readonly view: PictureView }) {
   const { plan, live } = view;
   return (
     <div class={`picture ${plan.scale}${live?.needed ? " pointed" : ""}`}>
@@ -21,13 +21,14 @@ export function Picture({ view }: { readonly view: View }) {
 }
 
 interface BoxProps {
-  readonly view: View;
+  readonly view: PictureView;
   readonly guests: Guests;
   readonly box: Box;
 }
 
 function Inside({ view, guests, box }: BoxProps) {
-  const bars = (all: readonly Bar[]) => all.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
+  const bars = (list: readonly Bar[]) =>
+    list.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
   const loose = box.bars.filter(({ hosts }) => hosts.length === 0);
   return (
     <>
@@ -42,7 +43,7 @@ function Inside({ view, guests, box }: BoxProps) {
       {box.hosts.length > 0 && (
         <div class="hosts">
           {box.hosts.map((host) => (
-            <Host key={host} view={view} guests={guests} host={host} />
+            <HostView key={host} view={view} guests={guests} host={host} />
           ))}
         </div>
       )}
@@ -77,24 +78,24 @@ function Place({ view, guests, box }: BoxProps) {
   );
 }
 
-/** What is said of a box instead of drawing its hosts. */
+/** Draws the summary that stands in for the hosts of a collapsed box. */
 function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   const isOut = (part: number) => !isInService(moment, part);
   const out = box.hosts.filter(isOut).length;
-  const isFelt = box.hosts.some((host) => guests[host].some(isOut));
-  const looks = `fold${isFelt ? " felt" : out > 0 ? " short" : ""}`;
-  const words =
+  const hasInstanceDown = box.hosts.some((host) => guests[host].some(isOut));
+  const classes = `fold${hasInstanceDown ? " felt" : out > 0 ? " short" : ""}`;
+  const label =
     out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : counted(box.hosts.length, "host");
-  if (live === undefined) return <div class={looks}>{words}</div>;
+  if (live === undefined) return <div class={classes}>{label}</div>;
   return (
     <button
       type="button"
       tabIndex={-1}
-      class={looks}
+      class={classes}
       aria-expanded={live.unfolded.has(box)}
       onClick={() => live.toggle(box)}
     >
-      {words}
+      {label}
     </button>
   );
 }
@@ -113,9 +114,9 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Bar
               {place >= 0 && place !== box.domain && (
                 <small>depends on {plan.model.domains[place].name}</small>
               )}
-              {hosts.length > 0 && hosts.length < box.all.length && (
+              {hosts.length > 0 && hosts.length < box.allHosts.length && (
                 <small>
-                  serves {hosts.length} of {box.all.length} hosts
+                  serves {hosts.length} of {box.allHosts.length} hosts
                 </small>
               )}
             </Part>
@@ -127,7 +128,7 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Bar
   );
 }
 
-/** Unless its name says it. */
+/** Shows the level of a domain, such as "rack", unless its name already contains it. */
 function Kind({ plan, domain }: { readonly plan: SitePlan; readonly domain: number }) {
   const { name, level } = plan.model.domains[domain];
   return name.includes(level) ? null : <small>{level}</small>;

@@ -1,7 +1,7 @@
-/** All of the picture of a site that does not change with time: what is in what, and what things are called. */
+/** The static layout of the topology picture: how components nest, and how they are labeled. */
 
 import type { Model } from "../../model/model.ts";
-import { hostsThatAreInstances } from "../../model/nesting.ts";
+import { nestedHostByInstance } from "../../model/nesting.ts";
 import { Parts, partNames } from "../../model/parts.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { addBars } from "./bars.ts";
@@ -13,23 +13,23 @@ export interface SitePlan {
   readonly model: Model;
   readonly parts: Parts;
   readonly site: Box;
-  /** How hosts are drawn: with their names; as small tiles; or as tiles in boxes that must be unfolded first. */
+  /** How hosts are drawn: as named rows, as small tiles, or as tiles inside collapsed boxes. */
   readonly scale: "rows" | "tiles" | "folded";
-  /** By part: as a scenario calls it, and as short as is clear. */
+  /** The scenario's name for each component. `names` has the shortest unambiguous forms. */
   readonly fullNames: readonly string[];
   readonly names: readonly string[];
-  /** By service. */
+  /** The short code of each service, which labels it in blast radii. */
   readonly letters: readonly string[];
-  /** Parts that stand out: voters, and those that a service cannot do without. */
+  /** The highlighted components: quorum members, and components that a service cannot do without. */
   readonly roles: ReadonlyMap<number, "voter" | "single">;
-  /** By instance: the host that it is, or -1. */
+  /** For each instance, the index of the nested host that it backs, or -1. */
   readonly hostIn: Int32Array;
-  /** By host: domains that it alone needs. By domain: the one it is in, or -1. */
-  readonly ownDomains: readonly (readonly number[])[];
+  /** For each host, the domains only it needs. `parentOfDomain` has each domain's enclosing one, or -1. */
+  readonly dedicatedDomains: readonly (readonly number[])[];
   readonly parentOfDomain: readonly number[];
 }
 
-/** Most physical hosts at a scale. */
+/** The most physical hosts that are drawn as rows, and the most that are drawn as uncollapsed tiles. */
 const ROWS_MAX = 60;
 const TILES_MAX = 400;
 
@@ -37,9 +37,10 @@ export function planOf(model: Model): SitePlan {
   const parts = new Parts(model);
   const nesting = nest(model);
   const boxes = boxesOf(model, nesting);
-  const ownDomains = addBars(model, nesting, boxes);
+  const dedicatedDomains = addBars(model, nesting, boxes);
   const site = boxes.get(SITE)!;
-  const scale = site.all.length > TILES_MAX ? "folded" : site.all.length > ROWS_MAX ? "tiles" : "rows";
+  const scale =
+    site.allHosts.length > TILES_MAX ? "folded" : site.allHosts.length > ROWS_MAX ? "tiles" : "rows";
   if (scale === "folded") for (const box of boxes.values()) bundle(model, box);
   const fullNames = partNames(model);
   return {
@@ -55,8 +56,8 @@ export function planOf(model: Model): SitePlan {
     ],
     letters: lettersFor(model.services.map(({ name }) => name)),
     roles: rolesOf(model, parts),
-    hostIn: hostsThatAreInstances(model),
-    ownDomains,
+    hostIn: nestedHostByInstance(model),
+    dedicatedDomains,
     parentOfDomain: nesting.parentOfDomain,
   };
 }
@@ -71,7 +72,7 @@ function rolesOf({ services, quorums }: Model, parts: Parts): SitePlan["roles"] 
   ]);
 }
 
-/** One abbreviated label from each group of instances in the picture, with the name that it stands for. */
+/** Returns one abbreviated label from each group of instances in the picture, with its full name. */
 export function abbreviationsOf({
   scale,
   parts,
@@ -90,13 +91,13 @@ export function abbreviationsOf({
   }));
 }
 
-/** Whether only the head of a box is drawn until it is unfolded. */
+/** Returns whether `box` starts collapsed, showing only a summary of its hosts. */
 export function isFoldable({ scale }: SitePlan, box: Box): boolean {
   return scale === "folded" && box.boxes.length === 0;
 }
 
-/** The domains, then the hosts that are to be seen, as parts. */
-export function partsInSight(plan: SitePlan, unfolded: ReadonlySet<Box> = new Set()): number[] {
+/** Returns the component indexes of the visible domains, followed by those of the visible hosts. */
+export function visibleParts(plan: SitePlan, unfolded: ReadonlySet<Box> = new Set()): number[] {
   const domains = new Set<number>();
   const hosts: number[] = [];
   const boxes = [plan.site];

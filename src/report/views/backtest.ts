@@ -1,9 +1,9 @@
-/** The output of `quorate backtest`: the verdict, each observed statistic against its prediction, and advice. */
+/** The output of `quorate backtest`: the verdict, observed and predicted statistics, and advice. */
 import {
   type Backtest,
-  EXPECTED,
-  FALSE_ALARMS,
-  type TestedFigure,
+  EXPECTED_COVERAGE,
+  FALSE_ALARM_RATE,
+  type TestedStatistic,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
 import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
@@ -11,8 +11,8 @@ import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { fromTo, PLAIN, rough, roughChance, TIME } from "../../text/format/rough.ts";
-import type { Measure } from "../../text/logs/figures.ts";
 import { quoted } from "../../text/logs/problems.ts";
+import type { Measure } from "../../text/logs/statistics.ts";
 import {
   type Cell,
   type Document,
@@ -24,7 +24,7 @@ import {
 } from "../document/document.ts";
 import { formatPValue } from "./p-value.ts";
 
-/** The number of statistics and of alarm sentences that fit on one screen, and the height of an alarm. */
+/** The most table rows and alarm sentences that fit on one screen, and the lines that an alarm takes. */
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
@@ -53,7 +53,7 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
         shown.map((subject) => ({ title: titleOf(subject), rows: subject.figures })),
         [
           ["statistic", ({ measure }) => LABELS[measure]],
-          [numeric(`${formatExactPercent(EXPECTED)} prediction interval`), predicted],
+          [numeric(`${formatExactPercent(EXPECTED_COVERAGE)} prediction interval`), predicted],
           [numeric("observed"), observed],
           [numeric("p-value"), pValueCell],
           [numeric(`correction factor (${formatExactPercent(WITHIN_RANGE)}\u00a0CI)`), correction],
@@ -63,13 +63,13 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
         ...notes.map(warn),
         hidden > 0 && `${hidden} more ${hidden === 1 ? "group is" : "groups are"} not shown (use --full).`,
         `${formatCount(histories)} replications. Excludes ${excluded}.`,
-        `A correct model raises an alarm (!) for at most ${formatExactPercent(FALSE_ALARMS)} of logs.`,
+        `A correct model raises an alarm (!) for at most ${formatExactPercent(FALSE_ALARM_RATE)} of logs.`,
       ),
     ],
   };
 }
 
-/** Selects the subjects that fit in `rows`, the strongest alarms first, and keeps their original order. */
+/** Selects the subjects that fit in `rows` rows, the strongest alarms first, in their original order. */
 function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSubject[] {
   const smallestP = ({ figures }: TestedSubject): number =>
     Math.min(...figures.map(({ isAlarm, chanceOfAny }) => (isAlarm ? chanceOfAny : 1)));
@@ -96,18 +96,18 @@ function titleOf({ name, kind }: TestedSubject): string {
 
 /** Describes only the first alarm of a subject, because the others usually follow from it. */
 function alarmOf(subject: TestedSubject): Line[] {
-  const figure = subject.figures.find(({ isAlarm }) => isAlarm);
-  if (figure === undefined) return [];
-  const isHigh = figure.had > (figure.expected.lower + figure.expected.upper) / 2;
-  const finding = `observed ${observed(figure)}, ${isHigh ? "above" : "below"} the predicted ${predicted(figure)}.`;
+  const statistic = subject.figures.find(({ isAlarm }) => isAlarm);
+  if (statistic === undefined) return [];
+  const isHigh = statistic.had > (statistic.expected.lower + statistic.expected.upper) / 2;
+  const finding = `observed ${observed(statistic)}, ${isHigh ? "above" : "below"} the predicted ${predicted(statistic)}.`;
   const sentences =
-    figure.measure === "count"
+    statistic.measure === "count"
       ? `${titleOf(subject)}: ${finding}${mainCause(subject, isHigh)} ${mtbfAdvice(subject)}`
-      : `${titleOf(subject)}, ${LABELS[figure.measure]}: ${finding}`;
+      : `${titleOf(subject)}, ${LABELS[statistic.measure]}: ${finding}`;
   return [{ text: sentences, tone: "bad" }];
 }
 
-/** Names the most frequent cause in the log if it has too many failures, and otherwise in the model. */
+/** Names the most frequent cause in the log if `isHigh` (too many failures), and otherwise in the model. */
 function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean): string {
   if (isHigh)
     return inLog.length === 0 ? "" : ` Top cause in the log: ${quoted(inLog[0].cause)} (${inLog[0].count}).`;
@@ -117,7 +117,7 @@ function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean
     : ` Top cause in the model: ${inModel[0].cause} (${roughChance(inModel[0].count / total)}).`;
 }
 
-/** No-break spaces keep the YAML on one line, so that it can be copied. */
+/** Suggests an `mtbf` value. No-break spaces keep the YAML on one line, so that it can be copied. */
 function mtbfAdvice(subject: TestedSubject): string {
   const range = mtbfRange(subject);
   const value = range && `mtbf: ${range}`.replaceAll(" ", "\u00a0");
@@ -130,28 +130,28 @@ export function mtbfRange({ mtbf: { lower, upper } }: TestedSubject): string | u
   return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;
 }
 
-function isDuration({ measure }: TestedFigure): boolean {
+function isDuration({ measure }: TestedStatistic): boolean {
   return measure === "median" || measure === "total";
 }
 
-function observed(figure: TestedFigure): string {
-  return isDuration(figure) ? rough(figure.had, TIME) : formatCount(figure.had);
+function observed(statistic: TestedStatistic): string {
+  return isDuration(statistic) ? rough(statistic.had, TIME) : formatCount(statistic.had);
 }
 
-function predicted(figure: TestedFigure): string {
-  const { lower, upper, mean } = figure.expected;
+function predicted(statistic: TestedStatistic): string {
+  const { lower, upper, mean } = statistic.expected;
   if (Number.isNaN(mean)) return "-";
-  if (isDuration(figure)) return fromTo({ lower, upper, estimate: mean }, TIME);
+  if (isDuration(statistic)) return fromTo({ lower, upper, estimate: mean }, TIME);
   return lower === upper ? formatCount(lower) : `${formatCount(lower)} to ${formatCount(upper)}`;
 }
 
-function pValueCell({ chance, isAlarm, expected }: TestedFigure): Cell {
+function pValueCell({ chance, isAlarm, expected }: TestedStatistic): Cell {
   const estimate = Number.isNaN(expected.mean) ? "-" : formatPValue(chance);
   if (isAlarm) return { estimate: `${estimate} !`, interval: "", tone: "bad" };
-  return { estimate, interval: "", tone: chance < 1 - EXPECTED ? "warn" : undefined };
+  return { estimate, interval: "", tone: chance < 1 - EXPECTED_COVERAGE ? "warn" : undefined };
 }
 
 /** The factor on the model's rates or durations that would match the log, such as `0.7x..1.6x`. */
-function correction({ factor }: TestedFigure): string | undefined {
+function correction({ factor }: TestedStatistic): string | undefined {
   return factor && `${rough(factor.lower, PLAIN)}x..${rough(factor.upper, PLAIN)}x`;
 }

@@ -1,7 +1,8 @@
 /** The output of `quorate platforms` and `quorate field-data`: built-in values with their sources. */
-import { type Fact, type Facts, isFact } from "../../catalog/fact.ts";
+
 import type { FieldData } from "../../catalog/field-data/index.ts";
 import type { Choices, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import { type DefaultTree, isSourcedDefault, type SourcedDefault } from "../../catalog/sourced-default.ts";
 import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
 import { type Settings, shortText } from "../../scenario/schema/type.ts";
 import { type Blocks, type Document, list, section, table, text } from "../document/document.ts";
@@ -33,9 +34,9 @@ export function platformView(platform: Platform): Document {
       section({ title: "Load rebalancing (cluster key: rebalancing)" }, choiceSections(rebalancing)),
       section({ title: "Replicated datastores on the hosts (cluster key: storage)" }, datastores),
       section({ title: `Platform options (cluster key: platform.${name})` }, list(optionEntries(options))),
-      section({ title: "Cluster defaults" }, list(factEntries(cluster))),
-      section({ title: "Host defaults" }, list(factEntries(hosts))),
-      section({ title: "Instance defaults" }, list(factEntries(instances))),
+      section({ title: "Cluster defaults" }, list(defaultEntries(cluster))),
+      section({ title: "Host defaults" }, list(defaultEntries(hosts))),
+      section({ title: "Instance defaults" }, list(defaultEntries(instances))),
       section(
         { title: "Internal parameters that apply unless a choice above overrides them" },
         list(parameterEntries(platform.policies)),
@@ -59,13 +60,13 @@ export function dataSetView({ name, title, citation, says, leavesOut, kinds }: F
       section({ title: "Findings" }, list(says)),
       section({ title: "Limitations" }, list(leavesOut)),
       Object.entries(kinds).map(([kind, failures]) =>
-        section({ title: `Failures of each ${kind}` }, list(factEntries(failures))),
+        section({ title: `Failures of each ${kind}` }, list(defaultEntries(failures))),
       ),
     ],
   };
 }
 
-/** The first choice is the default. */
+/** Returns a section for each choice of a platform setting. The first choice is marked as the default. */
 function choiceSections(choices: Choices): Blocks {
   return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
     section(
@@ -86,27 +87,27 @@ function parameterList(policies: Policies): Blocks {
 }
 
 function optionEntries(options: Options): string[] {
-  return Object.entries(options).map(([name, { meaning, otherwise, words }]) =>
-    entry(name, otherwise, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
+  return Object.entries(options).map(([name, { meaning, fallback, words }]) =>
+    entry(name, fallback, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
   );
 }
 
 function parameterEntries(policies: Policies): string[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
-  return Object.entries(policies).flatMap(([policy, facts]) =>
-    Object.entries<Fact>(facts).map(([key, fact]) =>
-      entry(`${policy}.${key}`, fact, settings[policy][key].meaning),
+  return Object.entries(policies).flatMap(([policy, defaults]) =>
+    Object.entries<SourcedDefault>(defaults).map(([key, sourced]) =>
+      entry(`${policy}.${key}`, sourced, settings[policy][key].meaning),
     ),
   );
 }
 
-function factEntries(facts: Facts, prefix = ""): string[] {
-  return Object.entries(facts).flatMap(([key, child]) =>
-    isFact(child) ? entry(prefix + key, child) : factEntries(child, `${prefix}${key}.`),
+function defaultEntries(defaults: DefaultTree, prefix = ""): string[] {
+  return Object.entries(defaults).flatMap(([key, child]) =>
+    isSourcedDefault(child) ? entry(prefix + key, child) : defaultEntries(child, `${prefix}${key}.`),
   );
 }
 
-function entry(key: string, { value, source, isAssumed }: Fact, meaning?: string): string {
+function entry(key: string, { value, source, isAssumed }: SourcedDefault, meaning?: string): string {
   const description =
     meaning === undefined ? "" : `. ${meaning.replace(/^[a-z](?=[a-z-]* )/, (first) => first.toUpperCase())}`;
   return `${key}: ${shortText(value)}${description}. ${isAssumed ? "Assumption" : "Source"}: ${source}.`;

@@ -1,4 +1,4 @@
-/** The commands that reproduce a report. They run in the folder of the report. */
+/** The shell commands that reproduce a report. They are meant to be run in the folder of the report. */
 import { join, relative } from "node:path";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import type { RunData, ShellCommand } from "../read/run-data.ts";
@@ -8,13 +8,13 @@ const OUT = "--out ../again";
 
 export function commandsForRun(run: RunData): ShellCommand[] {
   return [
-    ...again("Repeat the run", `quorate run ${SCENARIO_FILE}${variantOption(run)}`, [run]),
+    ...repeatCommand("Repeat the run", `quorate run ${SCENARIO_FILE}${variantOption(run)}`, [run]),
     ...commandsForVariant(run, run.folder),
     { purpose: "Export the tables as CSV", command: "quorate export . --format csv" },
   ];
 }
 
-/** The commands for a run whose folder is `folder` or lies below it. */
+/** Returns the replay and explain commands for a run whose folder is `folder` or lies below it. */
 export function commandsForVariant(run: RunData, folder: string): ShellCommand[] {
   const path = relative(folder, run.folder);
   const [service] = run.inputs.services;
@@ -29,7 +29,7 @@ export function commandsForVariant(run: RunData, folder: string): ShellCommand[]
   return [...(replay === undefined ? [] : [replay]), ...(isUnchanged(run) ? [explain] : [])];
 }
 
-/** The command that repeats all of the runs. */
+/** Returns the command that repeats all `runs`, as a comparison or as independent runs. */
 export function commandsForSeveral(
   runs: readonly RunData[],
   folder: string,
@@ -38,15 +38,15 @@ export function commandsForSeveral(
   const holdsVariants = runs.some(({ result }) => result.run.scenario.variant !== undefined);
   const files = runs.map((run) => shellWord(join(relative(folder, run.folder), SCENARIO_FILE)));
   const named = holdsVariants ? files.slice(0, 1) : files;
-  return again(
+  return repeatCommand(
     isComparison ? "Repeat the comparison" : "Repeat the runs",
     `quorate ${isComparison ? "compare" : "run"} ${named.join(" ")}`,
     runs,
   );
 }
 
-/** Returns no command if a program changed the scenario in a way that no option can. */
-function again(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
+/** Adds the options that repeat `runs`. Returns nothing if no option can reproduce their overrides. */
+function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;
   const { horizon, ...others } = scenario.changes ?? {};
   if (Object.keys(others).length > 0) return [];

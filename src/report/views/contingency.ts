@@ -22,7 +22,7 @@ import {
 } from "../document/document.ts";
 import { counted } from "../topology/names.ts";
 
-/** The most rows for each service and kind of outage. The Arrow table has every set. */
+/** The most table rows for each service and kind of outage. The Arrow file has every cut set. */
 const ROWS_MAX = 12;
 /** The most names or ranges of names that are listed for interchangeable components. */
 const NAMES_MAX = 4;
@@ -35,7 +35,7 @@ const NOUNS: Readonly<Record<CandidateKind, string>> = {
 
 const SIZES = ["alone (N-1)", "in pairs (N-2)", "in sets of three (N-3)"];
 
-type CutSets = SetGroup<WorstCase>;
+type CutSetGroup = SetGroup<WorstCase>;
 
 export function contingencyView(
   outcome: ContingencyOutcome,
@@ -113,7 +113,7 @@ function cutSetSection(
   { service, losing, interrupting }: ServiceContingencies,
   { candidates, duration }: ContingencyOutcome,
 ): Blocks {
-  const rowsOf = (groups: readonly CutSets[]): { name: string; group?: CutSets }[] => {
+  const rowsOf = (groups: readonly CutSetGroup[]): { name: string; group?: CutSetGroup }[] => {
     const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
     const rows = groups.slice(0, ROWS_MAX).map((group) => ({ name: cutSetText(group, candidates), group }));
     return omitted === 0 ? rows : [...rows, { name: `and ${counted(omitted, "more set")}` }];
@@ -135,8 +135,8 @@ function cutSetSection(
   );
 }
 
-/** Describes a group of cut sets, for example `array and any 2 of 3 hosts (prod/host-01 to host-03)`. */
-export function cutSetText({ picks }: CutSets, candidates: readonly Candidate[]): string {
+/** Describes a group of cut sets, such as `array and any 2 of 3 hosts (prod/host-01 to host-03)`. */
+export function cutSetText({ picks }: CutSetGroup, candidates: readonly Candidate[]): string {
   const namesOf = (parts: readonly number[]): string[] => parts.map((part) => candidates[part].name);
   const required = picks.filter(({ need, of }) => need === of.length).flatMap(({ of }) => namesOf(of));
   const interchangeable = picks
@@ -149,8 +149,8 @@ export function cutSetText({ picks }: CutSets, candidates: readonly Candidate[])
   return [...required, ...interchangeable].join(" and ");
 }
 
-/** The downtime of the service over a group of cut sets: `1 min 30 s` or `1 min to 2 min`. */
-export function recoveryTimeText({ sets }: CutSets): string {
+/** Formats the range of downtimes that a group of cut sets causes: `1 min 30 s` or `1 min to 2 min`. */
+export function recoveryTimeText({ sets }: CutSetGroup): string {
   const shortest = formatDuration(sets.reduce((least, { seconds }) => Math.min(least, seconds), Infinity));
   const longest = formatDuration(sets.reduce((most, { seconds }) => Math.max(most, seconds), 0));
   return shortest === longest ? shortest : `${shortest} to ${longest}`;

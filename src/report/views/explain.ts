@@ -1,7 +1,4 @@
-/**
- * The output of `quorate explain`. Sources are long and repeat in every group of hosts or instances, so they
- * are numbered notes rather than a table column.
- */
+/** The output of `quorate explain`. Sources are long and repeat often, so they are numbered notes. */
 import type { ExplainedValue } from "../../scenario/index.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 
@@ -19,7 +16,7 @@ export function explainView(values: readonly ExplainedValue[]): Blocks {
   return [text(LEGEND), [...sections].map(([path, rows]) => valuesSection(path, rows, noteNumbers))];
 }
 
-/** Adds the notes that first appear in this section to `noteNumbers`. */
+/** Builds the table of values under `path`, and adds the notes that first appear there to `noteNumbers`. */
 function valuesSection(
   path: string,
   rows: readonly ExplainedValue[],
@@ -53,7 +50,7 @@ function valuesSection(
   return section({ title: heading }, values, text(...newNotes));
 }
 
-/** The scenario reference does not list internal parameters, so their notes also give the meaning. */
+/** Returns a value's source or meaning. Internal parameters get both, as no reference page lists them. */
 function noteOf({ origin, source, meaning, standsFor }: ExplainedValue, isInternal: boolean): string {
   const label = origin === "assumption" ? "Assumption" : "Source";
   const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;

@@ -12,7 +12,7 @@ export interface ImportResult {
   /** Sentences about the scenario file and the comparison. */
   readonly remarks: readonly string[];
   readonly warnings: readonly string[];
-  /** Absent if there is no earlier import to compare with. */
+  /** The comparison with the previous import; absent if there is none. */
   readonly comparison?: ImportComparison;
   /** The command to run next. */
   readonly next: string;
@@ -51,7 +51,7 @@ export function importView({
   ];
 }
 
-/** Replaces the items after the first `limit` with their count, unless there is only one. */
+/** Replaces the items after the first `limit` with their count, unless that would hide only one item. */
 function truncated(items: readonly string[], limit: number, noun: string): readonly string[] {
   if (items.length <= limit + 1) return items;
   return [...items.slice(0, limit), `${items.length - limit} more ${noun}.`];

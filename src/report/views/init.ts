@@ -2,7 +2,7 @@
 import { type Blocks, code, table, text } from "../document/document.ts";
 import { shellWord } from "../shell-word.ts";
 
-/** `notes` describe the files that were written, and `commands` are those to try on `file` next. */
+/** Reports a new scenario `file`. `notes` describe what was written; `commands` are the ones to try next. */
 export function createdView(file: string, notes: readonly string[], commands: readonly string[]): Blocks {
   const lines = commands.map((command) => `quorate ${command} ${shellWord(file)}`);
   return [text(...notes), text("Next steps:"), code(lines.join("\n"))];

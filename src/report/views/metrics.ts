@@ -1,5 +1,5 @@
 /** Tables of metrics, labeled and formatted as their definitions specify. */
-import { type Catalogue, toldMetrics } from "../../metrics/definitions/metric.ts";
+import { labeledMetrics, type MetricCatalog } from "../../metrics/definitions/metric.ts";
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
@@ -14,24 +14,24 @@ export interface HasMetrics {
   readonly metrics: Readonly<Partial<Record<string, Interval>>>;
 }
 
-/** One column for each labeled metric of the catalogue. */
-export function metricColumns(catalogue: Catalogue<never>): ColumnOf<HasMetrics>[] {
-  return toldMetrics(catalogue, "page").map(({ name, label, tell, unit }) => [
+/** Returns a table column for each labeled metric in `catalogue`. */
+export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetrics>[] {
+  return labeledMetrics(catalogue, "page").map(({ name, label, format, unit }) => [
     numeric(label),
-    ({ metrics: { [name]: value } }) => value && tell(value, unit),
+    ({ metrics: { [name]: value } }) => value && format(value, unit),
   ]);
 }
 
-/** The labeled metrics that the service has. `where` selects the level of detail. */
+/** Returns the formatted metrics of `service` with their labels. `where` selects the level of detail. */
 export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
-  return toldMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, tell, unit }) => {
+  return labeledMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, format, unit }) => {
     const value = service.metrics[name];
-    const cell = value && tell(value, unit);
+    const cell = value && format(value, unit);
     return cell?.estimate ? { label: labelOf?.(service) ?? label, cell } : [];
   });
 }
 
-/** The two columns of a table of labeled values. */
+/** Returns the two columns of a table of labeled values, with the titles `label` and `value`. */
 export function labeledColumns(label: string, value: string): ColumnOf<LabeledCell>[] {
   return [
     [label, (row) => row.label],

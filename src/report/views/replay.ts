@@ -1,6 +1,6 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../analysis/replay/replay.ts";
-import { EVENTS_MAX, type IncidentEvents, type Selection } from "../../analysis/replay/selection.ts";
+import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
@@ -19,7 +19,7 @@ import {
   warn,
 } from "../document/document.ts";
 import { renderBlocks, renderTerminal } from "../document/terminal.ts";
-import { everyLine, foldedLines, type Line } from "../narrative/event-text.ts";
+import { type EventLine, everyLine, foldedLines } from "../narrative/event-text.ts";
 import type { Appearance } from "../terminal/appearance.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { counted } from "../topology/names.ts";
@@ -28,19 +28,24 @@ import { counted } from "../topology/names.ts";
 const ROWS_MAX = 20;
 const NAMES_MAX = 4;
 
-/** An incident's start is printed if its first selected event comes more than this many seconds later. */
+/** An incident's start is printed if its first selected event comes over this many seconds later. */
 const LATE_EVENT = 3600;
 
 const GAP = "  ";
 
 export interface Remarks {
-  /** Printed below the title. */
+  /** A warning to print below the title. */
   readonly warning?: string;
-  /** Printed at the end. */
+  /** Notes to print at the end of the output. */
   readonly notes: readonly string[];
 }
 
-export function replayText(model: Model, selection: Selection, remarks: Remarks, style: Appearance): string {
+export function replayText(
+  model: Model,
+  selection: ReplaySelection,
+  remarks: Remarks,
+  style: Appearance,
+): string {
   const { warning, notes } = remarks;
   const head = [
     text(quiet(replicationLine(model, selection))),
@@ -63,10 +68,10 @@ export function replayText(model: Model, selection: Selection, remarks: Remarks,
     .join("\n");
 }
 
-function replicationLine({ horizon }: Model, { history, overview }: Selection): string {
-  const { seed, replication, branch } = history;
+function replicationLine({ horizon }: Model, { samplePath, overview }: ReplaySelection): string {
+  const { seed, replication, branch } = samplePath;
   if (branch !== undefined) {
-    const [from, to] = [branch.departures[0].time, branch.end].map(formatDayMinute);
+    const [from, to] = [branch.branchPoints[0].time, branch.end].map(formatDayMinute);
     return `Replication ${replication}, branch ${branch.number} (seed ${seed}): ${from} to ${to}.`;
   }
   const length = horizon < YEAR ? formatDuration(horizon) : formatSpan(horizon);
@@ -74,7 +79,7 @@ function replicationLine({ horizon }: Model, { history, overview }: Selection): 
   return `Replication ${replication} (seed ${seed}): ${counts} in ${length}.`;
 }
 
-function outageTable({ outages, overview }: Selection): Blocks {
+function outageTable({ outages, overview }: ReplaySelection): Blocks {
   const rows = grouped(outages, ({ incident }) => incident).map(([number, caused]) => ({
     incident: number === undefined ? undefined : overview.incidents[number],
     caused,
@@ -101,8 +106,11 @@ function outageCell({ service, duration, censored }: ReplayedOutage): Cell {
   return { estimate: `${censored ? "> " : ""}${formatDuration(duration)}`, interval: service, tone: "bad" };
 }
 
-/** Explains an output without outages or events. Returns undefined if there is nothing to explain. */
-function emptyResult(model: Model, { query, outages, overview, byIncident }: Selection): string | undefined {
+/** Explains why no outages or events are shown. Returns undefined if there is nothing to explain. */
+function emptyResult(
+  model: Model,
+  { query, outages, overview, byIncident }: ReplaySelection,
+): string | undefined {
   const { incident, part, all, from, to } = query;
   const isAboutOutages =
     incident === undefined && part === undefined && (!all || query.service !== undefined);
@@ -121,7 +129,7 @@ function emptyResult(model: Model, { query, outages, overview, byIncident }: Sel
   return `${finding} in this replication. Use ${worst} to find the replication with the most downtime${alternative}.`;
 }
 
-function omissions({ omittedIncidents, cutAt }: Selection): string[] {
+function omissions({ omittedIncidents, cutAt }: ReplaySelection): string[] {
   return [
     omittedIncidents > 0 &&
       `Only the incidents with the longest outages are shown in detail. Use --incident NUMBER, --service NAME or --all to see the other ${formatCount(omittedIncidents)}.`,
@@ -130,11 +138,11 @@ function omissions({ omittedIncidents, cutAt }: Selection): string[] {
   ].filter((note) => note !== false);
 }
 
-/** `firstEvent` is the time of the first event that is printed, in seconds. */
+/** Summarizes an incident above its timeline. `firstEvent` is the first printed time, in seconds. */
 function incidentSummary(
   incident: IncidentEvents["incident"],
   firstEvent: number,
-  { overview, history }: Selection,
+  { overview, samplePath }: ReplaySelection,
 ): Document {
   if (incident === undefined) return { title: "Events outside any incident", blocks: [] };
   const outages = overview.outages.filter((outage) => outage.incident === incident.incident);
@@ -142,10 +150,10 @@ function incidentSummary(
   const chain = outages.length === 0 ? [] : longestOf(outages).way;
   const recovery =
     incident.recovery === undefined
-      ? `not recovered by the end of the ${history.branch === undefined ? "replication" : "branch"}`
+      ? `not recovered by the end of the ${samplePath.branch === undefined ? "replication" : "branch"}`
       : formatDuration(incident.recovery);
   const { contributing, concurrent } = relatedIncidents(incident, outages, overview);
-  const facts = {
+  const details = {
     Start: firstEvent > incident.start + LATE_EVENT ? formatDayTime(incident.start) : "",
     Impact: impact,
     "Time to full recovery": impact && recovery,
@@ -155,18 +163,23 @@ function incidentSummary(
   };
   return {
     title: `Incident #${incident.incident}, ${rootCause(incident)}`,
-    blocks: text(...Object.entries(facts).map(([name, value]) => value !== "" && quiet(`${name}: ${value}`))),
+    blocks: text(
+      ...Object.entries(details).map(([name, value]) => value !== "" && quiet(`${name}: ${value}`)),
+    ),
   };
 }
 
-/** Returns, for example, `1 host, 4 instances, api (down for 8 min)`, or an empty string. */
+/** Lists what an incident took down, such as `1 host, 4 instances, api (down for 8 min)`, if anything. */
 function impactOf(
   { hostsLost, instancesLost }: ReplayedIncident,
   outages: readonly ReplayedOutage[],
 ): string {
   const unlessZero = (count: number, noun: string): string[] => (count === 0 ? [] : [counted(count, noun)]);
   const downtimes = grouped(outages, ({ service }) => service)
-    .map(([service, all]) => ({ service, downtime: all.reduce((sum, { duration }) => sum + duration, 0) }))
+    .map(([service, group]) => ({
+      service,
+      downtime: group.reduce((sum, { duration }) => sum + duration, 0),
+    }))
     .sort((a, b) => b.downtime - a.downtime);
   const named = downtimes.slice(0, NAMES_MAX);
   return [
@@ -177,7 +190,7 @@ function impactOf(
   ].join(", ");
 }
 
-/** The incidents that contributed to the outages, and those that only overlapped with them. */
+/** Returns the other incidents that contributed to `outages`, and those that only overlapped with them. */
 function relatedIncidents(
   incident: ReplayedIncident,
   outages: readonly ReplayedOutage[],
@@ -202,8 +215,8 @@ function incidentList(incidents: readonly ReplayedIncident[]): string {
   return `${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
-/** Prints the clock time, the time since `start` and the event. Simultaneous events are indented instead. */
-function eventLines(lines: readonly Line[], start: number, { colors, width }: Appearance): string {
+/** Formats lines with their clock time and offset from `start`. Simultaneous lines are indented instead. */
+function eventLines(lines: readonly EventLine[], start: number, { colors, width }: Appearance): string {
   const painters = { bad: colors.red, warning: colors.yellow, good: colors.green, plain: String };
   const times = lines.map(({ time }, i) => (time === lines[i - 1]?.time ? "" : formatDayTime(time)));
   const offsets = lines.map(({ time }, i) =>
@@ -225,7 +238,7 @@ function eventLines(lines: readonly Line[], start: number, { colors, width }: Ap
   return printed.join("").replaceAll("\u00a0", " ");
 }
 
-/** Returns, for example, `prod/host-15: host crash`. A common-cause failure has only one name. */
+/** Names an incident, as in `prod/host-15: host crash`. A common-cause failure has only one name. */
 function rootCause({ part, cause }: ReplayedIncident): string {
   return part === cause ? part : `${part}: ${cause}`;
 }

@@ -1,5 +1,5 @@
-/** Which services a view shows, and the cells and notes that the views of runs and comparisons share. */
-import { verdictOnAll } from "../../metrics/definitions/service/thresholds.ts";
+/** Selects the services that a view shows, and builds the cells and notes shared by runs and comparisons. */
+import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
 import { hasParameterUncertainty } from "../../metrics/estimates/verdict-reason.ts";
@@ -23,7 +23,7 @@ const URGENCY = ["missed", "undecided", "met", undefined];
  * identical services is represented by its worst member.
  */
 export function leadingServices({ services, sets }: Result, most = Infinity): ServiceResult[] {
-  const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(verdictOnAll(thresholds));
+  const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));
   const worstFirst = (a: ServiceResult, b: ServiceResult): number =>
     urgency(a) - urgency(b) || a.metrics.availability.estimate - b.metrics.availability.estimate;
   const represented = new Set(sets.flatMap((set) => set.services.toSorted(worstFirst).slice(1)));
@@ -33,13 +33,13 @@ export function leadingServices({ services, sets }: Result, most = Infinity): Se
     .slice(0, most);
 }
 
-/** The name of a leading service, and how many identical services it represents. */
+/** Returns a cell with the name of `service` and the number of identical services that it represents. */
 export function nameCell({ sets }: Result, service: ServiceResult): Cell {
   const set = sets.find(({ services }) => services.includes(service));
   return { estimate: service.name, interval: set ? `worst of ${set.services.length}` : "" };
 }
 
-/** `where` says where the omitted services are. */
+/** Returns a note that `count` more services are not shown. `where` says where to find them. */
 export function omittedServices(count: number, where: string): Line | undefined {
   return count > 0
     ? quiet(`${count} more ${count === 1 ? "service is" : "services are"} ${where}.`)
@@ -56,7 +56,7 @@ export function availabilityCell({ metrics }: ServiceEstimates): Cell {
   return { estimate, interval: estimate.endsWith("%") ? interval.replace(" %", "") : interval };
 }
 
-/** Downtime in seconds; an upper bound if no outage was observed. */
+/** Formats a downtime in seconds, or its upper bound if no outage was observed. */
 export function downtimeCell(downtime: Estimate): Cell {
   return downtime.estimate === 0
     ? { estimate: `< ${rough(downtime.upper, TIME)}`, interval: "" }
@@ -66,7 +66,7 @@ export function downtimeCell(downtime: Estimate): Cell {
 export const SCRIPT_NOTE =
   "Only scripted faults were injected, so this shows their impact, not their frequency.";
 
-/** The mean downtime over the horizon of a scripted run. It has an interval only if parameters are uncertain. */
+/** Formats a scripted run's mean downtime over its horizon, with a CI only if parameters are uncertain. */
 export function scriptDowntimeCell(service: ServiceEstimates): Cell {
   const { estimate, lower, upper } = service.metrics.downtime_per_year;
   const [mean, ...bounds] = [estimate, lower, upper].map((value) =>
@@ -95,7 +95,7 @@ export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {
   readonly availability: Estimate;
 }
 
-/** With more rows, a table is easier to read than the chart. */
+/** The most rows in an availability chart. With more, a table is easier to read. */
 const CHART_ROWS_MAX = 30;
 
 export function availabilityFigure(id: string, rows: readonly AvailabilityRow[]): Figure | false {

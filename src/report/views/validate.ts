@@ -1,13 +1,13 @@
-/** What `quorate validate` prints for a valid scenario: its size, capacity, defaults and warnings. */
+/** The output of `quorate validate` for a valid scenario: its size, capacity, defaults and warnings. */
 
-import type { UnsaidRate } from "../../scenario/index.ts";
+import type { DefaultRate } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
-import type { Capacity, Loss } from "../../warnings/capacity.ts";
+import type { Capacity, HostLoss } from "../../warnings/capacity.ts";
 import { type Warning, warningLine } from "../../warnings/warning.ts";
-import { type Document, numeric, type Table, table, text, warn } from "../document/document.ts";
+import { type Document, numeric, type TableBlock, table, text, warn } from "../document/document.ts";
 
-/** `without` describes the loss of the largest host. */
-type Cluster = Capacity & { readonly without?: Loss };
+/** The capacity of a cluster. `without` describes the effect of losing its largest host. */
+type ClusterCapacity = Capacity & { readonly without?: HostLoss };
 
 export interface ValidScenario {
   readonly file: string;
@@ -16,9 +16,9 @@ export interface ValidScenario {
   readonly instances: number;
   readonly services: number;
   readonly variants: readonly string[];
-  readonly clusters: readonly Cluster[];
+  readonly clusters: readonly ClusterCapacity[];
   /** The failure rates that the scenario does not set. */
-  readonly defaults: readonly UnsaidRate[];
+  readonly defaults: readonly DefaultRate[];
   /** Sentences about other defaults that affect the results. */
   readonly notes: readonly string[];
   readonly diagnostics: readonly Warning[];
@@ -45,7 +45,7 @@ export function validateView(scenario: ValidScenario): Document {
   };
 }
 
-function capacityTable(clusters: readonly Cluster[]): Table | undefined {
+function capacityTable(clusters: readonly ClusterCapacity[]): TableBlock | undefined {
   const [available, requested] = ["available to instances", "requested"];
   return table("Capacity", clusters, [
     ["cluster (platform)", ({ name, platform }) => `${name} (${platform})`],
@@ -63,7 +63,12 @@ function capacityTable(clusters: readonly Cluster[]): Table | undefined {
   ]);
 }
 
-function hostLossSentence({ name, memory_bytes, asked_memory_bytes, without }: Cluster): string | undefined {
+function hostLossSentence({
+  name,
+  memory_bytes,
+  asked_memory_bytes,
+  without,
+}: ClusterCapacity): string | undefined {
   if (without === undefined) return undefined;
   const start = `N-1: if ${name} loses its largest host (${without.host}),`;
   if (without.homeless > 0)

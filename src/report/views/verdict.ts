@@ -1,6 +1,6 @@
 /** The wording of SLO verdicts, for every output. */
-import type { Verdict } from "../../metrics/definitions/service/objective.ts";
-import { type Threshold, verdictOnAll } from "../../metrics/definitions/service/thresholds.ts";
+import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
+import { overallVerdict, type Threshold } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
@@ -13,14 +13,14 @@ export const VERDICTS = {
   met: { estimate: "met", interval: "", tone: "good" },
   missed: { estimate: "not met", interval: "", tone: "bad" },
   undecided: { estimate: "undecided", interval: "", tone: "warn" },
-} as const satisfies Record<Verdict, Cell>;
+} as const satisfies Record<SloVerdict, Cell>;
 
 export const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
-/** The verdict on all SLOs of a service, with the target if that is one number and the reason if it is undecided. */
+/** Returns the combined verdict on a service's SLOs, with the target and, if undecided, the reason. */
 export function verdictCell(service: ServiceEstimates): Cell | undefined {
   const { thresholds } = service;
-  const decisive = thresholds.find(({ verdict }) => verdict === verdictOnAll(thresholds));
+  const decisive = thresholds.find(({ verdict }) => verdict === overallVerdict(thresholds));
   if (decisive === undefined) return undefined;
   const { estimate, tone } = VERDICTS[decisive.verdict];
   const count = thresholds.filter(({ verdict }) => verdict === decisive.verdict).length;
@@ -29,7 +29,7 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
 }
 
-/** The expected downtime as a percentage of the error budget. Undefined without an availability SLO below 100 %. */
+/** Formats downtime as a share of the error budget. Returns undefined if the service has no budget. */
 export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | undefined {
   const budget = metrics.error_budget?.estimate;
   if (objective === undefined || !budget) return undefined;
@@ -41,7 +41,7 @@ export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | und
   return { ...text, tone: VERDICTS[objective.verdict].tone, bar: used.estimate };
 }
 
-/** One sentence with the reason for each SLO that is not met or undecided. A scripted run has no rates. */
+/** Returns a sentence for each missed or undecided SLO. `hasRates` is false for a scripted run. */
 export function openSloLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
     service.thresholds
@@ -50,7 +50,7 @@ export function openSloLines(services: readonly ServiceEstimates[], hasRates = t
   );
 }
 
-/** One sentence on the SLOs that are met. Of several, it names the service that uses the most error budget. */
+/** Returns one sentence on the SLOs that are met, naming the service that uses the most error budget. */
 export function metSloLine(services: readonly ServiceEstimates[]): Line | undefined {
   const met = services.flatMap((service) =>
     service.thresholds.filter(({ verdict }) => verdict === "met").map((slo) => ({ service, slo })),
@@ -97,7 +97,7 @@ function yearlyCondition({ availability, longest }: Threshold): string {
   ]);
 }
 
-/** The verdicts on all SLOs in a few words, for a heading. */
+/** Summarizes the verdicts on all SLOs in a few words, for a heading. */
 export function sloHeadline(services: readonly ServiceEstimates[]): string {
   if (services.length === 0) return "There are no results for any service";
   const verdicts = services.flatMap(({ thresholds }) => thresholds.map(({ verdict }) => verdict));

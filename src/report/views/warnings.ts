@@ -8,12 +8,12 @@ import { type Line, type Section, section, type Text, text, warn } from "../docu
 
 const NAMES_MAX = 3;
 
-/** Lists each warning once. Unless all warnings apply to all runs, each starts with the runs that have it. */
+/** Lists each warning once. If the runs differ in their warnings, each line names the runs that have it. */
 export function warningLines(runs: readonly Result[]): Line[] {
-  const all = runs.flatMap(({ run }) =>
+  const warnings = runs.flatMap(({ run }) =>
     run.diagnostics.map((warning) => ({ line: warningLine(warning), name: run.scenario.name })),
   );
-  const groups = grouped(all, ({ line }) => line).map(([line, found]) => ({
+  const groups = grouped(warnings, ({ line }) => line).map(([line, found]) => ({
     line,
     names: [...new Set(found.map(({ name }) => name))],
   }));
@@ -23,7 +23,7 @@ export function warningLines(runs: readonly Result[]): Line[] {
   );
 }
 
-/** A first screen shows up to `WARNINGS_MAX` warnings, and of more only the first `WARNINGS_KEPT`. */
+/** A summary shows up to `WARNINGS_MAX` warnings. If there are more, it shows only `WARNINGS_KEPT`. */
 const WARNINGS_MAX = 8;
 const WARNINGS_KEPT = 5;
 
@@ -42,7 +42,7 @@ export function warningsSection(runs: readonly Result[], prefix = ""): Section |
   return section({ id: `${prefix}warnings`, title: `Warnings (${lines.length})`, fold }, text(...lines));
 }
 
-/** Returns undefined if the installed engine made all the runs. */
+/** Returns a warning if another engine version made any of the `runs`, and otherwise undefined. */
 export function engineBanner(runs: readonly StoredProvenance[]): Text | undefined {
   const notices = [...new Set(runs.flatMap((run) => engineNotice(run) ?? []))];
   const stored = "This report shows the stored figures. Running it again may give different ones.";

@@ -1,14 +1,17 @@
-/** The work of `run`, `compare` or `sweep` in its folder, which is left with a whole result, or with parts to go on from. */
+/**
+ * Manages the results folder of `run`, `compare` or `sweep`. The folder ends up with a complete result, or
+ * with checkpoints to resume from.
+ */
 
 import { readdirSync } from "node:fs";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { closing } from "../../storage/closing.ts";
+import { CHECKPOINT_NAME } from "../../storage/folder/checkpoint-file.ts";
 import { Output } from "../../storage/folder/output.ts";
-import { PART_NAME } from "../../storage/folder/part-file.ts";
 import { codeOf, onDisk, ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { type Design, Parts } from "./parts.ts";
+import { CheckpointStore, type Design } from "./checkpoint-store.ts";
 import {
   earlierResultIn,
   isSameWork,
@@ -19,28 +22,40 @@ import {
   withChecksum,
 } from "./request.ts";
 
-/** One of so many equal shares of the replications, from 1. */
-export interface Share {
+/** Shard `number` (counted from 1) out of `of` equal shards of a run's replications. */
+export interface Shard {
   readonly number: number;
   readonly of: number;
 }
 
 export interface JobOptions {
   readonly folder: string;
-  /** Of the variants in it. */
+  /** The names of the variants' subfolders in `folder`. */
   readonly variants?: readonly string[];
   readonly signal?: AbortSignal;
-  /** Nothing but parts is made, beside others that do. */
-  readonly part?: Share;
-  /** The result in the folder counts as done, and is replaced only by a complete one that has as much or more. */
+  /**
+   * The shard to simulate. The job then writes only checkpoints, and other shards may use the folder
+   * concurrently.
+   */
+  readonly part?: Shard;
+  /**
+   * Whether to continue from the result in the folder, which is then replaced only by a complete result with
+   * at least as many replications.
+   */
   readonly resumes?: boolean;
 }
 
+/** A command's locked use of a results folder, with the checkpoints in that folder. */
 export class Job {
-  readonly parts: Parts;
-  /** Replications of each design in the result that it goes on from; undefined without one. */
-  readonly had: number | undefined;
-  /** True if these replications can be reused, because the same engine stored them in the same format. */
+  readonly checkpoints: CheckpointStore;
+  /**
+   * The number of replications per design in the result that is being resumed. Undefined if there is none.
+   */
+  readonly earlierReplications: number | undefined;
+  /**
+   * True if the resumed result's replications can be reused, because the same engine stored them in the same
+   * format.
+   */
   readonly reusesResult: boolean;
   readonly #output: Output;
   readonly #request: Request;
@@ -52,99 +67,113 @@ export class Job {
     this.#request = request;
     this.#options = options;
     const earlier = options.resumes ? earlierResultIn(output.folder) : undefined;
-    this.had = earlier && isSameWork(earlier.request, request) ? earlier.replications : undefined;
+    this.earlierReplications =
+      earlier && isSameWork(earlier.request, request) ? earlier.replications : undefined;
     this.reusesResult = earlier !== undefined && keyOf(earlier.request) === key;
-    if (typeof request.replications === "number" && request.replications < (this.had ?? 0))
+    if (typeof request.replications === "number" && request.replications < (this.earlierReplications ?? 0))
       throw new ResultsError(
-        `${output.folder} already has ${formatCount(this.had ?? 0)} replications; request at least that many`,
+        `${output.folder} already has ${formatCount(this.earlierReplications ?? 0)} replications; request at least that many`,
       );
-    dropOtherParts(output, request, options);
-    this.parts = new Parts(output.unfinished, key);
+    dropStaleCheckpoints(output, request, options);
+    this.checkpoints = new CheckpointStore(output.unfinished, key);
     writeJson(output.unfinished, REQUEST_FILE, withChecksum(request));
   }
 
-  /** Does the work with the folder to itself. Rejects with a ResultsError when the folder cannot be used, and as the work does. */
+  /**
+   * Locks the results folder, calls `work`, and saves pending checkpoints even if it fails. Rejects with a
+   * ResultsError if the folder cannot be used, and with any error of `work`.
+   */
   static async do<T>(request: Request, options: JobOptions, work: (job: Job) => Promise<T>): Promise<T> {
     const purpose = { makes: options.part ? "part" : "result", key: keyOf(request) } as const;
     const output = await Output.open(options.folder, purpose, options.variants);
     return closing(output, async () => {
       const job = new Job(output, request, options);
-      const done = await closing({ close: () => job.parts.flush() }, () => work(job)).catch((error) => {
-        if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || job.parts.isEmpty) throw error;
+      const done = await closing({ close: () => job.checkpoints.flush() }, () => work(job)).catch((error) => {
+        if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || job.checkpoints.isEmpty)
+          throw error;
         throw new ResultsError(
           `${error.message}\nCompleted replications are saved. Fix the problem, then run quorate resume.`,
           { cause: error },
         );
       });
-      // Stopped before anything was finished, it leaves the folder as it was.
-      if (job.parts.isEmpty && !options.part && !options.resumes) output.removeUnfinished(() => true);
+      // A job that is interrupted before its first checkpoint leaves the folder unchanged.
+      if (job.checkpoints.isEmpty && !options.part && !options.resumes) output.removeUnfinished(() => true);
       return done;
     });
   }
 
-  /** The folder held a result before. */
+  /** Whether the folder already contained a result when the job started. */
   get replaces(): boolean {
     return this.#output.replaces;
   }
 
-  /** Makes the folder into which the result is written, up to its run.json, and returns it. */
+  /**
+   * Creates the staging folder, in which the new result is written until it is published, and returns its
+   * path.
+   */
   stage(): string {
     writeJson(this.#output.staged, REQUEST_FILE, this.#request);
     return this.#output.staged;
   }
 
-  /** A runner that simulates only what is not there yet. */
-  keeping(runner: ReplicationRunner, design: Omit<Design, "plan">): ReplicationRunner {
-    return { ...runner, kept: this.parts.of({ ...design, plan: runner.plan }) };
+  /**
+   * Returns a runner that saves checkpoints for `design`, and reads saved replications instead of simulating
+   * them.
+   */
+  withCheckpoints(runner: ReplicationRunner, design: Omit<Design, "plan">): ReplicationRunner {
+    return { ...runner, checkpoints: this.checkpoints.of({ ...design, plan: runner.plan }) };
   }
 
-  /** Makes what was staged the result of the folder. Parts stay as long as it is not all that was asked for. */
+  /**
+   * Moves the staged result into the results folder. If the job was interrupted, its checkpoints are kept.
+   */
   publish(): void {
     const { signal, resumes } = this.#options;
     if (signal?.aborted && resumes) return;
-    this.parts.flush();
+    this.checkpoints.flush();
     this.#output.publish();
     if (signal?.aborted) return;
-    // The request goes last: parts are never without it.
+    // The request is removed last, so that checkpoints never exist without it.
     this.#output.removeUnfinished((name) => name !== REQUEST_FILE);
     this.#output.removeUnfinished(() => true);
   }
 }
 
-/** Replications `first` on that are a share of so many. */
-export function shareOf({ number, of }: Share, all: number): { first: number; count: number } {
-  const first = Math.floor(((number - 1) * all) / of);
-  return { first, count: Math.floor((number * all) / of) - first };
+/** Returns the range of replication numbers that a shard covers in a run of `total` replications. */
+export function shardRange({ number, of }: Shard, total: number): { first: number; count: number } {
+  const first = Math.floor(((number - 1) * total) / of);
+  return { first, count: Math.floor((number * total) / of) - first };
 }
 
 /**
- * Removes the parts that this job cannot use: those of the result that it replaces, and those that another engine made for the
- * same work. Parts of other work are all that exists of it, so the job is refused with a ResultsError.
+ * Removes the checkpoints that this job cannot use: those of the result that it replaces, and those that
+ * another engine version wrote for the same work. Throws a ResultsError if there are checkpoints of different
+ * work, because they are the only copy of it.
  */
-function dropOtherParts(output: Output, request: Request, { part }: JobOptions): void {
+function dropStaleCheckpoints(output: Output, request: Request, { part }: JobOptions): void {
   const { folder, unfinished } = output;
   const key = keyOf(request);
-  const keyOfPart = (name: string) => PART_NAME.exec(name)?.[1] ?? key;
-  const others = new Set(onDisk(unfinished, "read", () => readdirSync(unfinished)).map(keyOfPart));
-  others.delete(key);
-  if (others.size === 0) return;
+  const keyOfFile = (name: string) => CHECKPOINT_NAME.exec(name)?.[1] ?? key;
+  const otherKeys = new Set(onDisk(unfinished, "read", () => readdirSync(unfinished)).map(keyOfFile));
+  otherKeys.delete(key);
+  if (otherKeys.size === 0) return;
   const earlier = earlierResultIn(folder);
-  if (earlier !== undefined) others.delete(keyOf(earlier.request));
-  const begun = others.size > 0 ? unfinishedRequest(folder) : undefined;
+  if (earlier !== undefined) otherKeys.delete(keyOf(earlier.request));
+  const begun = otherKeys.size > 0 ? unfinishedRequest(folder) : undefined;
   if (
     begun !== undefined &&
     isSameWork(begun, request) &&
-    others.delete(keyOf(begun)) &&
+    otherKeys.delete(keyOf(begun)) &&
     part !== undefined
   ) {
     throw new ResultsError(
       `${folder} contains shards from an incompatible version. ${whyNotReusable(begun)} Use the same version of quorate for all shards, or run quorate resume to recompute them.`,
     );
   }
-  if (others.size > 0) {
+  if (otherKeys.size > 0) {
     throw new ResultsError(
       `${folder} contains an unfinished run with a different scenario, seed or method; complete it with quorate resume, or delete ${unfinished}`,
     );
   }
-  output.removeUnfinished((name) => keyOfPart(name) !== key);
+  output.removeUnfinished((name) => keyOfFile(name) !== key);
 }

@@ -1,10 +1,10 @@
-/** request.json: what a command was asked for, which is all it takes to do it again, or to go on with it. */
+/** Defines request.json, which stores everything needed to repeat or resume a command. */
 import { join } from "node:path";
 import { z } from "zod";
 import { POINTS_MAX } from "../../analysis/sweep/outcome.ts";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
-import { checked, readJson, sha256 } from "../../storage/folder/checksums.ts";
-import { isFolder, isThere } from "../../storage/folder/entries.ts";
+import { readJson, sha256, verifiedPath } from "../../storage/folder/checksums.ts";
+import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import {
   currentProvenance,
   ENGINE_VERSION,
@@ -17,12 +17,12 @@ import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../../storage/run-folder.ts";
 import type { RunScenario } from "../scenario.ts";
 
-/** Numbers from a thousand million on are those of pilots. */
+/** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilots. */
 const COUNT = z.int().min(1).max(999_999_999);
 const SHARE = z.number().gt(0).lt(1);
 
 const SWEEP = z.object({
-  /** As written after `--set`. */
+  /** The swept parameters, as written after `--set`. */
   set: z.array(z.string()).readonly(),
   plan: z.union([
     z.object({ kind: z.enum(["grid", "one-at-a-time"]) }),
@@ -50,9 +50,9 @@ const REQUEST = PROVENANCE.extend({
 });
 
 export type Request = z.infer<typeof REQUEST>;
-export type SweepAsked = z.infer<typeof SWEEP>;
+export type SweepRequest = z.infer<typeof SWEEP>;
 
-/** The fields with which every request of this build begins. */
+/** Returns the leading fields of a request: the build, the command and the scenarios. */
 export function requestHead(
   version: string,
   command: Request["command"],
@@ -67,7 +67,10 @@ export function requestHead(
   };
 }
 
-/** What a request asks to simulate, apart from the number of replications and the build that simulates them. */
+/**
+ * Returns the fields that identify what a request simulates, excluding the number of replications and the
+ * build.
+ */
 function workOf({ command, scenarios, sweep, seed, method, migrations }: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
     name,
@@ -83,20 +86,29 @@ export function isSameWork(first: Request, second: Request): boolean {
   return JSON.stringify(workOf(first)) === JSON.stringify(workOf(second));
 }
 
-/** Requests with the same key can share their replications. The key begins the name of each part file. */
+/**
+ * Returns a hash that prefixes the names of a request's checkpoint files. Requests with the same key can
+ * share replications.
+ */
 export function keyOf(request: Request): string {
-  // Format 2 had no engine version, and named its parts by the package version.
+  // Stored format 2 had no engine version, and keyed its checkpoints by the package version.
   const build = request.engine === undefined ? request.quorate : [request.engine, request.format];
   return sha256([JSON.stringify([build, ...workOf(request)])]).slice(0, 16);
 }
 
-/** Says why this build cannot reuse the replications of a stored request. Returns undefined if it can. */
+/**
+ * Returns the reason why this build cannot reuse the replications of a stored request, or undefined if it
+ * can.
+ */
 export function whyNotReusable(request: Request): string | undefined {
   if (request.engine === ENGINE_VERSION && request.format === STORED_FORMAT) return undefined;
   return engineNotice(request) ?? `This run was stored in an older format by quorate ${request.quorate}.`;
 }
 
-/** Returns the request of the unfinished run in a folder, or else that of its result. Throws a ResultsError if there is neither. */
+/**
+ * Returns the request of the unfinished run in `folder`, or else that of its result. Throws a ResultsError if
+ * there is neither.
+ */
 export function requestIn(folder: string): Request {
   const request = unfinishedRequest(folder) ?? finishedRequest(folder);
   if (request !== undefined) return request;
@@ -105,33 +117,36 @@ export function requestIn(folder: string): Request {
   );
 }
 
-/** Returns undefined if the folder has no unfinished run. Throws a ResultsError if its request is damaged. */
+/**
+ * Returns the request of the unfinished run in `folder`, or undefined if there is none. Throws a ResultsError
+ * if the request is damaged.
+ */
 export function unfinishedRequest(folder: string): Request | undefined {
   const path = join(folder, UNFINISHED, REQUEST_FILE);
-  if (!isFolder(join(folder, UNFINISHED)) || !isThere(path)) return undefined;
-  const request = readUnderWay(path);
+  if (!isFolder(join(folder, UNFINISHED)) || !entryExists(path)) return undefined;
+  const request = readWithChecksum(path);
   readableProvenance(request, path);
   return request;
 }
 
 function finishedRequest(folder: string): Request | undefined {
-  if (!isThere(join(folder, REQUEST_FILE))) return undefined;
-  const path = checked(folder, REQUEST_FILE);
+  if (!entryExists(join(folder, REQUEST_FILE))) return undefined;
+  const path = verifiedPath(folder, REQUEST_FILE);
   const request = readJson(path, REQUEST);
   readableProvenance(request, path);
   return request;
 }
 
-/** No list of checksums has it yet, so it brings its own. */
+/** Wraps a request with its checksum, because an unfinished run has no SHA256SUMS file yet. */
 export function withChecksum(request: Request) {
   return { request, sha256: sha256([JSON.stringify(request)]) };
 }
 
-function readUnderWay(path: string): Request {
-  const whole = z
+function readWithChecksum(path: string): Request {
+  const envelope = z
     .object({ request: z.unknown(), sha256: z.string() })
     .refine(({ request, sha256: checksum }) => sha256([JSON.stringify(request)]) === checksum);
-  return readJson(path, whole.transform(({ request }) => request).pipe(REQUEST));
+  return readJson(path, envelope.transform(({ request }) => request).pipe(REQUEST));
 }
 
 const SIZE = z.object({
@@ -139,18 +154,21 @@ const SIZE = z.object({
   replications: z.object({ finished: z.int().nonnegative(), per_point: COUNT.optional() }),
 });
 
-/** The result that a folder holds. */
+/** The request and size of the result that a folder already contains. */
 export interface EarlierResult {
   readonly request: Request;
-  /** The replications of each design. */
+  /** The number of finished replications per design. */
   readonly replications: number;
 }
 
-/** Returns undefined if the folder has no result with a request. Throws a ResultsError if it is damaged. */
+/**
+ * Returns the request and size of the result in `folder`, or undefined if there is no result with a
+ * request.json. Throws a ResultsError if the result is damaged.
+ */
 export function earlierResultIn(folder: string): EarlierResult | undefined {
-  const request = isThere(join(folder, RUN_FILE)) ? finishedRequest(folder) : undefined;
+  const request = entryExists(join(folder, RUN_FILE)) ? finishedRequest(folder) : undefined;
   if (request === undefined) return undefined;
-  const { interrupted, replications } = readJson(checked(folder, RUN_FILE), SIZE);
+  const { interrupted, replications } = readJson(verifiedPath(folder, RUN_FILE), SIZE);
   if (replications.per_point === undefined) return { request, replications: replications.finished };
   return { request, replications: interrupted ? 0 : replications.per_point };
 }

@@ -1,36 +1,50 @@
 /**
- * How many replications go into one task. Long enough that handing it to a thread and back (about 0.1 ms) does not
- * matter, short enough that progress is smooth and little is lost on Ctrl-C. Results never depend on it.
+ * Adapts the number of replications per worker task. A task must be long enough to amortize the round trip to
+ * a thread (about 0.1 ms), and short enough that progress is smooth and Ctrl-C loses little. Results never
+ * depend on the batch size.
  */
 
-/** What a task should take, s. */
-const TARGET = 0.25;
-/** Bytes of rows that a task should give at most, as several wait for each thread. */
+/** The target duration of a task, in seconds. */
+const TARGET_SECONDS = 0.25;
+/**
+ * The maximum size of the rows that a task should return, in bytes. Several tasks per thread are held in
+ * memory.
+ */
 const BYTES_MAX = 1 << 21;
-/** Tasks grow at most by this factor, as the first replications of a thread are slow and tell little. */
-const GROWTH = 8;
+/**
+ * The maximum factor by which the batch size grows per task, because a thread's first replications are slow
+ * and unrepresentative.
+ */
+const GROWTH_MAX = 8;
 
 export class BatchSize {
   readonly #fixed: number | undefined;
   #size = 1;
 
-  /** `fixed`: always that many (for tests). */
+  /** If `fixed` is given, every task has that number of replications. This is meant for tests. */
   constructor(fixed?: number) {
     this.#fixed = fixed;
     if (fixed !== undefined) this.#size = fixed;
   }
 
-  /** Size of the next task when so many replications are left, shared out so that all workers end together. */
+  /**
+   * Returns the size of the next task. Tasks shrink as `remaining` runs low, so that all workers finish
+   * together.
+   */
   next(remaining: number, workers: number): number {
     if (this.#fixed !== undefined) return Math.min(this.#fixed, remaining);
     return Math.min(this.#size, Math.max(1, Math.ceil(remaining / (2 * workers))));
   }
 
-  /** A task of so many replications took `seconds`, and gave `bytes`. */
+  /**
+   * Adjusts the batch size after a task of `replications` replications took `seconds` and returned `bytes` of
+   * rows.
+   */
   observe(replications: number, seconds: number, bytes = 0): void {
     if (this.#fixed !== undefined) return;
-    const wanted = seconds > 0 ? Math.round((TARGET / seconds) * replications) : this.#size * GROWTH;
+    const wanted =
+      seconds > 0 ? Math.round((TARGET_SECONDS / seconds) * replications) : this.#size * GROWTH_MAX;
     const fitting = Math.floor((BYTES_MAX / bytes) * replications);
-    this.#size = Math.max(1, Math.min(wanted, fitting, this.#size * GROWTH));
+    this.#size = Math.max(1, Math.min(wanted, fitting, this.#size * GROWTH_MAX));
   }
 }

@@ -1,86 +1,97 @@
-/** Learns by which plan branches leave the histories of a model, and has all further replications run by it. */
+/** Tunes the importance sampling plan of a model with pilot replications, and applies a plan to a runner. */
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
-import type { Findings } from "../../engine/rare-events/findings.ts";
-import { type Known, Learning } from "../../engine/rare-events/learning.ts";
 import {
   type BranchPlan,
-  EVENTS_OF_A_COPY,
-  eventsOfDemand,
-  timeOfEvents,
-} from "../../engine/rare-events/plan.ts";
+  COPY_COST_IN_EVENTS,
+  demandCostInEvents,
+  relativeEventCost,
+} from "../../engine/rare-events/branch-plan.ts";
+import { PilotPlanner, type PriorPilot } from "../../engine/rare-events/pilot-planner.ts";
+import type { PilotStatistics } from "../../engine/rare-events/pilot-statistics.ts";
 import type { Model } from "../../model/model.ts";
 import { type ReplicateOptions, replicate } from "./replicate.ts";
 
-/** Number of the first replication that is for learning only; runs and their pilots have none of these. */
-const LEARNING_FIRST = 2_000_000_000;
+/**
+ * The number of the first replication that tunes importance sampling. Runs and their sizing pilots use lower
+ * numbers.
+ */
+const FIRST_TUNING_REPLICATION = 2_000_000_000;
 
-export interface Learned extends Known {
+/** A tuned importance sampling plan, with the measurements of the pilot that produced it. */
+export interface BranchTuning extends PriorPilot {
+  /** True if some failure is in progress most of the time. */
   readonly isMostlyBroken: boolean;
-  /** The last replications, by a plan that is as good as this one. */
+  /** The replications of the last pilot round, whose plan was nearly the final one. */
   readonly last: readonly ReplicationBatch[];
-  /** What such a replication takes, and its ordinary history alone: in events of a small site. */
+  /** The mean cost of a replication including its branches, in events of a small site. */
   readonly events: number;
-  readonly ordinaryEvents: number;
+  /** The mean cost of a replication's nominal path alone, in events of a small site. */
+  readonly nominalEvents: number;
 }
 
-interface LearnOptions extends ReplicateOptions {
-  /** What was learned of models alike. */
-  readonly known?: Known;
-  /** Told how many replications are done. */
+interface TuningOptions extends ReplicateOptions {
+  /** The plan already tuned for similar models, which shortens the pilot to its last round. */
+  readonly known?: PriorPilot;
+  /** Called with the numbers of finished and planned pilot replications. */
   readonly onProgress?: (done: number, of: number) => void;
 }
 
-/** The same plan on any number of workers; undefined when it was stopped. */
-export async function learnBranches(
+/**
+ * Runs the pilot that tunes importance sampling. The plan does not depend on the number of workers. Returns
+ * undefined if aborted.
+ */
+export async function tuneBranches(
   runner: ReplicationRunner,
   model: Model,
   seed: string,
-  options: LearnOptions = {},
-): Promise<Learned | undefined> {
-  const learning = new Learning(model, options.known);
+  options: TuningOptions = {},
+): Promise<BranchTuning | undefined> {
+  const pilot = new PilotPlanner(model, options.known);
   let done = 0;
   let last: ReplicationBatch[] = [];
   let events = 0;
-  let ordinaryEvents = 0;
-  while (learning.left.length > 0) {
-    const { plan, left } = learning;
-    const [count] = left;
-    const of = left.reduce((sum, size) => sum + size, done);
+  let nominalEvents = 0;
+  while (pilot.roundsLeft.length > 0) {
+    const { plan, roundsLeft } = pilot;
+    const [count] = roundsLeft;
+    const of = roundsLeft.reduce((sum, size) => sum + size, done);
     last = [];
     await replicate(
-      { workers: runner.workers, run: (task) => runner.run({ ...task, plan, isLearning: true }) },
-      { seed, first: LEARNING_FIRST + done, count },
+      { workers: runner.workers, run: (task) => runner.run({ ...task, plan, isTuning: true }) },
+      { seed, first: FIRST_TUNING_REPLICATION + done, count },
       (batch) => {
         last.push(batch);
         options.onProgress?.(done + last.length, of);
       },
-      // Each has a thread to itself: there are few, and they take unlike long.
+      // Each replication is a separate task, because there are few of them and their run times vary widely.
       { ...options, batchSize: 1 },
     );
     if (options.signal?.aborted) return undefined;
-    const findings = last.flatMap((batch) => batch.findings);
-    events = findings.reduce((sum, found) => sum + eventsOf(found), 0) / count + eventsOfDemand(model);
-    ordinaryEvents =
-      findings.reduce((sum, found) => sum + found.ordinaryEvents, 0) / count + eventsOfDemand(model);
-    learning.add(findings);
+    const statistics = last.flatMap((batch) => batch.pilotStatistics);
+    events =
+      statistics.reduce((sum, statistic) => sum + eventsOf(statistic), 0) / count + demandCostInEvents(model);
+    nominalEvents =
+      statistics.reduce((sum, statistic) => sum + statistic.nominalEvents, 0) / count +
+      demandCostInEvents(model);
+    pilot.add(statistics);
     done += count;
   }
-  const time = timeOfEvents(model);
+  const eventCost = relativeEventCost(model);
   return {
-    plan: learning.plan,
-    part: learning.part,
-    isMostlyBroken: learning.isMostlyBroken,
+    plan: pilot.plan,
+    part: pilot.branchFraction,
+    isMostlyBroken: pilot.isMostlyBroken,
     last,
-    events: time * events,
-    ordinaryEvents: time * ordinaryEvents,
+    events: eventCost * events,
+    nominalEvents: eventCost * nominalEvents,
   };
 }
 
-function eventsOf({ events, branches }: Findings): number {
-  return branches.reduce((sum, count) => sum + EVENTS_OF_A_COPY * count, events);
+function eventsOf({ events, branches }: PilotStatistics): number {
+  return branches.reduce((sum, count) => sum + COPY_COST_IN_EVENTS * count, events);
 }
 
-/** A runner whose replications have branches by a plan. */
+/** Returns a runner that simulates its replications with importance sampling according to `plan`. */
 export function withBranches(runner: ReplicationRunner, plan: BranchPlan): ReplicationRunner {
   return { workers: runner.workers, plan, run: (task) => runner.run({ ...task, plan }) };
 }

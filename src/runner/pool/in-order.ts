@@ -1,9 +1,9 @@
 /**
- * Runs tasks at the same time and yields their results in the order of the tasks. At most `ahead` tasks are started
- * and not yet yielded, which bounds what is held when one of them is slow or the consumer is.
+ * Runs tasks concurrently and yields their results in task order. At most `ahead` tasks are started but not
+ * yet yielded, which bounds memory when a task or the consumer is slow.
  *
- * `next` gives the next task, or undefined when there are no more. A task that fails ends it with that error, after
- * the results of all tasks before it.
+ * `next` returns the next task, or undefined when there are no more. If a task fails, the generator throws
+ * its error after yielding the results of all earlier tasks.
  */
 export async function* inOrder<Task, Result>(
   next: () => Task | undefined,
@@ -16,7 +16,7 @@ export async function* inOrder<Task, Result>(
       const task = next();
       if (task === undefined) break;
       const result = run(task);
-      // It is awaited when its turn comes; until then a failure must not count as unhandled.
+      // The result is awaited later, in order. Until then, a rejection must not count as unhandled.
       result.catch(() => {});
       started.push(result);
     }

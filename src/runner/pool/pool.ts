@@ -1,4 +1,7 @@
-/** The worker threads, each with a simulation of its own: those that run replications, and those that try sets of failures. */
+/**
+ * Provides the pools of worker threads for replications and for contingency analysis. Each thread has a
+ * separate simulation.
+ */
 import { existsSync } from "node:fs";
 import { Piscina } from "piscina";
 import type {
@@ -7,11 +10,11 @@ import type {
   ContingencyTask,
 } from "../../../workers/contingency-task.ts";
 import {
-  type Failure,
   type ModelTask,
   type ReplicationBatch,
   ReplicationError,
   type ReplicationRunner,
+  type TaskFailure,
   type TaskResult,
   type WorkerSetup,
 } from "../../../workers/task.ts";
@@ -24,15 +27,15 @@ export class ReplicationPool {
   /** Starts exactly `workers` threads. */
   constructor(setup: WorkerSetup, workers: number) {
     this.workers = workers;
-    this.#piscina = threads("replications", setup, workers);
+    this.#piscina = startThreads("replications", setup, workers);
   }
 
-  /** Runs replications of one of the models, by its place in the setup. */
+  /** Returns a runner for the model with index `model` in the worker setup. */
   runner(model = 0): ReplicationRunner {
     return { workers: this.workers, run: (task) => this.#run({ ...task, model }) };
   }
 
-  /** Ends all threads at once; tasks under way are rejected. */
+  /** Terminates all threads immediately. Tasks in progress are rejected. */
   async close(): Promise<void> {
     await this.#piscina.destroy();
   }
@@ -49,7 +52,10 @@ export class ReplicationPool {
   }
 }
 
-/** Calls `use` with a pool of so many threads, which is closed at its end, and at once when `signal` stops it. */
+/**
+ * Calls `use` with a pool of `workers` threads. The pool is closed when `use` ends, or as soon as `signal`
+ * aborts.
+ */
 export async function withPool<T>(
   setup: WorkerSetup,
   { workers, signal }: { readonly workers: number; readonly signal?: AbortSignal },
@@ -66,7 +72,7 @@ export async function withPool<T>(
   }
 }
 
-/** A set of failures could not be simulated: a defect of ours. */
+/** A combination of failures could not be simulated, which indicates a bug in quorate. */
 export class ContingencyError extends Error {
   override readonly name = "ContingencyError";
 }
@@ -75,13 +81,13 @@ export class ContingencyPool {
   readonly workers: number;
   readonly #piscina: Piscina<
     ContingencyTask,
-    { readonly ok: true; readonly value: ContingencyBatch } | Failure
+    { readonly ok: true; readonly value: ContingencyBatch } | TaskFailure
   >;
 
   /** Starts exactly `workers` threads. */
   constructor(setup: ContingencySetup, workers: number) {
     this.workers = workers;
-    this.#piscina = threads("contingencies", setup, workers);
+    this.#piscina = startThreads("contingencies", setup, workers);
   }
 
   async run(task: ContingencyTask): Promise<ContingencyBatch> {
@@ -93,26 +99,32 @@ export class ContingencyPool {
     throw error;
   }
 
-  /** Ends all threads at once; tasks under way are rejected. */
+  /** Terminates all threads immediately. Tasks in progress are rejected. */
   async close(): Promise<void> {
     await this.#piscina.destroy();
   }
 }
 
-/** Exactly so many threads that run a file of workers/, each given `setup` once. */
-export function threads<Task, Result>(file: string, setup: unknown, workers: number): Piscina<Task, Result> {
+/**
+ * Starts exactly `workers` threads that run the module `file` in workers/. Each thread receives `setup` once.
+ */
+export function startThreads<Task, Result>(
+  file: string,
+  setup: unknown,
+  workers: number,
+): Piscina<Task, Result> {
   return new Piscina({
     filename: workerFile(file),
     minThreads: workers,
     maxThreads: workers,
-    // The next task lies ready in the thread, so that it never waits for the main thread to be scheduled.
+    // Each thread has its next task queued, so that it never waits for the main thread to be scheduled.
     concurrentTasksPerWorker: 2,
     workerData: setup,
   });
 }
 
-/** The compiled worker, also when this file itself is run from its TypeScript source. */
+/** Returns the URL of a worker module: the compiled file if it exists, or else its TypeScript source. */
 function workerFile(name: string): string {
-  const beside = new URL(`../../../workers/${name}.js`, import.meta.url);
-  return existsSync(beside) ? beside.href : new URL(`../../../workers/${name}.ts`, import.meta.url).href;
+  const compiled = new URL(`../../../workers/${name}.js`, import.meta.url);
+  return existsSync(compiled) ? compiled.href : new URL(`../../../workers/${name}.ts`, import.meta.url).href;
 }

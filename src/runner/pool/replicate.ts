@@ -1,4 +1,4 @@
-/** Runs a range of replications and hands their rows on in the order of their numbers, whoever finished first. */
+/** Runs a range of replications in parallel and delivers their rows in order of replication number. */
 
 import {
   type ReplicationBatch,
@@ -10,52 +10,58 @@ import { sizeOf } from "../../tables/table.ts";
 import { BatchSize } from "./batch-size.ts";
 import { inOrder } from "./in-order.ts";
 
-/** Tasks started and not yet handed on, for each worker: one it works on, the others so that it never waits. */
+/**
+ * The number of undelivered tasks per worker. One is running, and the others keep the worker from going idle.
+ */
 const TASKS_PER_WORKER = 4;
 
-export interface Range {
+export interface ReplicationRange {
   readonly seed: string;
-  /** Number of the first replication, and how many there are. */
+  /** The number of the first of `count` consecutive replications. */
   readonly first: number;
   readonly count: number;
 }
 
 export interface ReplicateOptions {
-  /** Replications per task; found by measuring unless told. */
+  /** The number of replications per worker task, chosen adaptively by default. */
   readonly batchSize?: number;
-  /** Stops it: what was handed on stays, a whole number of replications without a gap. The runner must be closed too. */
+  /**
+   * Stops the simulation when aborted. The replications delivered until then are complete and contiguous. The
+   * caller must also close the runner.
+   */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Runs the range, as far as the runner has not kept it; `deliver` gets the batches in order. Returns how many replications were delivered: all,
- * or fewer when it was stopped. Rejects when a replication fails.
+ * Passes the replications of `range` to `deliver` in order, reading from the runner's checkpoints where
+ * possible. Returns the number delivered, which is less than requested if the run was aborted. Rejects if a
+ * replication fails.
  */
 export async function replicate(
   runner: ReplicationRunner,
-  range: Range,
+  range: ReplicationRange,
   deliver: (batch: ReplicationBatch) => void,
   options: ReplicateOptions = {},
 ): Promise<number> {
-  const { kept } = runner;
-  if (kept === undefined) return simulate(runner, range, deliver, options);
+  const { checkpoints } = runner;
+  if (checkpoints === undefined) return simulate(runner, range, deliver, options);
   const end = range.first + range.count;
   let first = range.first;
   while (first < end && !options.signal?.aborted) {
-    const count = Math.min(end, kept.firstFrom(first)) - first;
+    const count = Math.min(end, checkpoints.firstFrom(first)) - first;
     if (count > 0) {
       first += await simulate(
         runner,
         { ...range, first, count },
-        (batch) => deliver(kept.keep(batch)),
+        (batch) => deliver(checkpoints.save(batch)),
         options,
       );
       continue;
     }
-    const batch = kept.read(first, end);
+    const batch = checkpoints.read(first, end);
     deliver(batch);
     first = batch.to;
-    // So that signals are heard.
+    // Yield to the event loop, so that signals such as Ctrl-C are handled.
     await new Promise((resolve) => setTimeout(resolve));
   }
   return first - range.first;
@@ -63,7 +69,7 @@ export async function replicate(
 
 async function simulate(
   runner: ReplicationRunner,
-  range: Range,
+  range: ReplicationRange,
   deliver: (batch: ReplicationBatch) => void,
   options: ReplicateOptions,
 ): Promise<number> {
@@ -84,7 +90,7 @@ async function simulate(
     try {
       return await runner.run(task);
     } catch (error) {
-      // Closing the runner rejects the tasks under way; that is how a stop looks from here.
+      // An abort closes the runner, which rejects the tasks in progress. Such rejections are not errors.
       if (signal?.aborted && !(error instanceof ReplicationError)) return undefined;
       throw error;
     }

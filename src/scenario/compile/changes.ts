@@ -1,32 +1,34 @@
-/** Changes: what they work on, in stages; what they can bring to it; and the mistakes of those who do the work. */
+/** Compiles planned changes into rollout stages, bad changes and operator errors. */
 import { mean } from "../../kernel/distributions.ts";
-import type { Change, Flaw, Mistake, Stage } from "../../model/changes.ts";
+import type { BadChange, Change, OperatorError, Stage } from "../../model/changes.ts";
 import type { Owner } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
-import type { Change as Given } from "../schema/changes.ts";
+import type { ChangeSpec } from "../schema/changes.ts";
 import type { Name } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
 
-/** More rounds than this within the horizon is taken for a wrong unit. */
-const MOST_ROUNDS = 1e6;
+/** The maximum number of rollouts within the horizon. A higher number suggests a wrong unit. */
+const ROLLOUTS_MAX = 1e6;
 
-/** All that can be worked on must have its name and its failure processes. */
-export function compileChanges(compilation: Compilation): Pick<Model, "changes" | "flaws" | "mistakes"> {
-  const written = Object.entries(compilation.scenario.changes ?? {});
-  const changes = written.map(([name, given]) => changeOf(compilation, name, given));
+/** Compiles all changes. Call this after every possible target has its name and its failure processes. */
+export function compileChanges(
+  compilation: Compilation,
+): Pick<Model, "changes" | "badChanges" | "operatorErrors"> {
+  const specs = Object.entries(compilation.scenario.changes ?? {});
+  const changes = specs.map(([name, spec]) => changeOf(compilation, name, spec));
   return {
     changes,
-    flaws: changes.flatMap((change, index) => flawsOf(compilation, change, index, written[index][1])),
-    mistakes: changes.flatMap((change, index) => mistakesOf(compilation, change, index)),
+    badChanges: changes.flatMap((change, index) => badChangesOf(compilation, change, index, specs[index][1])),
+    operatorErrors: changes.flatMap((change, index) => operatorErrorsOf(compilation, change, index)),
   };
 }
 
-function changeOf(compilation: Compilation, name: string, given: Given): Change {
-  const { every, first = every / 2, hours, pause = 0, atOnce, takes, blocked: whenBlocked } = given;
+function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Change {
+  const { every, first = every / 2, hours, pause = 0, atOnce, takes, blocked: whenBlocked } = spec;
   const path = ["changes", name];
-  const stages = stagesOf(compilation, given);
-  if (compilation.scenario.horizon / every > MOST_ROUNDS)
+  const stages = stagesOf(compilation, spec);
+  if (compilation.scenario.horizon / every > ROLLOUTS_MAX)
     compilation.report(
       [...path, "every"],
       "this interval gives more than a million rollouts within the horizon; check the unit",
@@ -56,23 +58,29 @@ function changeOf(compilation: Compilation, name: string, given: Given): Change 
   return { name, every, first, hours, stages: stages.map(withWork), pause, atOnce, takes, whenBlocked };
 }
 
-/** What an earlier stage had is not worked on again: `[esx-01, prod]` is one host, then the others. */
-function stagesOf(compilation: Compilation, { to, atOnce }: Given): Stage[] {
+/**
+ * Returns the rollout stages of a change. Each target belongs only to the first stage that names it, so
+ * `[esx-01, prod]` means one host and then the other hosts.
+ */
+function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[] {
   const taken = new Set<string>();
   return to
-    .flatMap((name) => stagesCalled(compilation, name, atOnce))
-    .flatMap(({ kind, subjects: all }) => {
-      const subjects = all.filter((subject) => !taken.has(`${kind} ${subject}`));
+    .flatMap((name) => stagesForName(compilation, name, atOnce))
+    .flatMap(({ kind, subjects: targets }) => {
+      const subjects = targets.filter((subject) => !taken.has(`${kind} ${subject}`));
       for (const subject of subjects) taken.add(`${kind} ${subject}`);
       return subjects.length === 0 ? [] : [{ kind, subjects }];
     });
 }
 
-/** Services alike are a stage for each `atOnce` of them, instances that are `per` service one for each service. */
-function stagesCalled({ names, scenario }: Compilation, name: Name, atOnce: number): Stage[] {
+/**
+ * Returns the stages for one entry of `to`. Identical services form stages of `atOnce` services each.
+ * Instances that exist `per` service form one stage for each service.
+ */
+function stagesForName({ names, scenario }: Compilation, name: Name, atOnce: number): Stage[] {
   const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
     groupsOf(scenario, cluster)
-      .filter(({ key, given }) => given.per !== undefined && [key, `${cluster}/${key}`].includes(name.name))
+      .filter(({ key, spec }) => spec.per !== undefined && [key, `${cluster}/${key}`].includes(name.name))
       .map(
         (group): Stage => ({
           kind: "instance",
@@ -92,20 +100,20 @@ function stagesCalled({ names, scenario }: Compilation, name: Name, atOnce: numb
   }));
 }
 
-function flawsOf(
+function badChangesOf(
   compilation: Compilation,
   { name, stages }: Change,
   change: number,
-  { failures = {} }: Given,
-): Flaw[] {
+  { failures = {} }: ChangeSpec,
+): BadChange[] {
   return Object.entries(failures).map(([failure, { chance: probability, after, noticed, repair, by }]) => {
-    const called = `${name} ${failure}`;
-    const cause = compilation.cause(called);
+    const fullName = `${name} ${failure}`;
+    const cause = compilation.cause(fullName);
     const crew = compilation.crewOf("change", by);
     const processes = stages.flatMap(({ kind: owner, subjects }) =>
       subjects.map((subject) =>
         compilation.addProcess(["changes", name, "failures", failure], {
-          name: `${compilation.nameOf(owner, subject)} ${called}`,
+          name: `${compilation.nameOf(owner, subject)} ${fullName}`,
           owner,
           subject,
           cause,
@@ -114,46 +122,58 @@ function flawsOf(
         }),
       ),
     );
-    return { name: called, change, probability, cause, processes, after, noticed, rollback: repair, crew };
+    return { name: fullName, change, probability, cause, processes, after, noticed, rollback: repair, crew };
   });
 }
 
-/** Failures that are set off by work: of what is worked on, of another like it, or of a thing that the change is not about. */
-function mistakesOf(compilation: Compilation, { name, stages }: Change, change: number): Mistake[] {
-  return [...compilation.processGroups.values()].flatMap(({ given: { trigger }, processes: all }) => {
+/**
+ * Returns the operator errors that a change triggers. An error fails the target of the work, a peer of that
+ * target, or a component that the change does not target at all.
+ */
+function operatorErrorsOf(
+  compilation: Compilation,
+  { name, stages }: Change,
+  change: number,
+): OperatorError[] {
+  return [...compilation.processGroups.values()].flatMap(({ spec: { trigger }, processes: candidates }) => {
     if (trigger?.when.name !== name) return [];
     const { chance: probability, after, hitsAnother } = trigger;
-    const first = compilation.processes[all[0]];
-    const processOf = new Map(all.map((process) => [compilation.processes[process].subject, process]));
-    const theirs = stages.filter(
-      ({ kind, subjects }) => kind === first.owner && subjects.some((one) => processOf.has(one)),
+    const first = compilation.processes[candidates[0]];
+    const processOf = new Map(candidates.map((process) => [compilation.processes[process].subject, process]));
+    const matchingStages = stages.filter(
+      ({ kind, subjects }) => kind === first.owner && subjects.some((subject) => processOf.has(subject)),
     );
-    const isElsewhere = hitsAnother || theirs.length === 0;
+    const isElsewhere = hitsAnother || matchingStages.length === 0;
     const cause = compilation.cause("operator error");
-    return (theirs.length > 0 ? theirs : stages).flatMap(({ kind: owner, subjects }) =>
-      subjects.flatMap((subject): Mistake[] => {
-        const own = isElsewhere
-          ? ofItsService(compilation, all, compilation.nameOf(owner, subject))
+    return (matchingStages.length > 0 ? matchingStages : stages).flatMap(({ kind: owner, subjects }) =>
+      subjects.flatMap((subject): OperatorError[] => {
+        const targetProcess = isElsewhere
+          ? serviceProcessFor(compilation, candidates, compilation.nameOf(owner, subject))
           : processOf.get(subject);
-        const of = hitsAnother || (isElsewhere && own === undefined) ? "another" : "itself";
-        const processes = of === "another" ? all : [own ?? []].flat();
-        const called = `${compilation.nameOf(owner, subject)}|${first.name}`;
+        const of = hitsAnother || (isElsewhere && targetProcess === undefined) ? "another" : "itself";
+        const processes = of === "another" ? candidates : [targetProcess ?? []].flat();
+        const fullName = `${compilation.nameOf(owner, subject)}|${first.name}`;
         return processes.length === 0
           ? []
-          : [{ name: called, change, owner, subject, probability, after, cause, of, processes }];
+          : [{ name: fullName, change, owner, subject, probability, after, cause, of, processes }];
       }),
     );
   });
 }
 
-/** Of these processes of services the only one, or that of the service which the instance of this name is `per`. */
-function ofItsService(
+/**
+ * Returns the process among `candidates` that fails when `workedOn` is changed: the only candidate, or the
+ * process of the service that the instance `workedOn` exists `per`. Returns undefined unless the candidates
+ * belong to services.
+ */
+function serviceProcessFor(
   { processes, services }: Compilation,
-  all: readonly number[],
+  candidates: readonly number[],
   workedOn: string,
 ): number | undefined {
-  if (processes[all[0]].owner !== "service") return undefined;
-  return all.find(
-    (process) => all.length === 1 || workedOn.includes(`/${services[processes[process].subject].name}-`),
+  if (processes[candidates[0]].owner !== "service") return undefined;
+  return candidates.find(
+    (process) =>
+      candidates.length === 1 || workedOn.includes(`/${services[processes[process].subject].name}-`),
   );
 }

@@ -1,7 +1,11 @@
-/** What the steps of compiling a scenario share: the parts of the model as they grow, what names stand for, the problems found so far. */
+/**
+ * The state that all steps of the scenario compiler share: the growing model, the name table and the
+ * diagnostics.
+ */
 import { fixed } from "../../kernel/distributions.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
+import type { Datastore } from "../../model/datastores.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
 import type { FailureProcess, Owner } from "../../model/failures.ts";
 import type { Host } from "../../model/hosts.ts";
@@ -9,136 +13,158 @@ import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import type { Rule } from "../../model/rules.ts";
 import type { Service } from "../../model/services.ts";
-import type { Store } from "../../model/stores.ts";
-import { type Path, pathText } from "../paths.ts";
-import type { Domain as GivenDomain } from "../schema/domains.ts";
-import type { Failure } from "../schema/failures.ts";
-import { type Finding, REMEDIES_MAX } from "../schema/given.ts";
+import { type KeyPath, pathText } from "../paths.ts";
+import { type Diagnostic, SUGGESTIONS_MAX } from "../schema/config-node.ts";
+import type { DomainSpec } from "../schema/domains.ts";
+import type { FailureSpec } from "../schema/failures.ts";
 import type { Name } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
-import { around } from "./domains.ts";
-import type { Limits } from "./limits.ts";
+import { withEnclosing } from "./domains.ts";
+import type { SizeLimits } from "./limits.ts";
+import { type Candidates, suggestName, withWords } from "./name-suggestions.ts";
 import { Names } from "./names.ts";
 import { nestGroups } from "./nesting.ts";
-import { type Candidates, remedyForName, withWords } from "./unknown-names.ts";
 
-/** More failures of one part than this within the horizon is taken for a wrong unit. */
-const MOST_FAILURES = 1e6;
+/**
+ * The maximum expected number of failures of one component within the horizon. More suggests a wrong unit.
+ */
+const FAILURES_MAX = 1e6;
 
-/** What was drawn never: only something else sets it off. */
+/** An infinite duration. A process with this lifetime fails only when something else triggers it. */
 export const NEVER = fixed(Number.POSITIVE_INFINITY);
 
-/** The processes of all things of one description, which may have something in common. */
+/**
+ * The failure processes created from one failure mode of a scenario, one per component. They can share a
+ * common cause.
+ */
 export interface ProcessGroup {
-  readonly path: Path;
-  readonly given: Failure;
-  /** What its failures are called: "crash", and as a cause "host crash". */
+  readonly path: KeyPath;
+  readonly spec: FailureSpec;
+  /** The name of the failure mode, such as "crash". The `cause` adds the kind of component: "host crash". */
   readonly failure: string;
   readonly cause: string;
   readonly processes: number[];
 }
 
+/** Collects the parts of the model and the diagnostics while one scenario is compiled. */
 export class Compilation {
   readonly scenario: Scenario;
-  readonly limits: Limits;
-  readonly findings: Finding[] = [];
+  readonly limits: SizeLimits;
+  readonly diagnostics: Diagnostic[] = [];
   readonly names = new Names(this);
   readonly nestGroups: ReturnType<typeof nestGroups>;
   readonly domains: (Domain & { readonly requirements: Requirement[] })[] = [];
-  /** What was written of each domain. */
-  readonly givenDomains: GivenDomain[] = [];
-  /** By domain: of an array, the networks without which nobody reaches it. */
-  readonly reachedOver = new Map<number, readonly Requirement[]>();
-  /** Domains that a host has of its own, such as power supplies, by its key. */
-  readonly ownDomains = new Map<string, readonly number[]>();
-  /** Of some domains those in a place, as far as that was asked; there once all domains are where they stay. */
-  within: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
+  /** The scenario entry that each domain was created from, by domain index. */
+  readonly domainSpecs: DomainSpec[] = [];
+  /** The networks that hosts need to reach a storage array, by the domain index of the array. */
+  readonly arrayNetworks = new Map<number, readonly Requirement[]>();
+  /** The domains that belong to a single host, such as its power supplies, by `hostKey`. */
+  readonly perHostDomains = new Map<string, readonly number[]>();
+  /**
+   * Caches, for a list of domains and a location, the listed domains that are inside the location. It is
+   * undefined until all domains have their final locations and dependencies.
+   */
+  domainsWithin: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
   readonly hosts: Host[] = [];
   readonly groups: InstanceGroup[] = [];
   readonly instances: Instance[] = [];
   readonly clusters: Cluster[] = [];
   readonly rules: Rule[] = [];
-  readonly stores: Store[] = [];
+  readonly stores: Datastore[] = [];
   readonly quorums: Quorum[] = [];
   readonly services: Service[] = [];
   readonly processes: FailureProcess[] = [];
   readonly commonCauses: CommonCause[] = [];
-  /** By the text of their path. */
+  /** The process groups, keyed by the dotted path of their failure mode. */
   readonly processGroups = new Map<string, ProcessGroup>();
   readonly causes: string[] = [];
   #domainsOfHost: readonly ReadonlySet<number>[] | undefined;
-  readonly #meant = new Map<string, Set<string>>();
-  readonly #nearest = new Map<string, Set<string>>();
+  readonly #resolutions = new Map<string, Set<string>>();
+  readonly #nearestResolutions = new Map<string, Set<string>>();
   readonly #reported = new Set<string>();
   readonly #processNames = new Set<string>();
   readonly #commonCauseNames = new Set<string>();
   readonly #causes = new Map<string, number>();
   readonly #people: readonly string[];
 
-  constructor(scenario: Scenario, limits: Limits) {
+  constructor(scenario: Scenario, limits: SizeLimits) {
     this.limits = limits;
     this.scenario = scenario;
     this.nestGroups = nestGroups(scenario);
     this.#people = Object.keys(scenario.people ?? {});
   }
 
-  /** Every domain each host is in, directly or through others; all hosts must be there. */
+  /**
+   * The domains that each host is in or needs, directly or indirectly. The result is cached, so read it only
+   * after all hosts have been added.
+   */
   get domainsOfHost(): readonly ReadonlySet<number>[] {
     const directly = ({ requirements }: Host) => requirements.flatMap(({ domains }) => domains);
-    this.#domainsOfHost ??= this.hosts.map((host) => new Set(around(this, directly(host))));
+    this.#domainsOfHost ??= this.hosts.map((host) => new Set(withEnclosing(this, directly(host))));
     return this.#domainsOfHost;
   }
 
-  /** The same problem of each of many hosts is one problem. */
-  report(path: Path, message: string, atKey = false): void {
+  /**
+   * Adds a diagnostic at `path`. Duplicates are dropped, because every host of a group can raise the same
+   * problem.
+   */
+  report(path: KeyPath, message: string, atKey = false): void {
     const key = `${pathText(path)}: ${message}`;
     if (this.#reported.has(key)) return;
     this.#reported.add(key);
-    this.findings.push({ path, message, atKey });
+    this.diagnostics.push({ path, message, atKey });
   }
 
-  /** Keeps what the name at a path stands for; `isNearest`: for one of those who say it, in whose place it is. */
-  keepMeaning(path: Path, names: () => readonly string[], isNearest = false): void {
-    const all = isNearest ? this.#nearest : this.#meant;
+  /**
+   * Records what the name at `path` resolves to, for `quorate explain`. Set `isNearest` if the name resolves
+   * separately for each component, to the match nearest to it.
+   */
+  recordResolution(path: KeyPath, names: () => readonly string[], isNearest = false): void {
+    const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
     const key = pathText(path);
-    const known = all.get(key) ?? new Set();
-    // Three are enough to see that each has its own.
-    if (known.size < (isNearest ? 3 : 1)) all.set(key, known.add(namesText(names())));
+    const known = resolutions.get(key) ?? new Set();
+    // Three examples are enough to show that the name resolves differently for each component.
+    if (known.size < (isNearest ? 3 : 1)) resolutions.set(key, known.add(namesText(names())));
   }
 
-  /** What names in the scenario stand for, by the text of their paths. */
-  meanings(): Map<string, string> {
-    const all = [...this.#meant, ...this.#nearest].map(([path, [first, ...others]]): [string, string] => [
-      path,
-      others.length === 0
-        ? first
-        : `the nearest match for each component: ${[first, ...others].join("; ")}; ...`,
-    ]);
-    return new Map(all);
+  /** Returns a description of what each name in the scenario resolves to, keyed by its dotted path. */
+  resolvedNames(): Map<string, string> {
+    const entries = [...this.#resolutions, ...this.#nearestResolutions].map(
+      ([path, [first, ...others]]): [string, string] => [
+        path,
+        others.length === 0
+          ? first
+          : `the nearest match for each component: ${[first, ...others].join("; ")}; ...`,
+      ],
+    );
+    return new Map(entries);
   }
 
-  /** Reports a name that is not there, with a suggestion from the names that are valid at `path`. `written` is the whole value. */
+  /**
+   * Reports that `name` is not defined, and suggests one of the `known` names that are valid at `path`. If
+   * the name is only part of a value, `written` is the whole value.
+   */
   reportUnknown(
-    path: Path,
+    path: KeyPath,
     kind: string,
     name: string,
     known: readonly string[] | (() => Candidates),
     written = name,
   ): void {
     const message = `there is no ${kind} ${JSON.stringify(name)}`;
-    // Each of thousands of hosts can ask for the same name.
+    // Thousands of hosts can refer to the same unknown name, so the suggestion is computed only once.
     const key = `${pathText(path)}: ${message}`;
     if (this.#reported.has(key)) return;
-    if (this.findings.length >= REMEDIES_MAX) {
+    if (this.diagnostics.length >= SUGGESTIONS_MAX) {
       this.report(path, message);
       return;
     }
     this.#reported.add(key);
     const candidates = typeof known === "function" ? known() : withWords(known);
-    this.report(path, `${message}; ${remedyForName(name, written, path, candidates)}`);
+    this.report(path, `${message}; ${suggestName(name, written, path, candidates)}`);
   }
 
-  /** Index of a cause, added when new. */
+  /** Returns the index of the cause called `name`, adding the cause if it is new. */
   cause(name: string): number {
     const index = this.#causes.get(name) ?? this.causes.push(name) - 1;
     this.#causes.set(name, index);
@@ -149,9 +175,12 @@ export class Compilation {
     return this[`${owner}s`][subject].name;
   }
 
-  /** Adds a failure process, whose name must be its own; returns its index. Only something else sets it off unless it has a lifetime. */
+  /**
+   * Adds a failure process and returns its index. Its name must be unique. A process without a `lifetime`
+   * fails only when something else triggers it.
+   */
   addProcess(
-    path: Path,
+    path: KeyPath,
     process: Pick<FailureProcess, "name" | "owner" | "subject" | "cause"> & Partial<FailureProcess>,
   ): number {
     this.limits.take("ways to fail", 1, path);
@@ -161,8 +190,8 @@ export class Compilation {
     return this.processes.push({ lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0, ...process }) - 1;
   }
 
-  /** Adds a common cause, whose name must be its own. */
-  addCommonCause(path: Path, commonCause: CommonCause): void {
+  /** Adds a common-cause failure, whose name must be unique. */
+  addCommonCause(path: KeyPath, commonCause: CommonCause): void {
     if (this.#commonCauseNames.has(commonCause.name))
       this.report(
         path,
@@ -174,14 +203,14 @@ export class Compilation {
     this.commonCauses.push(commonCause);
   }
 
-  /** A mean time between failures must be above zero and plausible for the horizon. */
-  checkLifetime(path: Path, meanLifetime: number): void {
+  /** Reports a mean time between failures, in seconds, that is zero or implausibly short for the horizon. */
+  checkLifetime(path: KeyPath, meanLifetime: number): void {
     if (meanLifetime === 0) this.report(path, "the time between failures must be greater than zero");
     else this.checkFailures(path, this.scenario.horizon / meanLifetime);
   }
 
-  checkFailures(path: Path, failures: number): void {
-    if (failures <= MOST_FAILURES) this.limits.take("failures in a history", failures, path);
+  checkFailures(path: KeyPath, failures: number): void {
+    if (failures <= FAILURES_MAX) this.limits.take("failures in a history", failures, path);
     else
       this.report(
         path,
@@ -189,12 +218,15 @@ export class Compilation {
       );
   }
 
-  /** Whether it is said how soon some people, by index, are there. */
+  /** Returns whether the team with the index `crew` specifies a response time. */
   hasResponse(crew: number): boolean {
     return this.scenario.people?.[this.#people[crew]]?.response !== undefined;
   }
 
-  /** Index of the people who repair, -1: nobody is needed. All but domains is repaired by the first people unless somebody is named. */
+  /**
+   * Returns the index of the team that repairs a failure, or -1 if no team is needed. If `by` names no team,
+   * the first team repairs everything except domains.
+   */
   crewOf(owner: Owner | "change", by: Name | undefined): number {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;
     if (by.name === "nobody") return -1;

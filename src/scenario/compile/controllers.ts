@@ -1,48 +1,53 @@
-/** Hosts that carry a platform's own control plane, and whether they take instances besides. */
-import type { Cluster } from "../schema/clusters.ts";
+/** Chooses the hosts that run a platform's control plane, and decides whether they also run instances. */
+import type { ClusterSpec } from "../schema/clusters.ts";
 import type { Names } from "./names.ts";
 
-/** Of a cluster that names none. */
+/** The number of controller hosts in a cluster that names no controller group. */
 const CONTROLLERS = 3;
 
 /**
- * Hosts beside them without which there is no use in keeping instances off the controllers. OpenShift's manual: two compute
- * machines at least, or none, and then the control plane runs all.
+ * The minimum number of other hosts for controllers to be dedicated. OpenShift's manual requires either at
+ * least two compute machines or none, in which case the control plane runs all workloads.
  */
-const LEAST_OTHERS = 2;
-
-/** A group of hosts by such a name carries the control plane: `controllers`, `control-plane`, `master`. */
-const CALLED = /(^|[^a-z])(control|controllers?|masters?)([^a-z]|$)/i;
+const OTHER_HOSTS_MIN = 2;
 
 /**
- * The group that is called so; otherwise three of the hosts, as far apart as they are dealt out; all if there are fewer.
- * `hosts` are those of the cluster that are there from the beginning.
+ * Matches the names of host groups that run the control plane, such as `controllers`, `control-plane` or
+ * `master`.
+ */
+const CONTROLLER_GROUP_NAME = /(^|[^a-z])(control|controllers?|masters?)([^a-z]|$)/i;
+
+/**
+ * Returns the controller hosts of a cluster: the host groups that are named as controllers, or else up to
+ * three evenly spaced entries of `hosts`, the hosts that are present from the start. Returns no hosts if the
+ * platform has no controllers or the cluster specifies another management plane.
  */
 export function controllersOf(
   names: Names,
   cluster: string,
-  given: Cluster,
+  spec: ClusterSpec,
   hosts: readonly number[],
 ): readonly number[] {
-  if (!given.isSelfManaged || given.on.management?.controllers === undefined) return [];
-  const called = calledControllers(given).flatMap((group) =>
-    names.indicesOf(`${cluster}/${group}`, ["host"]),
-  );
-  if (called.length > 0) return called;
+  if (!spec.isSelfManaged || spec.on.management?.controllers === undefined) return [];
+  const named = controllerGroups(spec).flatMap((group) => names.indicesOf(`${cluster}/${group}`, ["host"]));
+  if (named.length > 0) return named;
   const count = Math.min(CONTROLLERS, hosts.length);
   return Array.from({ length: count }, (_, i) => hosts[Math.floor((i * hosts.length) / count)]);
 }
 
-/** Whether the controllers take no instances; those of a cluster too small to spare them do. */
-export function areApart(given: Cluster, controllers: number, hosts: number): boolean {
-  const { on, isSelfManaged } = given;
-  const least = calledControllers(given).length > 0 ? 1 : LEAST_OTHERS;
-  return isSelfManaged && on.management?.controllers === "apart" && hosts - controllers >= least;
+/**
+ * Returns whether the controller hosts run no instances. They do run instances in a cluster that is too small
+ * to spare them.
+ */
+export function areControllersDedicated(spec: ClusterSpec, controllers: number, hosts: number): boolean {
+  const { on, isSelfManaged } = spec;
+  const minOthers = controllerGroups(spec).length > 0 ? 1 : OTHER_HOSTS_MIN;
+  return isSelfManaged && on.management?.controllers === "apart" && hosts - controllers >= minOthers;
 }
 
-/** Groups of hosts whose name says so. */
-export function calledControllers({ hosts }: Cluster): string[] {
+/** Returns the names of the host groups whose name marks them as controllers. */
+export function controllerGroups({ hosts }: ClusterSpec): string[] {
   return Object.hasOwn(hosts, "controllers")
     ? ["controllers"]
-    : Object.keys(hosts).filter((group) => CALLED.test(group));
+    : Object.keys(hosts).filter((group) => CONTROLLER_GROUP_NAME.test(group));
 }

@@ -1,35 +1,46 @@
-/** Costs: what things cost, in one currency, summed up over a history; and what downtime costs. */
+/**
+ * Compiles the cost of components and teams, totaled over the horizon in one currency, and the cost of
+ * downtime.
+ */
 import type { Cost, CostItem } from "../../model/cost.ts";
-import type { Path } from "../paths.ts";
+import type { KeyPath } from "../paths.ts";
 import type { Money } from "../schema/money.ts";
 import type { Compilation } from "./compilation.ts";
-import { singleServices } from "./groups.ts";
-import { type Counted, numberOf } from "./per.ts";
+import { type Counted, countOf } from "./counts.ts";
+import { expandService } from "./groups.ts";
 
-interface Priced {
+interface PricedItem {
   readonly name: string;
-  readonly path: Path;
+  readonly path: KeyPath;
   readonly amount: Money;
   readonly count: number;
 }
 
-type Things = Readonly<Record<string, Counted & { readonly cost?: Money }>>;
+type PricedEntries = Readonly<Record<string, Counted & { readonly cost?: Money }>>;
 
-/** Undefined when the scenario says nothing of costs. Services must be there. */
+/**
+ * Returns the cost model, or undefined if the scenario specifies no costs. Call this after the services have
+ * been added.
+ */
 export function compileCost(compilation: Compilation): Cost | undefined {
   const services = compilation.services.map(({ name }) => name);
   const { scenario } = compilation;
-  const { horizon: period, services: given = {} } = scenario;
-  const items = pricedIn(compilation);
-  const downtimes = Object.entries(given).flatMap(([name, { downtime }]) => {
+  const { horizon: period, services: serviceSpecs = {} } = scenario;
+  const items = pricedItems(compilation);
+  const downtimes = Object.entries(serviceSpecs).flatMap(([name, { downtime }]) => {
     if (downtime === undefined) return [];
     const path = ["services", name, "downtime"];
-    return singleServices(scenario, name).map((one) => ({ name: one, path, amount: downtime, count: 1 }));
+    return expandService(scenario, name).map((service) => ({
+      name: service,
+      path,
+      amount: downtime,
+      count: 1,
+    }));
   });
-  const all = [...items, ...downtimes];
-  if (all.length === 0) return undefined;
-  const { currency } = all[0].amount;
-  for (const { path, amount } of all)
+  const amounts = [...items, ...downtimes];
+  if (amounts.length === 0) return undefined;
+  const { currency } = amounts[0].amount;
+  for (const { path, amount } of amounts)
     if (amount.currency !== currency)
       compilation.report(
         path,
@@ -49,23 +60,25 @@ export function compileCost(compilation: Compilation): Cost | undefined {
   };
 }
 
-/** Everything that has a cost, and how many of it there are. */
-function pricedIn({ scenario }: Compilation): Priced[] {
+/** Returns every team, domain, cluster and host group that has a cost, with the number of units. */
+function pricedItems({ scenario }: Compilation): PricedItem[] {
   const { people = {}, domains = {}, clusters } = scenario;
-  const priced = (things: Things, path: Path, prefix = "") =>
-    Object.entries(things).flatMap(([name, { cost: amount, ...thing }]): Priced[] => {
+  const priced = (entries: PricedEntries, path: KeyPath, prefix = "") =>
+    Object.entries(entries).flatMap(([name, { cost: amount, ...entry }]): PricedItem[] => {
       if (amount === undefined) return [];
-      const count = numberOf(scenario, thing);
+      const count = countOf(scenario, entry);
       return [{ name: `${prefix}${name}`, path: [...path, name, "cost"], amount, count }];
     });
   return [
     ...priced(people, ["people"]),
     ...priced(domains, ["domains"]),
     ...Object.entries(clusters).flatMap(([cluster, { cost = {}, hosts }]) => {
-      const own = ("currency" in cost ? { [cluster]: cost } : cost) as Readonly<Record<string, Money>>;
+      const clusterCosts = ("currency" in cost ? { [cluster]: cost } : cost) as Readonly<
+        Record<string, Money>
+      >;
       const path = ["clusters", cluster, "cost"];
       return [
-        ...Object.entries(own).map(([name, amount]) => ({ name, path, amount, count: 1 })),
+        ...Object.entries(clusterCosts).map(([name, amount]) => ({ name, path, amount, count: 1 })),
         ...priced(hosts, ["clusters", cluster, "hosts"], `${cluster}/`),
       ];
     }),

@@ -1,31 +1,34 @@
-/** What a line of the script with an `effect` does to the domains that it names. */
+/** Works out how a scripted failure with an `effect` acts on the domains that it names. */
 import { type Dependent, dependentsOf, passesEffect } from "../../model/dependents.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { Struck } from "../schema/effects.ts";
+import type { EffectSpec } from "../schema/effects.ts";
 import type { Compilation } from "./compilation.ts";
-import { around, effectOf } from "./domains.ts";
+import { effectOf, withEnclosing } from "./domains.ts";
 import { reach } from "./reach.ts";
 
-/** Effects by which a place cannot be reached from outside. */
+/** The effects that make a location unreachable from outside. */
 const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
-  /** Domains that go down, as they would without an effect. */
+  /** The domains that fail in their usual way, as if the script specified no effect. */
   readonly failed: readonly number[];
-  /** Domains that stay up and pass the effect on. */
+  /** The domains that stay up and pass the effect on to their dependents. */
   readonly impaired: readonly number[];
-  /** The requirements that the effect can pass through, and those of hosts outside an unreachable place on what is in it. */
+  /** The dependencies along which the effect spreads from the impaired domains. */
   readonly inside: readonly Dependent[];
+  /** The dependencies of hosts outside an unreachable location on domains inside it. */
   readonly outside: readonly Dependent[];
 }
 
 export function domainEffects(
   compilation: Compilation,
   named: readonly number[],
-  struck: Struck | undefined,
+  effectSpec: EffectSpec | undefined,
 ): DomainEffects {
   const { domains, hosts } = compilation;
-  const impaired = named.filter((domain) => struck !== undefined && !isOrdinary(compilation, domain, struck));
+  const impaired = named.filter(
+    (domain) => effectSpec !== undefined && !isUsualFailure(compilation, domain, effectSpec),
+  );
   const failed = named.filter((domain) => !impaired.includes(domain));
   if (impaired.length === 0) return { failed, impaired, inside: [], outside: [] };
   const dependents = dependentsOf(domains, hosts);
@@ -40,9 +43,10 @@ export function domainEffects(
     };
     reach([origin], next);
   }
-  if (!UNREACHABLE.includes(struck?.effect)) return { failed, impaired, inside: [...inside], outside: [] };
+  if (!UNREACHABLE.includes(effectSpec?.effect))
+    return { failed, impaired, inside: [...inside], outside: [] };
 
-  // Power still leaves a place that cannot be reached. Storage and networks do not.
+  // An unreachable location still supplies power to outside hosts, but not storage or networks.
   const hostsInside = new Set(
     [...inside].filter(({ owner }) => owner === "host").map(({ subject }) => subject),
   );
@@ -50,12 +54,13 @@ export function domainEffects(
     requirements.filter(({ effect }) => hostsInside.has(host) || effect === "down"),
   );
   const inUse = new Set(
-    around(
+    withEnclosing(
       compilation,
       needs.flatMap((requirement) => requirement.domains),
     ),
   );
-  // For everybody outside, a domain that no host inside depends on is down: a witness loses its vote.
+  // An enclosed domain that no host inside depends on counts as down from outside, so a witness loses its
+  // vote.
   const contained = reach(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)
@@ -77,14 +82,14 @@ export function domainEffects(
   };
 }
 
-/** Whether the effect is the ordinary failure of the domain, with or without the loss of disks. */
-function isOrdinary(
+/** Returns whether an effect equals the usual failure of `domain`, with or without the loss of disks. */
+function isUsualFailure(
   compilation: Compilation,
   domain: number,
-  { effect = "down", slow, diskLoss }: Struck,
+  { effect = "down", slow, diskLoss }: EffectSpec,
 ): boolean {
-  const usual = effectOf(compilation.givenDomains[domain]);
+  const usual = effectOf(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
-  // Hosts are destroyed with their place even if its ordinary failure leaves them running.
+  // `destroyed` reaches the hosts in a location even if the location's usual failure leaves them running.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

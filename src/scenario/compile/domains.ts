@@ -1,40 +1,44 @@
-/** Domains: expanding counts, what is in what, and what needs what. */
+/** Compiles failure domains: expands their counts, and resolves their locations and dependencies. */
 import { mean } from "../../kernel/distributions.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { Path } from "../paths.ts";
-import type { Domain as Given } from "../schema/domains.ts";
+import type { KeyPath } from "../paths.ts";
+import type { DomainSpec } from "../schema/domains.ts";
 import { effectName } from "../schema/effects.ts";
 import { KINDS } from "../schema/kinds.ts";
 import { NO_PLACE, type Places } from "../schema/places.ts";
 import type { Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
+import { countOf, type DeclaredHost, hostsNamed } from "./counts.ts";
 import { checkDepth } from "./limits.ts";
 import { type Member, membersOf } from "./members.ts";
-import type { Found } from "./names.ts";
-import { hostsCalled, numberOf, type ToldHost } from "./per.ts";
+import { withWords } from "./name-suggestions.ts";
+import type { NameMatch } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
-import { withWords } from "./unknown-names.ts";
 
-/** A requirement of its own costs as much as so many domains in one. */
-const WHOLE = 10;
+/**
+ * For the size limit, a requirement on a single domain costs as much as this many domains in a shared
+ * requirement.
+ */
+const REQUIREMENT_COST = 10;
 
-/** Domains that are written under one name. */
-interface Declared {
+/** The domains that one entry of the scenario creates. */
+interface DeclaredDomains {
   readonly name: string;
-  readonly given: Given;
-  /** The hosts that have one, or some, of their own. */
-  readonly hosts: readonly ToldHost[];
+  readonly spec: DomainSpec;
+  /** The hosts that each get their own copies of the domain through `per`; empty if `per` names no hosts. */
+  readonly hosts: readonly DeclaredHost[];
   readonly members: readonly Member[];
   readonly indices: readonly number[];
 }
 
+/** Adds all domains of the scenario, with their locations, dependencies and failure processes. */
 export function addDomains(compilation: Compilation): void {
   const { domains, names, scenario } = compilation;
-  const declared = Object.entries(scenario.domains ?? {}).map(([name, given]) =>
-    declare(compilation, name, given),
+  const declared = Object.entries(scenario.domains ?? {}).map(([name, spec]) =>
+    declare(compilation, name, spec),
   );
   const taken = new Set<string>();
   for (const { name, members } of declared)
@@ -43,42 +47,42 @@ export function addDomains(compilation: Compilation): void {
         compilation.report(["domains", name], "two domains would have the same name; rename one", true);
       taken.add(member.name);
     }
-  // A kind stands for all of it, unless some are called so.
-  for (const [kind, alike] of positionsBy(domains, ({ level }) => level))
-    if (!names.has(kind, ["domain"])) names.add("domain", kind, alike);
-  for (const one of declared) place(compilation, one);
-  for (const one of declared) addNeeds(compilation, one);
-  compilation.within = new WeakMap();
+  // The name of a kind refers to all domains of that kind, unless a domain already has that name.
+  for (const [kind, ofKind] of positionsBy(domains, ({ level }) => level))
+    if (!names.has(kind, ["domain"])) names.add("domain", kind, ofKind);
+  for (const entry of declared) addLocations(compilation, entry);
+  for (const entry of declared) addNeeds(compilation, entry);
+  compilation.domainsWithin = new WeakMap();
   const pathOf = (index: number) => [
     "domains",
     declared.find(({ indices }) => indices.includes(index))?.name ?? "",
   ];
-  checkDepth(domains.length, outerIn(domains), pathOf);
+  checkDepth(domains.length, parentsIn(domains), pathOf);
   for (const { name, indices } of declared) {
-    if (indices.some((index) => allAround(domains, index).has(index)))
+    if (indices.some((index) => ancestorsOf(domains, index).has(index)))
       compilation.report(
         ["domains", name, "in"],
         "circular dependency: the domain is in itself, directly or indirectly",
       );
   }
-  for (const { name, given, indices } of declared)
-    for (const index of indices) addProcesses(compilation, "domain", index, name, given, ["domains", name]);
+  for (const { name, spec, indices } of declared)
+    for (const index of indices) addProcesses(compilation, "domain", index, name, spec, ["domains", name]);
 }
 
-/** Adds the domains of one name, which are nowhere yet. */
-function declare(compilation: Compilation, name: string, given: Given): Declared {
-  const { domains, names, givenDomains, ownDomains, scenario } = compilation;
-  const { count, kind: level, per, start } = given;
-  const hosts = per === undefined ? [] : hostsCalled(scenario, per.name);
-  const numbers = (given.in?.told ?? []).map(({ members }) => (typeof members === "number" ? members : 0));
-  const isOne = count === undefined && per === undefined && numbers.reduce((sum, n) => sum + n, 0) <= 1;
-  const members = membersOf(numberOf(scenario, given), given.in, (number) =>
-    isOne ? name : `${name}-${number}`,
+/** Adds the domains of one scenario entry, still without locations or dependencies. */
+function declare(compilation: Compilation, name: string, spec: DomainSpec): DeclaredDomains {
+  const { domains, names, domainSpecs, perHostDomains, scenario } = compilation;
+  const { count, kind: level, per, start } = spec;
+  const hosts = per === undefined ? [] : hostsNamed(scenario, per.name);
+  const numbers = (spec.in?.explicit ?? []).map(({ members }) => (typeof members === "number" ? members : 0));
+  const isSingle = count === undefined && per === undefined && numbers.reduce((sum, n) => sum + n, 0) <= 1;
+  const members = membersOf(countOf(scenario, spec), spec.in, (number) =>
+    isSingle ? name : `${name}-${number}`,
   );
-  checkEffects(compilation, name, given);
-  const { effect } = effectOf(given);
+  checkEffects(compilation, name, spec);
+  const { effect } = effectOf(spec);
   const indices = members.map((member) => {
-    givenDomains.push(given);
+    domainSpecs.push(spec);
     const starts = mean(start) > 0 && { start };
     const place = KINDS[level].isPlace && { isPlace: true as const };
     const index =
@@ -89,104 +93,130 @@ function declare(compilation: Compilation, name: string, given: Given): Declared
   names.add("domain", name, indices);
   const each = count ?? 1;
   for (const [i, { key }] of hosts.entries())
-    ownDomains.set(key, [...(ownDomains.get(key) ?? []), ...indices.slice(i * each, (i + 1) * each)]);
-  return { name, given, hosts, members, indices };
+    perHostDomains.set(key, [...(perHostDomains.get(key) ?? []), ...indices.slice(i * each, (i + 1) * each)]);
+  return { name, spec, hosts, members, indices };
 }
 
-/** What its loss does, as its kind has it or its failures say. */
-export function effectOf({ kind, failures }: Given): Pick<Requirement, "effect" | "slow"> {
-  const said = Object.values(failures).find(({ effect }) => effect !== undefined);
-  const { effect = KINDS[kind].effect, slow } = said ?? {};
+/**
+ * Returns the effect of losing a domain: the effect that its failure modes specify, or else the default of
+ * its kind.
+ */
+export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "effect" | "slow"> {
+  const withEffect = Object.values(failures).find(({ effect }) => effect !== undefined);
+  const { effect = KINDS[kind].effect, slow } = withEffect ?? {};
   return { effect, ...(slow && { slow }) };
 }
 
-/** All failures of a domain have the same effect, which by default is that of its kind. */
-function checkEffects(compilation: Compilation, name: string, { kind, failures }: Given): void {
-  const all = Object.values(failures);
-  if (new Set(all.map(({ effect = KINDS[kind].effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
+/**
+ * Reports an error unless all failure modes of a domain have the same effect. The default effect is that of
+ * its kind.
+ */
+function checkEffects(compilation: Compilation, name: string, { kind, failures }: DomainSpec): void {
+  const modes = Object.values(failures);
+  if (new Set(modes.map(({ effect = KINDS[kind].effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
     compilation.report(
       ["domains", name, "failures"],
       "all failure modes of a domain must have the same effect; split it into two domains",
     );
 }
 
-/** Where the domains of one name are. */
-function place(compilation: Compilation, { name, given, hosts, members, indices }: Declared): void {
-  const { per, count } = given;
-  const places = per === undefined || hosts.length > 0 ? given.in : { dealt: [per] };
-  for (const one of (count !== undefined && places?.dealt) || []) {
-    const found = compilation.names.indicesOf(one.name, ["domain"]);
-    const there = found.length;
-    if (there > members.length)
+/** Adds the requirements that put the domains of one scenario entry in their locations. */
+function addLocations(
+  compilation: Compilation,
+  { name, spec, hosts, members, indices }: DeclaredDomains,
+): void {
+  const { per, count } = spec;
+  const places = per === undefined || hosts.length > 0 ? spec.in : { distributed: [per] };
+  for (const location of (count !== undefined && places?.distributed) || []) {
+    const found = compilation.names.indicesOf(location.name, ["domain"]);
+    const locationCount = found.length;
+    if (locationCount > members.length)
       compilation.report(
         ["domains", name, "count"],
-        `a count of ${members.length} cannot cover the ${there} domains of ${JSON.stringify(one.name)}; for ${count} in each, write per: ${one.name}, or specify the location: {${compilation.domains[found[0]].name}: ${count}}`,
+        `a count of ${members.length} cannot cover the ${locationCount} domains of ${JSON.stringify(location.name)}; for ${count} in each, write per: ${location.name}, or specify the location: {${compilation.domains[found[0]].name}: ${count}}`,
       );
   }
   members.forEach((member, i) => {
     const isCounted = count !== undefined || per !== undefined;
-    const canHold = (domain: number) => canDependOn(compilation, given, domain, ["down"]);
+    const canHold = (domain: number) => canDependOn(compilation, spec, domain, ["down"]);
     const inside = placesOf(compilation, places, member, isCounted, canHold);
-    const requirements = inside.map((domain) => standingIn(compilation, domain));
+    const requirements = inside.map((domain) => locationRequirement(compilation, domain));
     addRequirements(compilation, name, indices[i], requirements);
   });
 }
 
 /**
- * What they need themselves, and what runs on the power and cooling of its place needs those. What a place needs is what is in it
- * needs; what is a host's own is near that.
+ * Adds the dependencies of the domains of one scenario entry. Switches and arrays also inherit the power and
+ * cooling of their location. A per-host domain resolves names from the location of its host. Locations are
+ * skipped, because their `needs` apply to what is inside them.
  */
-function addNeeds(compilation: Compilation, { name, given, hosts, indices }: Declared): void {
-  const { kind, needs = [], count = 1 } = given;
+function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: DeclaredDomains): void {
+  const { kind, needs = [], count = 1 } = spec;
   if (KINDS[kind].isPlace) return;
-  const { effect } = effectOf(given);
+  const { effect } = effectOf(spec);
   indices.forEach((index, i) => {
     const host = hosts[Math.floor(i / count)];
     const inside =
       host === undefined
-        ? compilation.domains[index].requirements.flatMap((one) => one.domains)
+        ? compilation.domains[index].requirements.flatMap((required) => required.domains)
         : placesOf(compilation, host.places, host.member, true);
-    const places = around(compilation, inside);
+    const places = withEnclosing(compilation, inside);
     const effects: Effect[] = effect === "stall" ? ["down", "cut-off"] : ["down"];
-    const own = needsOf(compilation, needs, places, [], (domain) =>
-      canDependOn(compilation, given, domain, effects),
+    const direct = needsOf(compilation, needs, places, [], (domain) =>
+      canDependOn(compilation, spec, domain, effects),
     );
-    const networks = own.filter((one) => one.effect === "cut-off" && effect === "stall");
-    if (networks.length > 0) compilation.reachedOver.set(index, networks);
-    // Only what takes nothing down can share them: what gives power or cooling would need itself.
-    const shared = effect === "down" ? [] : needsOfPlaces(compilation, places);
-    const all = [
-      ...shared.filter((one) => one.effect === "down"),
-      ...own.filter((one) => !networks.includes(one)),
+    const networks = direct.filter((required) => required.effect === "cut-off" && effect === "stall");
+    if (networks.length > 0) compilation.arrayNetworks.set(index, networks);
+    // A domain whose loss powers hosts off inherits nothing, or a power or cooling supply would depend on
+    // itself.
+    const inherited = effect === "down" ? [] : needsOfPlaces(compilation, places);
+    const combined = [
+      ...inherited.filter((required) => required.effect === "down"),
+      ...direct.filter((required) => !networks.includes(required)),
     ];
-    addRequirements(compilation, name, index, lastWord(all));
+    addRequirements(compilation, name, index, dedupeRequirements(combined));
   });
 }
 
-/** Whether another domain is worth suggesting as one that `given` is in or needs. */
+/**
+ * Returns whether `domain` is worth suggesting as a location or dependency of the domains that `spec`
+ * describes.
+ */
 function canDependOn(
-  { givenDomains }: Compilation,
-  given: Given,
+  { domainSpecs }: Compilation,
+  spec: DomainSpec,
   domain: number,
   effects: readonly Effect[],
 ): boolean {
-  return givenDomains[domain] !== given && effects.includes(effectOf(givenDomains[domain]).effect);
+  return domainSpecs[domain] !== spec && effects.includes(effectOf(domainSpecs[domain]).effect);
 }
 
-/** What these places need, the nearest first. */
+/**
+ * Returns the dependencies of the locations among `places`, which must be ordered from nearest to farthest.
+ */
 export function needsOfPlaces(compilation: Compilation, places: readonly number[]): Requirement[] {
   return places.flatMap((place, i) => {
-    const { kind, needs = [] } = compilation.givenDomains[place];
+    const { kind, needs = [] } = compilation.domainSpecs[place];
     return KINDS[kind].isPlace ? needsOf(compilation, needs, places.slice(i)) : [];
   });
 }
 
-/** Of what a place and a thing in it both need, the thing, which comes later, has the last word: it may have a battery of its own. */
-export function lastWord(all: readonly Requirement[]): Requirement[] {
-  return [...new Map(all.map((one) => [`${one.need} of ${one.domains}`, one])).values()];
+/**
+ * Removes duplicate requirements on the same domains. The last duplicate wins, so a component's requirement,
+ * which may include a battery, overrides the requirement that it inherits from its location.
+ */
+export function dedupeRequirements(requirements: readonly Requirement[]): Requirement[] {
+  return [
+    ...new Map(
+      requirements.map((required) => [`${required.need} of ${required.domains}`, required]),
+    ).values(),
+  ];
 }
 
-/** Only domains that take all down with them may hold domains. */
+/**
+ * Adds `requirements` to `domain`. Reports an error for any whose effect is not `down`, because only hosts
+ * can depend on networks and storage.
+ */
 function addRequirements(
   compilation: Compilation,
   name: string,
@@ -196,16 +226,20 @@ function addRequirements(
   const { domains } = compilation;
   for (const { effect, domains: outer } of requirements) {
     if (effect === "down") continue;
-    const called = JSON.stringify(domains[outer[0]].name);
+    const quotedName = JSON.stringify(domains[outer[0]].name);
     compilation.report(
       ["domains", name],
-      `a domain cannot depend on ${called}, whose failure has the effect ${effectName(effect)}; add networks and storage to the "needs" of the hosts instead`,
+      `a domain cannot depend on ${quotedName}, whose failure has the effect ${effectName(effect)}; add networks and storage to the "needs" of the hosts instead`,
     );
   }
-  for (const one of requirements) domains[domain].requirements.push(one);
+  for (const required of requirements) domains[domain].requirements.push(required);
 }
 
-/** The domains that a member is in, directly. `isCounted` is false for a thing of its own, which cannot be dealt out. `suits` limits suggestions. */
+/**
+ * Returns the domains that a member of a group is directly in. `isCounted` is false for a single domain,
+ * which cannot be distributed over several locations. `suits` filters the names that an error message
+ * suggests.
+ */
 export function placesOf(
   compilation: Compilation,
   places: Places | undefined,
@@ -214,191 +248,219 @@ export function placesOf(
   suits: (domain: number) => boolean = () => true,
 ): number[] {
   if (place?.name === NO_PLACE) return [];
-  const all = place === undefined ? (places?.dealt ?? []) : [place];
-  return all.flatMap((one) => {
-    const found = compilation.names.find(one, ["domain"], "domain", {
+  const locations = place === undefined ? (places?.distributed ?? []) : [place];
+  return locations.flatMap((location) => {
+    const found = compilation.names.find(location, ["domain"], "domain", {
       suits: ({ indices }) => (isCounted || indices.length === 1) && indices.every(suits),
     })?.indices;
     if (found === undefined) return [];
     if (found.length > 1 && !isCounted) {
-      const remedy = found.every(suits)
-        ? `name one (${compilation.domains[found[0]].name}), create one in each with per: ${one.name}, or make it depend on 1 of ${one.name}`
+      const advice = found.every(suits)
+        ? `name one (${compilation.domains[found[0]].name}), create one in each with per: ${location.name}, or make it depend on 1 of ${location.name}`
         : "this domain cannot be in them";
       compilation.report(
-        one.path,
-        `${JSON.stringify(one.name)} refers to ${found.length} domains; ${remedy}`,
+        location.path,
+        `${JSON.stringify(location.name)} refers to ${found.length} domains; ${advice}`,
       );
       return [];
     }
-    // In blocks: the first hosts in the first domain, and so on.
+    // Members are assigned in blocks: the first members go to the first domain, and so on.
     return [found[Math.floor((index * found.length) / of)]];
   });
 }
 
-/** These domains, then those around them, the nearest first. */
-export function around({ domains }: Compilation, inside: readonly number[]): number[] {
-  return [...reach(inside, outerIn(domains))];
+/** Returns the domains `inside`, followed by all domains that they are in or need, nearest first. */
+export function withEnclosing({ domains }: Compilation, inside: readonly number[]): number[] {
+  return [...reach(inside, parentsIn(domains))];
 }
 
-/** What something needs that stands in these places, the nearest first, and has some domains of its own. `suits` limits suggestions. */
+/**
+ * Resolves the `needs` of a component into requirements. A name resolves to the component's `perHost` domains
+ * if any match, and otherwise to the matches nearest to its locations `places`, which are ordered nearest
+ * first. `suits` filters the names that an error message suggests.
+ */
 export function needsOf(
   compilation: Compilation,
   needs: readonly Reference[],
   places: readonly number[],
-  own: readonly number[] = [],
+  perHost: readonly number[] = [],
   suits: (domain: number) => boolean = () => true,
 ): Requirement[] {
-  const { names: known, givenDomains } = compilation;
+  const { names: known, domainSpecs } = compilation;
   return needs.flatMap((reference) => {
     const { names, path, amount } = reference;
-    const fits = ({ indices }: Found, isSome: boolean): boolean => {
-      const all = [...names.flatMap((name) => known.indicesOf(name, ["domain"])), ...indices];
-      const lasting = all.filter((domain) => givenDomains[domain].kind !== "battery");
+    const fits = ({ indices }: NameMatch, hasAmount: boolean): boolean => {
+      const candidates = [...names.flatMap((name) => known.indicesOf(name, ["domain"])), ...indices];
+      const supplies = candidates.filter((domain) => domainSpecs[domain].kind !== "battery");
       return (
-        indices.every(suits) && lasting.length > 0 && !(isSome && unlike(compilation, lasting).length > 0)
+        indices.every(suits) &&
+        supplies.length > 0 &&
+        !(hasAmount && redundancyProblems(compilation, supplies).length > 0)
       );
     };
-    const asking = { reference, suits: fits };
-    const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain", asking)?.indices);
+    const lookup = { reference, suits: fits };
+    const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain", lookup)?.indices);
     if (sets.includes(undefined)) return [];
     const near = sets.flatMap((set = []) => {
-      const mine = own.filter((domain) => holds(set, domain));
-      return mine.length > 0 ? mine : nearOnes(compilation, set, places, path);
+      const perHostMatches = perHost.filter((domain) => containsDomain(set, domain));
+      return perHostMatches.length > 0 ? perHostMatches : nearestDomains(compilation, set, places, path);
     });
-    compilation.limits.take("ties", amount === undefined ? WHOLE * near.length : near.length, path);
-    compilation.keepMeaning(path, () => known.namesOf({ kind: "domain", indices: near }), true);
-    // A battery carries what needs the others until it is empty.
-    const lasting = near.filter((domain) => givenDomains[domain].kind !== "battery");
-    const batteries = near.filter((domain) => givenDomains[domain].kind === "battery");
-    if (lasting.length === 0) {
-      const carried = givenDomains[near[0]].needs?.[0].names ?? ["feed"];
-      const both = [...carried, ...names].join(" + ");
-      const isDeclared = carried.every((name) => known.has(name, ["domain"]));
-      const missing = isDeclared ? "" : `; also add \`domains: {${carried[0]}: {kind: feed}}\``;
+    compilation.limits.take(
+      "ties",
+      amount === undefined ? REQUIREMENT_COST * near.length : near.length,
+      path,
+    );
+    compilation.recordResolution(path, () => known.namesOf({ kind: "domain", indices: near }), true);
+    // A battery does not count as a supply. It only bridges the loss of the other domains until it is empty.
+    const supplies = near.filter((domain) => domainSpecs[domain].kind !== "battery");
+    const batteries = near.filter((domain) => domainSpecs[domain].kind === "battery");
+    if (supplies.length === 0) {
+      const backedUp = domainSpecs[near[0]].needs?.[0].names ?? ["feed"];
+      const both = [...backedUp, ...names].join(" + ");
+      const isDeclared = backedUp.every((name) => known.has(name, ["domain"]));
+      const missing = isDeclared ? "" : `; also add \`domains: {${backedUp[0]}: {kind: feed}}\``;
       compilation.report(
         path,
         `a battery cannot be the only power source; combine it with the supply that it backs up: 1 of ${both}${missing}`,
       );
       return [];
     }
-    if (amount === undefined) return lasting.map((domain) => requirement(compilation, 1, [domain]));
-    for (const problem of unlike(compilation, lasting)) compilation.report(path, problem);
-    const needed = requirement(compilation, known.needOf(reference, lasting.length), lasting, batteries[0]);
+    if (amount === undefined) return supplies.map((domain) => requirement(compilation, 1, [domain]));
+    for (const problem of redundancyProblems(compilation, supplies)) compilation.report(path, problem);
+    const needed = requirement(compilation, known.needOf(reference, supplies.length), supplies, batteries[0]);
     return [batteries.length === 0 ? needed : { ...needed, batteries }];
   });
 }
 
-/** Whether a domain is among these, which are in the order of their indices. */
-function holds(all: readonly number[], domain: number): boolean {
-  const [first, last] = [all[0], all[all.length - 1]];
-  return domain >= first && domain <= last && (last - first < all.length || all.includes(domain));
+/** Returns whether `sorted`, a list of domain indices in ascending order, contains `domain`. */
+function containsDomain(sorted: readonly number[], domain: number): boolean {
+  const [first, last] = [sorted[0], sorted[sorted.length - 1]];
+  return domain >= first && domain <= last && (last - first < sorted.length || sorted.includes(domain));
 }
 
-/** Those in the nearest place that has any; all if none has. They are named at `path`. */
-export function nearOnes(
-  { domains, limits, within }: Compilation,
-  all: readonly number[],
+/**
+ * Returns the `candidates` inside the first of `places` that contains any, or all candidates if no place
+ * does. `path` is where the scenario names them.
+ */
+export function nearestDomains(
+  { domains, limits, domainsWithin }: Compilation,
+  candidates: readonly number[],
   places: readonly number[],
-  path: Path,
+  path: KeyPath,
 ): readonly number[] {
-  const known = within?.get(all) ?? new Map<number, readonly number[]>();
-  within?.set(all, known);
+  const known = domainsWithin?.get(candidates) ?? new Map<number, readonly number[]>();
+  domainsWithin?.set(candidates, known);
   for (const place of places) {
     if (!known.has(place)) {
-      limits.take("searches", all.length, path);
+      limits.take("searches", candidates.length, path);
       known.set(
         place,
-        all.filter((domain) => domain === place || allAround(domains, domain).has(place)),
+        candidates.filter((domain) => domain === place || ancestorsOf(domains, domain).has(place)),
       );
     }
     const near = known.get(place) ?? [];
     if (near.length > 0) return near;
   }
-  return all;
+  return candidates;
 }
 
-/** Domains that stand in for each other must do the same by their loss; returns how these differ. */
-function unlike({ givenDomains }: Compilation, some: readonly number[]): string[] {
-  const given = [...new Set(some.map((domain) => givenDomains[domain]))];
-  const effects = new Set(given.map((one) => effectOf(one).effect));
+/**
+ * Returns error messages if `redundant` domains, which back each other up, differ in effect or ride-through
+ * settings.
+ */
+function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly number[]): string[] {
+  const specs = [...new Set(redundant.map((domain) => domainSpecs[domain]))];
+  const effects = new Set(specs.map((spec) => effectOf(spec).effect));
   const problems: string[] = [];
   if (effects.size > 1)
     problems.push(
       `redundant domains must have the same effect, not ${[...effects].map(effectName).join(" and ")}`,
     );
-  if (new Set(given.map((one) => JSON.stringify([carriedBy(one), effectOf(one).slow]))).size > 1)
+  if (new Set(specs.map((spec) => JSON.stringify([rideThroughOf(spec), effectOf(spec).slow]))).size > 1)
     problems.push(
       'redundant domains must have the same "lasts", "recharge", "shutsDown" and "slow" settings',
     );
   return problems;
 }
 
-/** What all of these domains, which are alike, do to whoever needs so many of them; a battery may carry it meanwhile. */
+/**
+ * Returns the requirement that `need` of the equivalent `domains` are up. The ride-through settings come from
+ * `battery`, which by default is the first domain.
+ */
 function requirement(
-  { givenDomains }: Compilation,
+  { domainSpecs }: Compilation,
   need: number,
   domains: readonly number[],
   battery = domains[0],
 ): Requirement {
-  return { ...effectOf(givenDomains[domains[0]]), need, domains, ...carriedBy(givenDomains[battery]) };
+  return { ...effectOf(domainSpecs[domains[0]]), need, domains, ...rideThroughOf(domainSpecs[battery]) };
 }
 
-/** The requirement of a host or domain on a domain that it is in. */
-export function standingIn(compilation: Compilation, domain: number): Requirement {
+/** Returns the requirement of a host or domain on a `domain` that it is located in. */
+export function locationRequirement(compilation: Compilation, domain: number): Requirement {
   return { ...requirement(compilation, 1, [domain]), isIn: true };
 }
 
-/** How long what needs a domain goes on without it, how that ends, and how soon it can again. */
-function carriedBy(given: Given): Pick<Requirement, "after" | "recharge" | "inOrder"> {
-  const { lasts, recharge, shutsDown } = given;
+/**
+ * Returns the ride-through settings of a domain: how long dependents survive its loss, how quickly that
+ * reserve recharges, and whether guests shut down gracefully before it runs out.
+ */
+function rideThroughOf(spec: DomainSpec): Pick<Requirement, "after" | "recharge" | "inOrder"> {
+  const { lasts, recharge, shutsDown } = spec;
   return lasts === undefined ? {} : { after: lasts, recharge, ...(shutsDown && { inOrder: true }) };
 }
 
-/** Whether a domain is meant by a word: the name of some, or a kind. */
-export function isCalled({ domains, names }: Compilation, word: string): (domain: number) => boolean {
+/** Returns a predicate that tests whether a domain has the name or kind `word`. */
+export function domainMatcher({ domains, names }: Compilation, word: string): (domain: number) => boolean {
   const found = new Set(names.indicesOf(word, ["domain"]));
   return (domain) => domains[domain].level === word || found.has(domain);
 }
 
-/** Reports things that are at no place of a name or kind; `places` are those they are at, `kinds` the kinds of place that are valid for them. */
+/**
+ * Reports hosts or members that are not in any domain with the name or kind `domainName`. `places` holds the
+ * matching domain of each, or undefined. `kinds` returns the valid kinds to suggest.
+ */
 export function checkPlaced(
   compilation: Compilation,
   places: readonly (number | undefined)[],
-  called: string,
-  path: Path,
-  things: "hosts" | "members",
+  domainName: string,
+  path: KeyPath,
+  noun: "hosts" | "members",
   kinds: () => readonly string[],
 ): void {
-  const homeless = places.filter((place) => place === undefined).length;
-  if (homeless === 0) return;
-  if (homeless < places.length)
+  const unplaced = places.filter((place) => place === undefined).length;
+  if (unplaced === 0) return;
+  if (unplaced < places.length)
     compilation.report(
       path,
-      `${homeless} of ${places.length} ${things} are not in any ${called}; set their location with "in"`,
+      `${unplaced} of ${places.length} ${noun} are not in any ${domainName}; set their location with "in"`,
     );
   else
-    compilation.reportUnknown(path, "enclosing domain or domain kind", called, () =>
-      withWords([things === "hosts" ? "host" : "all", ...kinds()]),
+    compilation.reportUnknown(path, "enclosing domain or domain kind", domainName, () =>
+      withWords([noun === "hosts" ? "host" : "all", ...kinds()]),
     );
 }
 
-/** The kinds of which each thing is in a domain, or in exactly one if `isSingle`; `around` has the domains of each thing. */
+/**
+ * Returns the domain kinds that every component is in. `enclosing` lists the domains of each component. With
+ * `isSingle`, every component must be in exactly one domain of the kind.
+ */
 export function sharedKinds(
   { domains }: Compilation,
-  around: readonly Iterable<number>[],
+  enclosing: readonly Iterable<number>[],
   isSingle = false,
 ): string[] {
-  const levels = around.map((all) => [...all].map((domain) => domains[domain].level));
-  const isIn = (kind: string, own: readonly string[]) =>
-    own.includes(kind) && !(isSingle && own.indexOf(kind) !== own.lastIndexOf(kind));
-  return [...new Set(levels[0])].filter((kind) => levels.every((own) => isIn(kind, own)));
+  const levels = enclosing.map((indices) => [...indices].map((domain) => domains[domain].level));
+  const isIn = (kind: string, kinds: readonly string[]) =>
+    kinds.includes(kind) && !(isSingle && kinds.indexOf(kind) !== kinds.lastIndexOf(kind));
+  return [...new Set(levels[0])].filter((kind) => levels.every((kinds) => isIn(kind, kinds)));
 }
 
-/** All domains a domain is in or needs, directly and through others. */
-export function allAround(domains: readonly Domain[], domain: number): Set<number> {
-  const outer = outerIn(domains);
+/** Returns all domains that `domain` is in or needs, directly or indirectly. */
+export function ancestorsOf(domains: readonly Domain[], domain: number): Set<number> {
+  const outer = parentsIn(domains);
   return reach(outer(domain), outer);
 }
 
-const outerIn = (domains: readonly Domain[]) => (domain: number) =>
+const parentsIn = (domains: readonly Domain[]) => (domain: number) =>
   domains[domain].requirements.flatMap((requirement) => requirement.domains);

@@ -1,30 +1,37 @@
-/** Groups of instances as they are after those that exist for each of several services were written out. */
-import type { Instances } from "../schema/instances.ts";
+/** Expands the instance groups of a cluster, creating one group per service for those that specify `per`. */
+import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Scenario } from "../schema/scenario.ts";
 
-export interface Group {
+/** An instance group after `per` has been expanded. */
+export interface ExpandedGroup {
   readonly name: string;
-  /** What it was written under. */
+  /** The key of the group in the scenario. Unlike `name`, it has no service prefix. */
   readonly key: string;
-  readonly given: Instances;
+  readonly spec: InstanceGroupSpec;
 }
 
-/** `tenant`, or with a count `tenant-1`, `tenant-2`, ... */
-export function singleServices({ services = {} }: Scenario, name: string): string[] {
+/**
+ * Returns the names of the services that the entry `name` creates: `tenant`, or with a count `tenant-1`,
+ * `tenant-2`, ...
+ */
+export function expandService({ services = {} }: Scenario, name: string): string[] {
   const count = services[name]?.count;
   return count === undefined ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
 }
 
-/** In the order in which they are written; those of one service after those of the one before. */
-export function groupsOf(scenario: Scenario, cluster: string): Group[] {
-  const all = Object.entries(scenario.clusters[cluster].instances ?? {});
-  return all.flatMap(([key, given], i): Group[] => {
-    const { per } = given;
-    if (per === undefined) return [{ name: key, key, given }];
-    const alike = all.filter(([, other]) => other.per === per);
-    if (alike[0][0] !== all[i][0]) return [];
-    return singleServices(scenario, per).flatMap((service) =>
-      alike.map(([name, one]) => ({ name: `${service}-${name}`, key: name, given: one })),
+/**
+ * Returns the instance groups of `cluster` in scenario order. Groups that exist `per` service are listed
+ * service by service.
+ */
+export function groupsOf(scenario: Scenario, cluster: string): ExpandedGroup[] {
+  const entries = Object.entries(scenario.clusters[cluster].instances ?? {});
+  return entries.flatMap(([key, spec], i): ExpandedGroup[] => {
+    const { per } = spec;
+    if (per === undefined) return [{ name: key, key, spec }];
+    const siblings = entries.filter(([, other]) => other.per === per);
+    if (siblings[0][0] !== entries[i][0]) return [];
+    return expandService(scenario, per).flatMap((service) =>
+      siblings.map(([name, sibling]) => ({ name: `${service}-${name}`, key: name, spec: sibling })),
     );
   });
 }

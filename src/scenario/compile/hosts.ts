@@ -1,103 +1,138 @@
-/** The hosts of one cluster: names, places, capacity, failures. */
+/** Compiles the hosts of a cluster: their names, locations, capacity and failure processes. */
 import { fixed } from "../../kernel/distributions.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Host } from "../../model/hosts.ts";
-import type { Path } from "../paths.ts";
-import type { Cluster } from "../schema/clusters.ts";
-import type { Hosts } from "../schema/hosts.ts";
+import type { KeyPath } from "../paths.ts";
+import type { ClusterSpec } from "../schema/clusters.ts";
+import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { Compilation } from "./compilation.ts";
 import { controllersOf } from "./controllers.ts";
-import { around, lastWord, needsOf, needsOfPlaces, placesOf, standingIn } from "./domains.ts";
+import { countOf, hostKey } from "./counts.ts";
+import {
+  dedupeRequirements,
+  locationRequirement,
+  needsOf,
+  needsOfPlaces,
+  placesOf,
+  withEnclosing,
+} from "./domains.ts";
 import { type Member, membersOf } from "./members.ts";
-import { type Nest, nestsOf } from "./nesting.ts";
-import { hostKey, numberOf } from "./per.ts";
+import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
 import { addProcesses } from "./processes.ts";
-import { isArray } from "./stores.ts";
+import { isStorageArray } from "./stores.ts";
 
-/** Adds the hosts of a cluster and their names; returns their indices. */
-export function addHosts(compilation: Compilation, clusterName: string, cluster: Cluster): readonly number[] {
-  const { hosts, names, clusters, ownDomains } = compilation;
+/** Adds the hosts of a cluster, registers their names and returns their indices. */
+export function addHosts(
+  compilation: Compilation,
+  clusterName: string,
+  cluster: ClusterSpec,
+): readonly number[] {
+  const { hosts, names, clusters, perHostDomains } = compilation;
   const path = ["clusters", clusterName, "hosts"];
   const taken = new Set<string>();
-  const groups = Object.entries(cluster.hosts).map(([group, given]) => {
+  const groups = Object.entries(cluster.hosts).map(([group, spec]) => {
     const at = [...path, group];
-    const inner = given.instances && nestsOf(compilation, given.instances);
-    compilation.limits.take("hosts", inner?.length ?? 0, at);
+    const backingInstances = spec.instances && backingInstancesOf(compilation, spec.instances);
+    compilation.limits.take("hosts", backingInstances?.length ?? 0, at);
     const members = membersOf(
-      inner?.length ?? numberOf(compilation.scenario, given),
-      given.in,
+      backingInstances?.length ?? countOf(compilation.scenario, spec),
+      spec.in,
       (number) => `${group}-${String(number).padStart(2, "0")}`,
     );
-    if (given.count !== undefined && given.in?.told !== undefined && given.count !== members.length)
+    if (spec.count !== undefined && spec.in?.explicit !== undefined && spec.count !== members.length)
       compilation.report(
         [...at, "count"],
-        `"count" is ${given.count}, but "in" lists ${members.length} hosts; correct or remove "count"`,
+        `"count" is ${spec.count}, but "in" lists ${members.length} hosts; correct or remove "count"`,
       );
     const indices = members.map((member, i) => {
       const name = `${clusterName}/${member.name}`;
       if (taken.has(name))
         compilation.report(at, `two hosts would be named ${JSON.stringify(member.name)}; rename one`, true);
       taken.add(name);
-      const own = ownDomains.get(hostKey(clusterName, group, i)) ?? [];
-      const requirements = requirementsOf(compilation, cluster, given, member, own);
-      const host = makeHost(compilation, given, inner?.[i], at);
+      const perHost = perHostDomains.get(hostKey(clusterName, group, i)) ?? [];
+      const requirements = requirementsOf(compilation, cluster, spec, member, perHost);
+      const host = makeHost(compilation, spec, backingInstances?.[i], at);
       const index = hosts.push({ name, cluster: clusters.length, ...host, requirements }) - 1;
-      addProcesses(compilation, "host", index, "host", given, at);
+      addProcesses(compilation, "host", index, "host", spec, at);
       return index;
     });
     return { name: `${clusterName}/${group}`, indices };
   });
-  const all = groups.flatMap(({ indices }) => indices);
+  const clusterHosts = groups.flatMap(({ indices }) => indices);
   if (groups.length === 0) compilation.report(path, "a cluster needs at least one host");
-  if (all.length > 0 && all.every((host) => hosts[host].joins !== undefined))
+  if (clusterHosts.length > 0 && clusterHosts.every((host) => hosts[host].joins !== undefined))
     compilation.report(path, "all hosts join later; at least one must be present from the start");
-  const oldest = all.reduce((least, host) => Math.min(least, hosts[host].cpuClass), Number.POSITIVE_INFINITY);
-  if (cluster.evc) for (const host of all) hosts[host] = { ...hosts[host], cpuClass: oldest };
+  const oldest = clusterHosts.reduce(
+    (least, host) => Math.min(least, hosts[host].cpuClass),
+    Number.POSITIVE_INFINITY,
+  );
+  if (cluster.evc) for (const host of clusterHosts) hosts[host] = { ...hosts[host], cpuClass: oldest };
 
-  for (const host of all) names.add("host", hosts[host].name, [host]);
+  for (const host of clusterHosts) names.add("host", hosts[host].name, [host]);
   for (const { name, indices } of groups) names.add("host", name, indices);
-  names.add("host", clusterName, all, clusters.length);
-  const fromTheBeginning = all.filter((host) => hosts[host].joins === undefined);
-  const controllers = controllersOf(names, clusterName, cluster, fromTheBeginning);
+  names.add("host", clusterName, clusterHosts, clusters.length);
+  const initialHosts = clusterHosts.filter((host) => hosts[host].joins === undefined);
+  const controllers = controllersOf(names, clusterName, cluster, initialHosts);
   if (controllers.length > 0) names.add("host", `${clusterName}/controllers`, controllers);
-  return all;
+  return clusterHosts;
 }
 
-/** `own`: domains it has of its own. The places a host is in, what these need, the array of the cluster, and what the host needs itself. */
+/**
+ * Returns the requirements of one host: its locations, their dependencies, the cluster's storage array and
+ * the host's `needs`. `perHost` lists the domains that belong to this host alone, such as power supplies.
+ */
 function requirementsOf(
   compilation: Compilation,
-  { storage }: Cluster,
-  given: Hosts,
+  { storage }: ClusterSpec,
+  spec: HostGroupSpec,
   member: Member,
-  own: readonly number[],
+  perHost: readonly number[],
 ): Host["requirements"] {
-  const inside = placesOf(compilation, given.in, member, true);
-  const places = around(compilation, inside);
-  const array = isArray(storage, compilation.names) ? [{ names: [storage.name], path: storage.path }] : [];
-  const all = [
-    ...inside.map((domain) => standingIn(compilation, domain)),
+  const inside = placesOf(compilation, spec.in, member, true);
+  const places = withEnclosing(compilation, inside);
+  const array = isStorageArray(storage, compilation.names)
+    ? [{ names: [storage.name], path: storage.path }]
+    : [];
+  const combined = [
+    ...inside.map((domain) => locationRequirement(compilation, domain)),
     ...needsOfPlaces(compilation, places),
-    ...needsOf(compilation, [...array, ...(given.needs ?? [])], places, own),
+    ...needsOf(compilation, [...array, ...(spec.needs ?? [])], places, perHost),
   ];
-  const kept = lastWord(all);
-  return [...kept, ...withoutNetwork(compilation, kept)];
+  const kept = dedupeRequirements(combined);
+  return [...kept, ...storageNetworkRequirements(compilation, kept)];
 }
 
-/** Whoever has no network, or not that of an array, is without the array, where it is reached over networks. */
-function withoutNetwork({ reachedOver }: Compilation, needs: readonly Requirement[]): Requirement[] {
-  const networks = needs.flatMap(({ domains }) => domains.flatMap((domain) => reachedOver.get(domain) ?? []));
+/**
+ * Returns the extra requirements of a host whose storage array is reached over networks: its storage stalls
+ * when it loses either its own network or the array's.
+ */
+function storageNetworkRequirements(
+  { arrayNetworks }: Compilation,
+  needs: readonly Requirement[],
+): Requirement[] {
+  const networks = needs.flatMap(({ domains }) =>
+    domains.flatMap((domain) => arrayNetworks.get(domain) ?? []),
+  );
   if (networks.length === 0) return [];
-  const own = needs.filter(({ effect }) => effect === "cut-off");
-  return lastWord([...own, ...networks]).map((one) => ({ ...one, effect: "stall" }));
+  const hostNetworks = needs.filter(({ effect }) => effect === "cut-off");
+  return dedupeRequirements([...hostNetworks, ...networks]).map((network) => ({
+    ...network,
+    effect: "stall",
+  }));
 }
 
-type Made = Omit<Host, "name" | "cluster" | "requirements">;
+type HostProperties = Omit<Host, "name" | "cluster" | "requirements">;
 
-function makeHost(compilation: Compilation, given: Hosts, nest: Nest | undefined, path: Path): Made {
-  const { joins, start, hugePages, reserved } = given;
-  const size = { cpu: given.cpu ?? nest?.cpu ?? 0, memory: given.memory ?? nest?.memory ?? 0 };
+function makeHost(
+  compilation: Compilation,
+  spec: HostGroupSpec,
+  backing: BackingInstance | undefined,
+  path: KeyPath,
+): HostProperties {
+  const { joins, start, hugePages, reserved } = spec;
+  const size = { cpu: spec.cpu ?? backing?.cpu ?? 0, memory: spec.memory ?? backing?.memory ?? 0 };
   for (const kind of ["cpu", "memory"] as const) {
-    if (nest !== undefined && size[kind] > nest[kind])
+    if (backing !== undefined && size[kind] > backing[kind])
       compilation.report([...path, kind], "a nested host cannot be larger than the instance that it runs on");
     if (size[kind] <= (reserved?.[kind] ?? 0))
       compilation.report([...path, kind], `"reserved" leaves no ${kind} for instances`);
@@ -108,17 +143,17 @@ function makeHost(compilation: Compilation, given: Hosts, nest: Nest | undefined
       [...path, "hugePages"],
       '"hugePages" exceeds the memory that is available to instances',
     );
-  if (nest !== undefined && joins !== undefined)
+  if (backing !== undefined && joins !== undefined)
     compilation.report([...path, "joins"], 'a nested host cannot join later; remove "joins"');
   return {
     cores: size.cpu - (reserved?.cpu ?? 0),
     memory,
-    numaNodes: given.numa,
+    numaNodes: spec.numa,
     hugePages,
-    bandwidth: given.network,
-    cpuClass: given.generation,
-    boot: start ?? nest?.start ?? fixed(0),
+    bandwidth: spec.network,
+    cpuClass: spec.generation,
+    boot: start ?? backing?.start ?? fixed(0),
     ...(joins !== undefined && { joins }),
-    ...(nest !== undefined && { nestedIn: nest.instance }),
+    ...(backing !== undefined && { nestedIn: backing.instance }),
   };
 }

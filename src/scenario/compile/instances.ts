@@ -1,100 +1,108 @@
-/** The instances of one cluster: reservations, shares, where their disks are, and whether they fit at all. */
+/**
+ * Compiles the instances of a cluster: their reservations, shares and storage. Also checks that they fit on
+ * the hosts.
+ */
 import { fitsEmptyHost } from "../../engine/state/numa.ts";
 import { type Distribution, isNever } from "../../kernel/distributions.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
-import type { Path } from "../paths.ts";
-import type { Chosen, Storage } from "../schema/choices.ts";
+import type { KeyPath } from "../paths.ts";
+import type { SelectedChoice, StorageSpec } from "../schema/choices.ts";
 import { recoveryBy } from "../schema/cluster-policies.ts";
-import type { Cluster } from "../schema/clusters.ts";
-import { type Instances, PRIORITIES } from "../schema/instances.ts";
+import type { ClusterSpec } from "../schema/clusters.ts";
+import { type InstanceGroupSpec, PRIORITIES } from "../schema/instances.ts";
 import type { Compilation } from "./compilation.ts";
-import { around, isCalled } from "./domains.ts";
-import { type Group, groupsOf } from "./groups.ts";
+import { domainMatcher, withEnclosing } from "./domains.ts";
+import { type ExpandedGroup, groupsOf } from "./groups.ts";
 import { addProcesses } from "./processes.ts";
-import { isArray, reportUnknownStorage, storesOf } from "./stores.ts";
+import { isStorageArray, reportUnknownStorage, storesOf } from "./stores.ts";
 
-/** CPU shares per vCPU. */
+/** The CPU shares per vCPU for each named level. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
 
-/** Share of the memory that is written again and again: an assumption. */
+/** The writable working set, as a fraction of an instance's memory. The value is an assumption. */
 const WORKING_SET = 0.2;
 
-/** Rounding is no reason to refuse a reservation, cores. */
+/** The rounding error, in cores, that is tolerated when a reservation is compared with capacity. */
 const TOLERANCE = 1e-6;
 
-interface Frame {
+interface ClusterScope {
   readonly name: string;
-  readonly cluster: Cluster;
+  readonly cluster: ClusterSpec;
   readonly hosts: readonly Host[];
-  /** Index of the cluster's stores by their names. */
+  /** The index in the model of each of the cluster's datastores, by name. */
   readonly stores: ReadonlyMap<string, number>;
 }
 
-/** Adds the instances of a cluster, whose hosts these are, and their names; returns their indices. */
+/**
+ * Adds the instances of the cluster with the given `hosts`, registers their names and returns their indices.
+ */
 export function addInstances(
   compilation: Compilation,
   name: string,
-  cluster: Cluster,
+  cluster: ClusterSpec,
   hosts: readonly number[],
 ): readonly number[] {
   const { scenario, names, clusters, instances, groups } = compilation;
   const before = Object.values(scenario.clusters).slice(0, clusters.length);
-  const firstStore = before.flatMap((one) => storesOf(one, names)).length;
+  const firstStore = before.flatMap((earlier) => storesOf(earlier, names)).length;
   const stores = new Map(storesOf(cluster, names).map((store, i) => [store.name, firstStore + i]));
-  const frame = { name, cluster, hosts: hosts.map((host) => compilation.hosts[host]), stores };
-  const all = groupsOf(scenario, name);
-  const reservedCpu = reservationsOf(compilation, frame, all, "cpu");
-  const reservedMemory = reservationsOf(compilation, frame, all, "memory");
-  const members = all.map((group, i) => {
+  const scope = { name, cluster, hosts: hosts.map((host) => compilation.hosts[host]), stores };
+  const expanded = groupsOf(scenario, name);
+  const reservedCpu = reservationsOf(compilation, scope, expanded, "cpu");
+  const reservedMemory = reservationsOf(compilation, scope, expanded, "memory");
+  const members = expanded.map((group, i) => {
     const path = ["clusters", name, "instances", group.key];
     if (Object.hasOwn(cluster.hosts, group.name))
       compilation.report(path, "a host group already has this name; rename one of them", true);
-    const { pool, per } = group.given;
+    const { pool, per } = group.spec;
     const pools = Object.keys(cluster.pools ?? {});
     if (pool !== undefined && !pools.includes(pool))
       compilation.reportUnknown([...path, "pool"], "pool", pool, pools);
     if (per !== undefined && !Object.hasOwn(scenario.services ?? {}, per))
       reportUnknownService(compilation, [...path, "per"], per, hosts);
     const reserved = { reservedCpu: reservedCpu[i], reservedMemory: reservedMemory[i] };
-    const compiled = { ...makeGroup(compilation, frame, group), ...reserved };
-    checkFits(compilation, frame, compiled, path);
+    const compiled = { ...makeGroup(compilation, scope, group), ...reserved };
+    checkFits(compilation, scope, compiled, path);
     const index = groups.push(compiled) - 1;
-    const own = Array.from(
-      { length: group.given.count },
+    const indices = Array.from(
+      { length: group.spec.count },
       (_, n) => instances.push({ name: `${compiled.name}-${n + 1}`, group: index }) - 1,
     );
-    addFailures(compilation, cluster, group, own, path);
-    return own;
+    addFailures(compilation, cluster, group, indices, path);
+    return indices;
   });
-  for (const one of members.flat()) names.add("instance", instances[one].name, [one]);
-  all.forEach((group, i) => {
+  for (const instance of members.flat()) names.add("instance", instances[instance].name, [instance]);
+  expanded.forEach((group, i) => {
     names.add("instance", `${name}/${group.name}`, members[i]);
   });
   return members.flat();
 }
 
-/** Those of its starts are no processes. What has a recovery of its own the platform leaves alone. */
+/**
+ * Adds the failure processes of a group's instances. Startup failures are left out, because the group itself
+ * holds them. The platform does not reset crashed guests in a group that specifies `recovery`.
+ */
 function addFailures(
   compilation: Compilation,
-  cluster: Cluster,
-  { key, given }: Group,
+  cluster: ClusterSpec,
+  { key, spec }: ExpandedGroup,
   members: readonly number[],
-  path: Path,
+  path: KeyPath,
 ): void {
-  const all = Object.entries(given.failures).filter(([, { atStart }]) => atStart === undefined);
+  const modes = Object.entries(spec.failures).filter(([, { atStart }]) => atStart === undefined);
   const { resetsAfter, operator } = cluster.policies.recovery;
-  const described = {
-    failures: Object.fromEntries(all),
-    ...(given.recovery === undefined && { resetsAfter }),
+  const failureSettings = {
+    failures: Object.fromEntries(modes),
+    ...(spec.recovery === undefined && { resetsAfter }),
   };
-  for (const member of members) addProcesses(compilation, "instance", member, key, described, path);
-  const [crash] = all.find(([, { repair }]) => repair === undefined) ?? [];
+  for (const member of members) addProcesses(compilation, "instance", member, key, failureSettings, path);
+  const [crash] = modes.find(([, { repair }]) => repair === undefined) ?? [];
   if (
     crash !== undefined &&
     isNever(operator) &&
     !compilation.hasResponse(0) &&
-    given.recovery?.values.takes === undefined
+    spec.recovery?.values.takes === undefined
   )
     compilation.report(
       [...path, "failures", crash],
@@ -104,53 +112,61 @@ function addFailures(
 
 function makeGroup(
   compilation: Compilation,
-  frame: Frame,
-  { name, given }: Group,
+  scope: ClusterScope,
+  { name, spec }: ExpandedGroup,
 ): Omit<InstanceGroup, "reservedCpu" | "reservedMemory"> {
-  const { cluster } = frame;
-  const { cpu, memory, start, disk, dirtyRate, hugePages, pinned } = given;
+  const { cluster } = scope;
+  const { cpu, memory, start, disk, dirtyRate, hugePages, pinned } = spec;
   const pools = cluster.pools ?? {};
-  const level = pools[given.pool ?? ""]?.shares ?? "normal";
-  const place = diskPlace(compilation, frame, given.storage ?? cluster.storage);
+  const level = pools[spec.pool ?? ""]?.shares ?? "normal";
+  const place = diskPlace(compilation, scope, spec.storage ?? cluster.storage);
   const isInHost = place.storage === "local" || place.storage === "ephemeral";
   return {
-    name: `${frame.name}/${name}`,
+    name: `${scope.name}/${name}`,
     cluster: compilation.clusters.length,
     cpu,
     memory,
     shares: (typeof level === "number" ? level : SHARES[level]) * cpu,
-    pool: given.pool === undefined ? -1 : Object.keys(pools).indexOf(given.pool),
-    priority: PRIORITIES.indexOf(given.priority),
-    ...(given.recovery && { recovery: recoveryOf(cluster, given.recovery) }),
+    pool: spec.pool === undefined ? -1 : Object.keys(pools).indexOf(spec.pool),
+    priority: PRIORITIES.indexOf(spec.priority),
+    ...(spec.recovery && { recovery: recoveryOf(cluster, spec.recovery) }),
     start,
-    startFailures: Object.values(given.failures).flatMap(({ atStart, repair }) =>
+    startFailures: Object.values(spec.failures).flatMap(({ atStart, repair }) =>
       atStart && repair ? { chance: atStart.chance, repair } : [],
     ),
     ...place,
-    ...timeoutOf(frame, given),
+    ...timeoutOf(scope, spec),
     disk,
-    migratable: !isInHost && given.migration !== "none",
+    migratable: !isInHost && spec.migration !== "none",
     restartsElsewhere: place.storage !== "local",
-    eviction: given.eviction ?? cluster.eviction,
+    eviction: spec.eviction ?? cluster.eviction,
     numaBound: pinned || hugePages,
     hugePages,
-    cpuClass: given.generation,
+    cpuClass: spec.generation,
     dirtyRate,
     workingSet: WORKING_SET * memory,
-    demand: given.demand ?? cluster.demand,
+    demand: spec.demand ?? cluster.demand,
   };
 }
 
-/** Of a group that says so, or whose disks are in another store than its cluster's. */
-function timeoutOf({ cluster }: Frame, { diskTimeout, storage }: Instances): { diskTimeout?: number } {
+/**
+ * Returns the disk timeout of a group that overrides the cluster's, either explicitly or by using other
+ * storage.
+ */
+function timeoutOf(
+  { cluster }: ClusterScope,
+  { diskTimeout, storage }: InstanceGroupSpec,
+): { diskTimeout?: number } {
   if (diskTimeout !== undefined) return { diskTimeout };
   if (storage === undefined || cluster.diskTimeout !== undefined) return {};
-  const { diskTimeout: own } = recoveryBy(cluster.on.policies, storage.store?.policies);
-  return own === cluster.policies.recovery.diskTimeout ? {} : { diskTimeout: own };
+  const { diskTimeout: storeTimeout } = recoveryBy(cluster.on.policies, storage.store?.policies);
+  return storeTimeout === cluster.policies.recovery.diskTimeout ? {} : { diskTimeout: storeTimeout };
 }
 
-/** What its own choice says, over what the platform does. */
-function recoveryOf({ on }: Cluster, { policies, values }: Chosen): GroupRecovery {
+/**
+ * Returns the recovery settings of a group that specifies `recovery`, merged over the platform's policies.
+ */
+function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
   const { by, restartOnReturn } = recoveryBy(on.policies, policies({}));
   return {
     by,
@@ -159,17 +175,17 @@ function recoveryOf({ on }: Cluster, { policies, values }: Chosen): GroupRecover
   };
 }
 
-/** Instances are `per` a service; one in each place is written with `count` and `apart`. */
+/** Reports a `per` that names no service. If it names a location instead, suggests `count` and `apart`. */
 function reportUnknownService(
   compilation: Compilation,
-  path: Path,
+  path: KeyPath,
   per: string,
   hosts: readonly number[],
 ): void {
-  const isMeant = isCalled(compilation, per);
+  const matches = domainMatcher(compilation, per);
   const places = hosts.map((host) => {
     const inside = compilation.hosts[host].requirements.flatMap(({ domains }) => domains);
-    return per === "host" ? host : around(compilation, inside).find(isMeant);
+    return per === "host" ? host : withEnclosing(compilation, inside).find(matches);
   });
   if (places.includes(undefined))
     compilation.reportUnknown(path, "service", per, Object.keys(compilation.scenario.services ?? {}));
@@ -182,14 +198,21 @@ function reportUnknownService(
 
 type DiskPlace = Pick<InstanceGroup, "storage" | "store" | "hangsWithHost">;
 
-/** Disks are on the cluster's own array, which its hosts need; in the host; or in a store, of which an array can be one. */
-function diskPlace(compilation: Compilation, { cluster, stores }: Frame, storage: Storage): DiskPlace {
+/**
+ * Returns where a group's disks are: on shared storage such as the cluster's array, in the host, or in a
+ * datastore. An array that only this group uses counts as a datastore.
+ */
+function diskPlace(
+  compilation: Compilation,
+  { cluster, stores }: ClusterScope,
+  storage: StorageSpec,
+): DiskPlace {
   const { names } = compilation;
   const { name } = storage;
   const number = stores.get(name);
   if (number !== undefined)
-    return { storage: "store", store: number, hangsWithHost: !isArray(storage, names) };
-  const isShared = name === "shared" || isArray(storage, names);
+    return { storage: "store", store: number, hangsWithHost: !isStorageArray(storage, names) };
+  const isShared = name === "shared" || isStorageArray(storage, names);
   if (isShared) return { storage: "shared", store: -1, hangsWithHost: true };
   if (name === "local") return { storage: "local", store: -1, hangsWithHost: false };
   if (name !== "empty") reportUnknownStorage(compilation, cluster, storage);
@@ -197,67 +220,75 @@ function diskPlace(compilation: Compilation, { cluster, stores }: Frame, storage
 }
 
 /**
- * What each instance of each group is guaranteed of one kind: its own reservation, or what its size claims when the platform limits
- * overcommitment, if that is more. Without a reservation it has its part of what its pool's reservation leaves, in proportion to
- * size, and not more than its size.
+ * Returns the CPU or memory reserved per instance for each of `members`. This is the explicit reservation, or
+ * the instance's size divided by the overcommit ratio if that is larger. Instances without a reservation
+ * share what is left of their pool's reservation in proportion to their size, up to that size.
  */
 function reservationsOf(
   compilation: Compilation,
-  { cluster, hosts, name }: Frame,
-  members: readonly Group[],
+  { cluster, hosts, name }: ClusterScope,
+  members: readonly ExpandedGroup[],
   kind: "cpu" | "memory",
 ): number[] {
   const { pools = {}, overcommit } = cluster;
-  const each = members.map(({ given }) => {
-    const isWhole = kind === "cpu" ? given.pinned : given.hugePages;
-    return Math.max(given.reserved?.[kind] ?? 0, given[kind] / (isWhole ? 1 : overcommit[kind]));
+  const each = members.map(({ spec }) => {
+    const isDedicated = kind === "cpu" ? spec.pinned : spec.hugePages;
+    return Math.max(spec.reserved?.[kind] ?? 0, spec[kind] / (isDedicated ? 1 : overcommit[kind]));
   });
-  const sum = (of: readonly Group[], amount: (given: Instances) => number) =>
-    of.reduce((all, { given }) => all + amount(given) * given.count, 0);
-  const alone = members.map(({ given }, i) => (given.pool === undefined ? each[i] * given.count : 0));
-  let total = alone.reduce((all, one) => all + one, 0);
+  const sum = (of: readonly ExpandedGroup[], amount: (spec: InstanceGroupSpec) => number) =>
+    of.reduce((subtotal, { spec }) => subtotal + amount(spec) * spec.count, 0);
+  const outsidePools = members.map(({ spec }, i) => (spec.pool === undefined ? each[i] * spec.count : 0));
+  let total = outsidePools.reduce((subtotal, amount) => subtotal + amount, 0);
   for (const [pool, { reserved }] of Object.entries(pools)) {
     const guaranteed = reserved?.[kind] ?? 0;
-    const inPool = members.filter(({ given }) => given.pool === pool);
-    const sharing = inPool.filter(({ given }) => given.reserved?.[kind] === undefined);
-    const taken = sum(inPool, (given) => given.reserved?.[kind] ?? 0);
-    const weight = sum(sharing, (given) => given[kind]);
+    const inPool = members.filter(({ spec }) => spec.pool === pool);
+    const sharing = inPool.filter(({ spec }) => spec.reserved?.[kind] === undefined);
+    const taken = sum(inPool, (spec) => spec.reserved?.[kind] ?? 0);
+    const weight = sum(sharing, (spec) => spec[kind]);
     for (const group of sharing) {
       const i = members.indexOf(group);
-      const size = group.given[kind];
+      const size = group.spec[kind];
       each[i] = Math.max(each[i], Math.min(size, (Math.max(0, guaranteed - taken) * size) / (weight || 1)));
     }
     total += Math.max(guaranteed, taken);
   }
-  const there = hosts.reduce((all, host) => all + (kind === "cpu" ? host.cores : host.memory), 0);
-  // Whoever wrote vCPUs does not find their cores in the file.
+  const capacity = hosts.reduce(
+    (subtotal, host) => subtotal + (kind === "cpu" ? host.cores : host.memory),
+    0,
+  );
+  // The scenario specifies vCPUs, so a message in cores must mention the overcommit ratio.
   const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
   const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
-  const shown = kind === "cpu" ? cores : gib;
-  if (total > there + TOLERANCE)
+  const format = kind === "cpu" ? cores : gib;
+  if (total > capacity + TOLERANCE)
     compilation.report(
       ["clusters", name, cluster.pools === undefined ? "instances" : "pools"],
-      `${shown(total)} are reserved${ratio}, but the cluster has only ${shown(there)}`,
+      `${format(total)} are reserved${ratio}, but the cluster has only ${format(capacity)}`,
       true,
     );
   return each;
 }
 
-/** An instance must fit on some empty host: by size, by reservation, and by CPU generation. */
-function checkFits(compilation: Compilation, { hosts }: Frame, group: InstanceGroup, path: Path): void {
+/** Reports an instance group whose size, reservation or CPU generation fits no host, even an empty one. */
+function checkFits(
+  compilation: Compilation,
+  { hosts }: ClusterScope,
+  group: InstanceGroup,
+  path: KeyPath,
+): void {
   if (hosts.length === 0) return;
-  const mostCores = hosts.reduce((most, host) => Math.max(most, host.cores), 0);
-  const mostMemory = hosts.reduce((most, host) => Math.max(most, host.memory), 0);
+  const maxCores = hosts.reduce((most, host) => Math.max(most, host.cores), 0);
+  const maxMemory = hosts.reduce((most, host) => Math.max(most, host.memory), 0);
   const { cpu, memory, reservedCpu, reservedMemory, cpuClass } = group;
-  if (cpu > mostCores)
+  if (cpu > maxCores)
     compilation.report(
       [...path, "cpu"],
-      `${cpu} vCPUs exceed the capacity of the largest host (${cores(mostCores)})`,
+      `${cpu} vCPUs exceed the capacity of the largest host (${cores(maxCores)})`,
     );
-  if (memory > mostMemory)
+  if (memory > maxMemory)
     compilation.report(
       [...path, "memory"],
-      `${gib(memory)} exceeds the capacity of the largest host (${gib(mostMemory)})`,
+      `${gib(memory)} exceeds the capacity of the largest host (${gib(maxMemory)})`,
     );
   if (reservedCpu > cpu + TOLERANCE || reservedMemory > memory) {
     compilation.report([...path, "reserved"], "the reservation exceeds the size of the instance");

@@ -1,13 +1,17 @@
 /**
- * How large a model can be. A few lines can ask for any number of things, and for the product of two such numbers: what is too much
- * is found before it is made, and ends compiling at once.
+ * Limits on the size of a model. A few lines of YAML can ask for any number of components, or for the product
+ * of two such numbers, so components are counted before they are created and compilation stops at the first
+ * excess.
  */
 
-import type { Path } from "../paths.ts";
-import type { Finding } from "../schema/given.ts";
+import type { KeyPath } from "../paths.ts";
+import type { Diagnostic } from "../schema/config-node.ts";
 
-/** What one worker can hold in a few gigabytes, and get through in minutes. */
-export const MOST = {
+/**
+ * The maximum counts, chosen so that one worker can hold a model in a few gigabytes and simulate it in
+ * minutes.
+ */
+export const MODEL_LIMITS = {
   clusters: 1000,
   services: 2000,
   domains: 200_000,
@@ -15,15 +19,15 @@ export const MOST = {
   "groups of instances": 50_000,
   instances: 500_000,
   "ways to fail": 2_000_000,
-  /** Between a thing and what it needs, is kept from, or can be hit by. */
+  /** Links from a component to a dependency, a placement rule or a common cause. */
   ties: 10_000_000,
-  /** Looks at a domain, to find the nearest. */
+  /** Domains examined while resolving names to their nearest match. */
   searches: 30_000_000,
   "failures in a history": 10_000_000,
 } as const;
 
-/** How error messages name the limits whose keys are internal terms. */
-const LABELS: Partial<Record<keyof typeof MOST, string>> = {
+/** The names that error messages use for the limits whose keys are internal terms. */
+const LABELS: Partial<Record<keyof typeof MODEL_LIMITS, string>> = {
   "groups of instances": "instance groups",
   "ways to fail": "failure modes across all components",
   ties: "dependencies between components",
@@ -31,52 +35,66 @@ const LABELS: Partial<Record<keyof typeof MOST, string>> = {
   "failures in a history": "failures per replication",
 };
 
-/** Things in each other, or each needing the next. */
-export const DEEPEST = 100;
+/** The maximum length of a chain of nested or dependent components. */
+export const CHAIN_DEPTH_MAX = 100;
 
-export class TooLarge extends Error {
-  readonly finding: Finding;
+/** Signals that a scenario exceeds a size limit, which stops compilation immediately. */
+export class ModelTooLargeError extends Error {
+  readonly diagnostic: Diagnostic;
 
-  constructor(path: Path, message: string) {
+  constructor(path: KeyPath, message: string) {
     super(message);
-    this.finding = { path, message };
+    this.diagnostic = { path, message };
   }
 }
 
-export class Limits {
-  readonly #taken = new Map<keyof typeof MOST, number>();
+/** Keeps running totals of what the compiler creates, and enforces `MODEL_LIMITS`. */
+export class SizeLimits {
+  readonly #taken = new Map<keyof typeof MODEL_LIMITS, number>();
 
-  /** Counts what is about to be made for what stands at a path. Throws TooLarge. */
-  take(what: keyof typeof MOST, count: number, path: Path): void {
+  /**
+   * Adds `count` to the total of `what`, for the scenario entry at `path`. Throws a ModelTooLargeError above
+   * the limit.
+   */
+  take(what: keyof typeof MODEL_LIMITS, count: number, path: KeyPath): void {
     const total = (this.#taken.get(what) ?? 0) + count;
     this.#taken.set(what, total);
-    if (total <= MOST[what]) return;
-    const called = LABELS[what] ?? what;
-    const remedy =
+    if (total <= MODEL_LIMITS[what]) return;
+    const label = LABELS[what] ?? what;
+    const advice =
       what === "failures in a history"
         ? "shorten the horizon"
         : "simulate a smaller part of the infrastructure";
-    throw new TooLarge(
+    throw new ModelTooLargeError(
       path,
-      `this brings the scenario to more than ${MOST[what].toLocaleString("en-US")} ${called}; check the numbers, or ${remedy}`,
+      `this brings the scenario to more than ${MODEL_LIMITS[what].toLocaleString("en-US")} ${label}; check the numbers, or ${advice}`,
     );
   }
 }
 
-/** Throws TooLarge if one of so many things begins a chain that is too long to be followed. Circles are for others to find. */
+/**
+ * Throws a ModelTooLargeError if a graph of `count` nodes, whose edges `next` returns, has a chain longer
+ * than `CHAIN_DEPTH_MAX`. Cycles are not reported here.
+ */
 export function checkDepth(
   count: number,
-  next: (one: number) => readonly number[],
-  pathOf: (one: number) => Path,
+  next: (node: number) => readonly number[],
+  pathOf: (node: number) => KeyPath,
 ): void {
   const depths = new Int32Array(count).fill(-1);
-  const depthOf = (one: number, above: number): number => {
-    if (depths[one] < 0 && above <= DEEPEST) {
-      depths[one] = 0;
-      depths[one] = next(one).reduce((most, other) => Math.max(most, 1 + depthOf(other, above + 1)), 0);
+  const depthOf = (node: number, above: number): number => {
+    if (depths[node] < 0 && above <= CHAIN_DEPTH_MAX) {
+      depths[node] = 0;
+      depths[node] = next(node).reduce(
+        (deepest, other) => Math.max(deepest, 1 + depthOf(other, above + 1)),
+        0,
+      );
     }
-    if (above + Math.max(0, depths[one]) <= DEEPEST) return depths[one];
-    throw new TooLarge(pathOf(one), `this dependency chain is more than ${DEEPEST} levels deep`);
+    if (above + Math.max(0, depths[node]) <= CHAIN_DEPTH_MAX) return depths[node];
+    throw new ModelTooLargeError(
+      pathOf(node),
+      `this dependency chain is more than ${CHAIN_DEPTH_MAX} levels deep`,
+    );
   };
-  for (let one = 0; one < count; one++) depthOf(one, 0);
+  for (let node = 0; node < count; node++) depthOf(node, 0);
 }

@@ -1,30 +1,33 @@
-/** Members of what is counted, with their names and where each of them is. */
+/** Expands a group of hosts or domains into its members, with their names and locations. */
 import type { Places } from "../schema/places.ts";
 import type { Name } from "../schema/reference.ts";
 
 export interface Member {
   readonly name: string;
-  /** It is number `index` of `of` that are dealt out over places. */
+  /** The position of this member, from 0, among the `of` members that are distributed over the locations. */
   readonly index: number;
   readonly of: number;
-  /** The place it was told to be in. */
+  /** The location that the scenario explicitly assigns to this member. */
   readonly place?: Name;
 }
 
-/** `called` names the one with this number, from 1. Things that are told place by place may have names of their own. */
+/**
+ * Returns the members of a group. `nameOf` names a member by its number, counted from 1. If `places` lists
+ * the members of each location, it determines their number and can also name them.
+ */
 export function membersOf(
   count: number,
   places: Places | undefined,
-  called: (number: number) => string,
+  nameOf: (number: number) => string,
 ): Member[] {
-  if (places?.told === undefined) {
-    return Array.from({ length: count }, (_, index) => ({ name: called(index + 1), index, of: count }));
+  if (places?.explicit === undefined) {
+    return Array.from({ length: count }, (_, index) => ({ name: nameOf(index + 1), index, of: count }));
   }
   let next = 1;
-  const told = places.told.flatMap(({ place, members }) =>
+  const assigned = places.explicit.flatMap(({ place, members }) =>
     typeof members === "number"
-      ? Array.from({ length: members }, () => ({ name: called(next++), place }))
+      ? Array.from({ length: members }, () => ({ name: nameOf(next++), place }))
       : members.map((name) => ({ name, place })),
   );
-  return told.map((member, index) => ({ ...member, index, of: told.length }));
+  return assigned.map((member, index) => ({ ...member, index, of: assigned.length }));
 }

@@ -1,29 +1,34 @@
 /**
- * What names stand for. Hosts and instances go by `cluster/name`, and by `name` alone where no other cluster has it; a name
- * with a number is found with a blank and with zeros left out, too (`rack 2`, `esx-3`).
+ * Resolves the names in a scenario to components. Hosts and instances are named `cluster/name`, or just
+ * `name` if that is unique. A numbered name also matches with a space or without leading zeros (`rack 2`,
+ * `esx-3`).
  */
 import type { Part } from "../../model/services.ts";
 import type { Name, Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import type { Candidates } from "./unknown-names.ts";
+import type { Candidates } from "./name-suggestions.ts";
 
 export type PartKind = Part["kind"];
 
-export interface Found {
+/** The components, all of one kind, that a name refers to. */
+export interface NameMatch {
   readonly kind: PartKind;
   readonly indices: readonly number[];
-  /** Index of the cluster whose name it is: all its hosts. */
+  /** The index of the cluster, if the name is a cluster's name and so refers to all its hosts. */
   readonly cluster?: number;
 }
 
-/** Who asks for a name, and how. */
-interface Asking {
-  /** A service, which does not mean itself. */
-  readonly asker?: string;
-  /** The reference that the name is a part of. */
+/** The context in which a name is looked up. */
+interface LookupOptions {
+  /** The service that refers to the name. A service's reference never resolves to that service itself. */
+  readonly referrer?: string;
+  /** The reference that the name is part of, such as `1 of feed + battery`. */
   readonly reference?: Reference;
-  /** Limits suggestions to what is valid at the key; `isSome` if an amount precedes the names. */
-  readonly suits?: (found: Found, isSome: boolean) => boolean;
+  /**
+   * Limits suggestions to names that are valid at the key. `hasAmount` is true if an amount precedes the
+   * names.
+   */
+  readonly suits?: (found: NameMatch, hasAmount: boolean) => boolean;
 }
 
 const KINDS: Readonly<Record<PartKind, string>> = {
@@ -34,13 +39,14 @@ const KINDS: Readonly<Record<PartKind, string>> = {
   service: "a service",
 };
 
+/** The name table of a scenario. It reports unknown and ambiguous names to the compilation. */
 export class Names {
   readonly #compilation: Compilation;
-  /** By name, as it is compared. */
-  readonly #found = new Map<string, Found[]>();
-  /** Of single things, by kind and index. */
-  readonly #single = new Map<string, string>();
-  /** As people know them, by kind. */
+  /** The matches of each name, keyed by its normalized spelling. */
+  readonly #matches = new Map<string, NameMatch[]>();
+  /** The name of each individual component, keyed by its kind and index. */
+  readonly #componentNames = new Map<string, string>();
+  /** The kind of each registered name, keyed by its original spelling. */
   readonly #known = new Map<string, PartKind>();
 
   constructor(compilation: Compilation) {
@@ -48,54 +54,65 @@ export class Names {
   }
 
   add(kind: PartKind, name: string, indices: readonly number[], cluster?: number): void {
-    const one = { kind, indices, ...(cluster !== undefined && { cluster }) };
+    const match = { kind, indices, ...(cluster !== undefined && { cluster }) };
     this.#known.set(name, kind);
-    if (indices.length === 1 && !this.#single.has(`${kind} ${indices[0]}`))
-      this.#single.set(`${kind} ${indices[0]}`, name);
-    this.#put(name, one);
+    if (indices.length === 1 && !this.#componentNames.has(`${kind} ${indices[0]}`))
+      this.#componentNames.set(`${kind} ${indices[0]}`, name);
+    this.#put(name, match);
     const short = name.slice(name.indexOf("/") + 1);
-    if (short !== name) this.#put(short, one);
+    if (short !== name) this.#put(short, match);
   }
 
-  #put(name: string, found: Found): void {
-    const key = asCompared(name);
-    const all = this.#found.get(key) ?? [];
-    if (!all.some((other) => isSame(other, found))) this.#found.set(key, [...all, found]);
+  #put(name: string, found: NameMatch): void {
+    const key = normalizeName(name);
+    const existing = this.#matches.get(key) ?? [];
+    if (!existing.some((other) => isSame(other, found))) this.#matches.set(key, [...existing, found]);
   }
 
   /**
-   * What a name stands for among things of these kinds; undefined, and reported, when that is nothing or not clear. A service
-   * is meant before what it is made of, unless that is who asks, or some of several are wanted.
+   * Resolves `name` among components of the given `kinds`, which `kindsText` describes in error messages.
+   * Reports an unknown or ambiguous name and returns undefined. A service takes precedence over a group of
+   * the same name, unless the service itself is the referrer or the reference has an amount.
    */
-  find(name: Name, kinds: readonly PartKind[], words: string, asking: Asking = {}): Found | undefined {
-    const found = this.#find(name, kinds, words, asking);
-    if (found !== undefined) this.#compilation.keepMeaning(name.path, () => this.namesOf(found));
+  find(
+    name: Name,
+    kinds: readonly PartKind[],
+    kindsText: string,
+    lookup: LookupOptions = {},
+  ): NameMatch | undefined {
+    const found = this.#find(name, kinds, kindsText, lookup);
+    if (found !== undefined) this.#compilation.recordResolution(name.path, () => this.namesOf(found));
     return found;
   }
 
-  /** Voters are told as such, since they can be called like instances. */
-  namesOf({ kind, indices }: Found): string[] {
-    const names = indices.map((index) => this.#single.get(`${kind} ${index}`) ?? "");
+  /**
+   * Returns the name of each matched component. Quorums are labeled, because they can share a name with
+   * instances.
+   */
+  namesOf({ kind, indices }: NameMatch): string[] {
+    const names = indices.map((index) => this.#componentNames.get(`${kind} ${index}`) ?? "");
     return kind === "quorum" ? names.map((name) => `the quorum ${name}`) : names;
   }
 
   #find(
     { name, path }: Name,
     kinds: readonly PartKind[],
-    words: string,
-    asking: Asking = {},
-  ): Found | undefined {
-    const { asker, reference } = asking;
-    const isSome = reference?.amount !== undefined;
-    const parts = this.#meanings(name, kinds, asker, isSome);
+    kindsText: string,
+    lookup: LookupOptions = {},
+  ): NameMatch | undefined {
+    const { referrer, reference } = lookup;
+    const hasAmount = reference?.amount !== undefined;
+    const parts = this.#meanings(name, kinds, referrer, hasAmount);
     if (parts.length === 1) return parts[0];
     if (parts.length === 0) {
-      const candidates = () => this.candidates(kinds, asking);
-      this.#compilation.reportUnknown(path, words, name, candidates, reference && textOf(reference));
+      const candidates = () => this.candidates(kinds, lookup);
+      this.#compilation.reportUnknown(path, kindsText, name, candidates, reference && textOf(reference));
       return undefined;
     }
-    const full = [...this.#known.keys()].filter((one) => one.endsWith(`/${name}`) && this.has(one, kinds));
-    const which = full.length > 1 ? `write ${full.join(isSome ? " + " : " or ")}` : "rename one of them";
+    const full = [...this.#known.keys()].filter(
+      (known) => known.endsWith(`/${name}`) && this.has(known, kinds),
+    );
+    const which = full.length > 1 ? `write ${full.join(hasAmount ? " + " : " or ")}` : "rename one of them";
     const both = [...new Set(parts.map(({ kind }) => KINDS[kind]))].join(" and ");
     this.#compilation.report(
       path,
@@ -104,30 +121,44 @@ export class Names {
     return undefined;
   }
 
-  /** What a name can stand for; it resolves if there is exactly one meaning. */
-  #meanings(name: string, kinds: readonly PartKind[], asker: string | undefined, isSome: boolean): Found[] {
-    const all = this.#called(name, kinds);
-    const promised = ["service", "quorum"].flatMap(
-      (kind) => all.find((one) => one.kind === kind && !(kind === "service" && name === asker)) ?? [],
+  /** Returns what `name` can refer to. The name resolves only if there is exactly one match. */
+  #meanings(
+    name: string,
+    kinds: readonly PartKind[],
+    referrer: string | undefined,
+    hasAmount: boolean,
+  ): NameMatch[] {
+    const matches = this.#lookUp(name, kinds);
+    const servicesAndQuorums = ["service", "quorum"].flatMap(
+      (kind) =>
+        matches.find((match) => match.kind === kind && !(kind === "service" && name === referrer)) ?? [],
     );
-    const parts = all.filter(({ kind }) => kind !== "service" && kind !== "quorum");
-    return promised.length > 0 && (!isSome || parts.length === 0) ? [promised[0]] : parts;
+    const parts = matches.filter(({ kind }) => kind !== "service" && kind !== "quorum");
+    return servicesAndQuorums.length > 0 && (!hasAmount || parts.length === 0)
+      ? [servicesAndQuorums[0]]
+      : parts;
   }
 
-  /** What can be suggested among things of these kinds: only names that resolve, and that suit the key. */
-  candidates(kinds: readonly PartKind[], { asker, reference, suits = () => true }: Asking = {}): Candidates {
+  /**
+   * Returns the names that can be suggested among the given `kinds`: those that resolve and are valid at the
+   * key.
+   */
+  candidates(
+    kinds: readonly PartKind[],
+    { referrer, reference, suits = () => true }: LookupOptions = {},
+  ): Candidates {
     const hasAmount = reference?.amount !== undefined;
-    const resolved = (name: string, isSome: boolean): Found[] => {
-      const meanings = this.#meanings(name, kinds, asker, isSome);
+    const resolved = (name: string, withAmount: boolean): NameMatch[] => {
+      const meanings = this.#meanings(name, kinds, referrer, withAmount);
       return meanings.length === 1 ? meanings : [];
     };
-    const accepts = (names: readonly string[], isSome: boolean): boolean => {
-      const found = names.flatMap((name) => resolved(name, isSome || hasAmount));
+    const accepts = (names: readonly string[], withAmount: boolean): boolean => {
+      const found = names.flatMap((name) => resolved(name, withAmount || hasAmount));
       if (found.length < names.length) return false;
       const kindsFound = [...new Set(found.map(({ kind }) => kind))];
       return kindsFound.every((kind) => {
-        const indices = found.flatMap((one) => (one.kind === kind ? one.indices : []));
-        return suits({ kind, indices }, isSome || hasAmount);
+        const indices = found.flatMap((match) => (match.kind === kind ? match.indices : []));
+        return suits({ kind, indices }, withAmount || hasAmount);
       });
     };
     const all = [...new Set(this.#namesOf(kinds))];
@@ -136,68 +167,80 @@ export class Names {
       names: all.filter((name) => accepts([name], false)),
       membersOf: (name) =>
         resolved(name, true).flatMap(({ kind, indices }) =>
-          indices.map((index) => this.#single.get(`${kind} ${index}`) ?? name),
+          indices.map((index) => this.#componentNames.get(`${kind} ${index}`) ?? name),
         ),
       accepts,
-      canVote: (name) => this.#meanings(name, ["instance", "host", "domain"], asker, true).length === 1,
+      canVote: (name) => this.#meanings(name, ["instance", "host", "domain"], referrer, true).length === 1,
     };
   }
 
-  /** As short as they are clear, and without the single ones of those that are counted. */
+  /**
+   * Yields the shortest unambiguous form of each name of the given `kinds`, without the numbered members of
+   * groups.
+   */
   *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
     for (const [name, kind] of this.#known) {
       const group = name.replace(/-\d+$/, "");
       if (!kinds.includes(kind) || (group !== name && this.#known.has(group))) continue;
       const short = name.slice(name.indexOf("/") + 1);
-      yield this.#called(short, kinds).length === 1 ? short : name;
+      yield this.#lookUp(short, kinds).length === 1 ? short : name;
     }
   }
 
-  #called(name: string, kinds: readonly PartKind[]): Found[] {
-    return (this.#found.get(asCompared(name)) ?? []).filter(({ kind }) => kinds.includes(kind));
+  #lookUp(name: string, kinds: readonly PartKind[]): NameMatch[] {
+    return (this.#matches.get(normalizeName(name)) ?? []).filter(({ kind }) => kinds.includes(kind));
   }
 
-  /** All things of this name; none if there are none. */
+  /**
+   * Returns the indices of all components of the given `kinds` that `name` matches, without reporting errors.
+   */
   indicesOf(name: string, kinds: readonly PartKind[]): readonly number[] {
-    return this.#called(name, kinds).flatMap(({ indices }) => indices);
+    return this.#lookUp(name, kinds).flatMap(({ indices }) => indices);
   }
 
-  /** Whether there is anything of this name among things of these kinds. */
+  /** Returns whether `name` matches any component of the given `kinds`. */
   has(name: string, kinds: readonly PartKind[]): boolean {
-    return this.#called(name, kinds).length > 0;
+    return this.#lookUp(name, kinds).length > 0;
   }
 
-  /** The parts a reference stands for and how many of them are needed; undefined, and reported, when it is wrong. */
+  /**
+   * Returns the components that `reference` names and how many of them are required. Reports an unknown or
+   * ambiguous name and returns undefined.
+   */
   parts(
     reference: Reference,
     kinds: readonly PartKind[],
-    words: string,
-    asker?: string,
+    kindsText: string,
+    referrer?: string,
   ): { need: number; parts: Part[] } | undefined {
     const { names, path } = reference;
-    const asking = { asker, reference };
-    const found = names.flatMap((name) => this.#find({ name, path }, kinds, words, asking) ?? []);
+    const lookup = { referrer, reference };
+    const found = names.flatMap((name) => this.#find({ name, path }, kinds, kindsText, lookup) ?? []);
     if (found.length < names.length) return undefined;
     for (const { indices } of found) this.#compilation.limits.take("ties", indices.length, path);
     const parts = found.flatMap(({ kind, indices }) => indices.map((index) => ({ kind, index })));
     const need = this.needOf(reference, parts.length);
-    const isAll = need === parts.length && asker !== undefined && need > 1;
-    this.#compilation.keepMeaning(path, () => {
-      const [first, ...others] = found.flatMap((one) => this.namesOf(one));
+    const isAll = need === parts.length && referrer !== undefined && need > 1;
+    this.#compilation.recordResolution(path, () => {
+      const [first, ...others] = found.flatMap((match) => this.namesOf(match));
       return [`${need < parts.length ? `any ${need} of ` : isAll ? "all of " : ""}${first}`, ...others];
     });
     return { need, parts };
   }
 
-  /** How many of so many a reference asks for. */
-  needOf({ amount, path }: Reference, all: number): number {
-    if (amount === undefined) return all;
-    // 80 % of 60 is 48, also when 0.8 * 60 is a little more in floating point.
-    const need = amount.isShare ? Math.ceil(amount.value * all - 1e-9) : amount.value;
-    if (need > all)
+  /**
+   * Returns how many of `total` components a reference requires, and reports an amount that exceeds the
+   * total.
+   */
+  needOf({ amount, path }: Reference, total: number): number {
+    if (amount === undefined) return total;
+    // The epsilon keeps a product that is slightly too large in floating point from being rounded up to the
+    // next integer.
+    const need = amount.isShare ? Math.ceil(amount.value * total - 1e-9) : amount.value;
+    if (need > total)
       this.#compilation.report(
         path,
-        `this requires ${need} components, but the number available is only ${all}`,
+        `this requires ${need} components, but the number available is only ${total}`,
       );
     return need;
   }
@@ -209,15 +252,15 @@ function textOf({ names, amount }: Reference): string {
   return `${need} of ${names.join(" + ")}`;
 }
 
-/** `rack 2` and `rack-02` are `rack-2`. */
-export function asCompared(name: string): string {
+/** Normalizes a name for comparison, so that `rack 2` and `rack-02` both become `rack-2`. */
+export function normalizeName(name: string): string {
   return name.trim().replace(/[\s-]+0*(\d+)$/, "-$1");
 }
 
-function isSame(one: Found, other: Found): boolean {
+function isSame(match: NameMatch, other: NameMatch): boolean {
   return (
-    one.kind === other.kind &&
-    one.indices.length === other.indices.length &&
-    one.indices.every((index, i) => index === other.indices[i])
+    match.kind === other.kind &&
+    match.indices.length === other.indices.length &&
+    match.indices.every((index, i) => index === other.indices[i])
   );
 }

@@ -1,42 +1,42 @@
-/** Nesting: which instances of other clusters the hosts of a cluster are. */
+/** Resolves nested clusters, whose hosts are instances of other clusters. */
 import type { Distribution } from "../../kernel/distributions.ts";
-import type { Instances } from "../schema/instances.ts";
+import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Reference } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
 import type { Compilation } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
 import { reach } from "./reach.ts";
 
-/** What a nested host is. */
-export interface Nest {
-  /** Index into `Model.instances`. */
+/** The instance that a nested host runs on. */
+export interface BackingInstance {
+  /** The index of the instance in `Model.instances`. */
   readonly instance: number;
   readonly cpu: number;
-  /** Bytes. */
+  /** The instance's memory, in bytes. */
   readonly memory: number;
-  /** From power-on to doing its work, s. */
+  /** The time from power-on until the instance is ready, in seconds. */
   readonly start: Distribution;
 }
 
-interface NestGroup {
+interface BackingGroup {
   readonly cluster: string;
   readonly name: string;
-  readonly given: Instances;
-  /** Index of its first instance. */
+  readonly spec: InstanceGroupSpec;
+  /** The index of the group's first instance in `Model.instances`. */
   readonly first: number;
 }
 
 /**
- * Groups by `cluster/group`, and by `group` alone where no other has that name. Instances are numbered through all clusters, in the
- * order in which they are written.
+ * Returns all instance groups, keyed both by `cluster/group` and by `group`. An ambiguous short name maps to
+ * undefined. Instances are numbered across all clusters in scenario order.
  */
-export function nestGroups(scenario: Scenario): ReadonlyMap<string, NestGroup | undefined> {
-  const known = new Map<string, NestGroup | undefined>();
+export function nestGroups(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
+  const known = new Map<string, BackingGroup | undefined>();
   let next = 0;
   for (const cluster of Object.keys(scenario.clusters)) {
-    for (const { name, given } of groupsOf(scenario, cluster)) {
-      const group = { cluster, name: `${cluster}/${name}`, given, first: next };
-      next += given.count;
+    for (const { name, spec } of groupsOf(scenario, cluster)) {
+      const group = { cluster, name: `${cluster}/${name}`, spec, first: next };
+      next += spec.count;
       known.set(group.name, group);
       known.set(name, known.has(name) ? undefined : group);
     }
@@ -44,20 +44,29 @@ export function nestGroups(scenario: Scenario): ReadonlyMap<string, NestGroup | 
   return known;
 }
 
-/** What the hosts of a cluster are that are instances; nothing for what `checkNesting` reports. */
-export function nestsOf({ nestGroups }: Compilation, references: readonly Reference[]): readonly Nest[] {
+/**
+ * Returns the instances that `references` names as the hosts of a nested cluster. Unknown names are skipped,
+ * because `checkNesting` reports them.
+ */
+export function backingInstancesOf(
+  { nestGroups }: Compilation,
+  references: readonly Reference[],
+): readonly BackingInstance[] {
   return references.flatMap(({ names: [name] }) => {
     const group = nestGroups.get(name);
     if (group === undefined) return [];
-    const { count, cpu, memory, start } = group.given;
+    const { count, cpu, memory, start } = group.spec;
     return Array.from({ length: count }, (_, i) => ({ instance: group.first + i, cpu, memory, start }));
   });
 }
 
-/** Each group can be the hosts of one cluster only, and no cluster runs on itself, directly or through others. */
+/**
+ * Reports unknown instance groups, groups that are used as hosts twice, and clusters that run on themselves,
+ * directly or indirectly.
+ */
 export function checkNesting(compilation: Compilation): void {
   const { nestGroups, scenario } = compilation;
-  const users = new Map<NestGroup, string>();
+  const users = new Map<BackingGroup, string>();
   for (const [cluster, { hosts }] of Object.entries(scenario.clusters))
     for (const { names, path } of Object.values(hosts).flatMap(({ instances = [] }) => instances)) {
       const group = nestGroups.get(names[0]);

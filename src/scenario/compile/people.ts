@@ -1,14 +1,15 @@
-/** People: when they are there, and what tells them. */
+/** Compiles responder teams: their size, working hours, response times and alerting. */
 import { lognormalQuantile } from "../../kernel/distributions.ts";
 import type { Crew } from "../../model/failures.ts";
 import type { Compilation } from "./compilation.ts";
 import { serviceNames } from "./services.ts";
 
 /**
- * When nobody is told: severe incidents are found some ten times later where monitoring does not find them (Ganatra et al., FSE 2023;
- * Ghosh et al., SoCC 2022), and in 4 min by the median where it does (public post-mortems), 5 % after 25 min.
+ * The delay, in seconds, until users report an incident that monitoring missed. Such severe incidents are
+ * found about ten times later (Ganatra et al., FSE 2023; Ghosh et al., SoCC 2022) than monitored ones, which
+ * take a median of 4 min and a p95 of 25 min (public post-mortems).
  */
-const TOLD_BY_USERS = lognormalQuantile(40 * 60, 0.95, 250 * 60);
+const USER_REPORT_DELAY = lognormalQuantile(40 * 60, 0.95, 250 * 60);
 
 export function compileCrews(compilation: Compilation): Crew[] {
   const services = serviceNames(compilation);
@@ -33,7 +34,7 @@ export function compileCrews(compilation: Compilation): Crew[] {
         size,
         ...(response && { response }),
         ...(hours && { hours, onCall }),
-        ...(alarms && { alarms: { service: services.indexOf(alarms), otherwise: TOLD_BY_USERS } }),
+        ...(alarms && { alarms: { service: services.indexOf(alarms), otherwise: USER_REPORT_DELAY } }),
       };
     },
   );

@@ -1,8 +1,10 @@
-/** Positions of things by what they have in common, in the order in which that comes up. */
-export function positionsBy<T, K>(things: readonly T[], keyOf: (thing: T) => K): Map<K, number[]> {
+/**
+ * Groups the indices of `items` by the key that `keyOf` returns, in the order in which the keys first occur.
+ */
+export function positionsBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, number[]> {
   const groups = new Map<K, number[]>();
-  things.forEach((thing, i) => {
-    const key = keyOf(thing);
+  items.forEach((item, i) => {
+    const key = keyOf(item);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [i]);
     else group.push(i);

@@ -1,4 +1,4 @@
-/** The failures of one host, instance, domain or service become its failure processes. */
+/** Compiles the failure modes of a host, instance, domain or service into failure processes. */
 import {
   cumulativeHazard,
   type Distribution,
@@ -8,25 +8,28 @@ import {
   mean,
 } from "../../kernel/distributions.ts";
 import type { FailureProcess, Owner } from "../../model/failures.ts";
-import { type Path, pathText } from "../paths.ts";
-import type { Failure } from "../schema/failures.ts";
+import { type KeyPath, pathText } from "../paths.ts";
+import type { FailureSpec } from "../schema/failures.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 
-interface Described {
-  readonly failures: Readonly<Record<string, Failure>>;
+interface FailureSettings {
+  readonly failures: Readonly<Record<string, FailureSpec>>;
   readonly age?: number;
-  /** Of an instance: from a crash until its platform resets it, s. */
+  /** For an instance, the time from a guest crash until the platform resets it, in seconds. */
   readonly resetsAfter?: Distribution;
 }
 
-/** The owner is described at `path`. `kind` begins the cause: "host", "rack", "worker". */
+/**
+ * Adds a failure process for each failure mode of the component that the scenario describes at `path`.
+ * `kind`, such as "host", "rack" or "worker", is the first word of each cause's name.
+ */
 export function addProcesses(
   compilation: Compilation,
   owner: Owner,
   subject: number,
   kind: string,
-  { failures, age = 0, resetsAfter = NEVER }: Described,
-  path: Path,
+  { failures, age = 0, resetsAfter = NEVER }: FailureSettings,
+  path: KeyPath,
 ): void {
   const { scenario, processGroups } = compilation;
   if (age > 0 && !Object.values(failures).some(({ isAgeing }) => isAgeing))
@@ -34,7 +37,7 @@ export function addProcesses(
       [...path, "age"],
       '"age" has no effect without failure rates by year of age; remove it, or specify rates such as afr: [12%, 8%, 15%]',
     );
-  for (const [failure, given] of Object.entries(failures)) {
+  for (const [failure, spec] of Object.entries(failures)) {
     const {
       lifetime = NEVER,
       isAgeing,
@@ -48,12 +51,12 @@ export function addProcesses(
       diskLoss,
       warning,
       atStart,
-    } = given;
+    } = spec;
     const at = [...path, "failures", failure];
     const cause = `${kind} ${failure}`;
     if (isAgeing) compilation.checkFailures(at, cumulativeHazard(lifetime, age, age + scenario.horizon));
     else compilation.checkLifetime(at, mean(lifetime));
-    const renewed = renewalOf(compilation, owner, given, [...at, "renewed"]);
+    const renewed = renewalOf(compilation, owner, spec, [...at, "renewed"]);
     const index = compilation.addProcess(at, {
       name: `${compilation.nameOf(owner, subject)} ${failure}`,
       owner,
@@ -67,22 +70,25 @@ export function addProcesses(
       ...(noticed && (mean(noticed) > 0 || tested !== undefined) && { noticed }),
       ...(tested && { tested }),
       ...(repair === undefined
-        ? resetOf(given, resetsAfter)
+        ? resetOf(spec, resetsAfter)
         : { repair, crew: compilation.crewOf(owner, by) }),
       ...(owner === "host" && effect && effect !== "down" && { effect }),
       ...(owner === "host" && slow && { slow }),
       diskLoss,
       warning,
     });
-    const group = processGroups.get(pathText(at)) ?? { path: at, given, failure, cause, processes: [] };
+    const group = processGroups.get(pathText(at)) ?? { path: at, spec, failure, cause, processes: [] };
     group.processes.push(index);
     processGroups.set(pathText(at), group);
   }
 }
 
-/** What only a test finds, no health check does. */
+/**
+ * Returns who resets a crashed guest, and how soon. The platform's health check never finds a `tested`
+ * (latent) fault.
+ */
 function resetOf(
-  { noticed = fixed(0), tested }: Failure,
+  { noticed = fixed(0), tested }: FailureSpec,
   resetsAfter: Distribution,
 ): Partial<FailureProcess> {
   if (tested !== undefined) return { resetBy: "people" };
@@ -91,12 +97,15 @@ function resetOf(
     : { resetBy: "platform", noticed: resetsAfter };
 }
 
-/** What has no memory needs no renewal, and then fails at the same moments in every variant. */
+/**
+ * Returns the event that renews a failure mode's lifetime, apart from its repair. A memoryless lifetime gets
+ * no default renewal, so it fails at the same times in every variant.
+ */
 function renewalOf(
   compilation: Compilation,
   owner: Owner,
-  { lifetime, isAgeing, aged, renewed }: Failure,
-  path: Path,
+  { lifetime, isAgeing, aged, renewed }: FailureSpec,
+  path: KeyPath,
 ): FailureProcess["renewed"] {
   if (lifetime === undefined || isNever(lifetime) || isAgeing || renewed === "repair") return undefined;
   const byDefault = owner === "host" || owner === "instance" ? "restart" : undefined;
@@ -106,7 +115,7 @@ function renewalOf(
   }
   const words = RENEWALS[owner];
   const changes = Object.keys(compilation.scenario.changes ?? {});
-  const word = words.find((one) => one === renewed);
+  const word = words.find((event) => event === renewed);
   if (word === undefined && !changes.includes(renewed))
     compilation.reportUnknown(path, `change or ${owner} renewal event`, renewed, [
       "repair",

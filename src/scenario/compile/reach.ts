@@ -1,6 +1,8 @@
-/** These and all that comes after them, directly and through others, the nearest first. */
-export function reach<T>(from: Iterable<T>, next: (one: T) => Iterable<T>): Set<T> {
+/**
+ * Returns the nodes `from` and all nodes that are reachable from them through `next`, in breadth-first order.
+ */
+export function reach<T>(from: Iterable<T>, next: (node: T) => Iterable<T>): Set<T> {
   const found = new Set(from);
-  for (const one of found) for (const other of next(one)) found.add(other);
+  for (const node of found) for (const successor of next(node)) found.add(successor);
   return found;
 }

@@ -1,42 +1,42 @@
-/** Where instances may be: apart, spread, on some hosts only. */
+/** Compiles placement rules: anti-affinity (`apart`), topology spread (`spread`) and host affinity (`in`). */
 import type { Rule } from "../../model/rules.ts";
-import type { Path } from "../paths.ts";
-import type { Instances } from "../schema/instances.ts";
+import type { KeyPath } from "../paths.ts";
+import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Name } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import { checkPlaced, isCalled, sharedKinds } from "./domains.ts";
-import type { Group } from "./groups.ts";
-import type { Found } from "./names.ts";
+import { checkPlaced, domainMatcher, sharedKinds } from "./domains.ts";
+import type { ExpandedGroup } from "./groups.ts";
+import type { NameMatch } from "./names.ts";
 
-/** The hosts of a cluster when all hosts are there; indices are those of the whole model. */
+/** The hosts of one cluster, as indices into the hosts of the whole model. */
 export interface RuleScope {
   readonly cluster: string;
   readonly hosts: readonly number[];
-  /** Of these, those that take no instances: they carry the platform's own control plane, or only vote for a store. */
+  /** The hosts that run no instances, because they are dedicated controllers or datastore witnesses. */
   readonly closed: readonly number[];
 }
 
 const NOWHERE = -1;
 
-/** The rules that hold for one group, whose instances these are. */
+/** Returns the placement rules of one instance group, whose members are `instances`. */
 export function compileRules(
   compilation: Compilation,
   scope: RuleScope,
-  { name, key, given }: Group,
+  { name, key, spec }: ExpandedGroup,
   instances: readonly number[],
 ): Rule[] {
   const path = ["clusters", scope.cluster, "instances", key];
-  const { apart, spread } = given;
+  const { apart, spread } = spec;
   const rules: Rule[] = [];
   const add = (
     word: string,
     rule: Omit<Rule, "name" | "instances" | "allowed">,
     allowed: Uint8Array = new Uint8Array(0),
   ) => rules.push({ name: `${scope.cluster}/${name}-${word}`, instances, allowed, ...rule });
-  const only = JSON.stringify(given.in?.only?.map((place) => place.name));
-  const allowed = shared(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, given));
-  const placesOver = (over: string, at: Path) =>
-    shared(compilation, scope, `over ${over}`, () => placesOf(compilation, scope.hosts, over, at));
+  const only = JSON.stringify(spec.in?.only?.map((place) => place.name));
+  const allowed = cached(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, spec));
+  const placesOver = (over: string, at: KeyPath) =>
+    cached(compilation, scope, `over ${over}`, () => numberPlaces(compilation, scope.hosts, over, at));
   if (apart !== undefined) {
     const places = placesOver(apart, [...path, "apart"]);
     if (places.places > 0 && instances.length > places.places)
@@ -49,10 +49,11 @@ export function compileRules(
   if (spread !== undefined) {
     const places = placesOver(spread.over, [...path, "spread"]);
     const must = spread.strict ?? false;
-    const { placeOfHost, open } = shared(compilation, scope, `in ${only} over ${spread.over}`, () =>
+    const { placeOfHost, open } = cached(compilation, scope, `in ${only} over ${spread.over}`, () =>
       openPlaces(places, allowed),
     );
-    // Of more instances than places some share one: then as evenly as it goes.
+    // If there are more instances than domains, some must share a domain, so they are spread as evenly as
+    // possible.
     const skew = spread.skew ?? (instances.length > open ? 1 : undefined);
     if (skew === undefined) add("spread", { kind: "separate", must, ...places });
     else add("spread", { kind: "spread", must, ...places, placeOfHost, maxSkew: skew });
@@ -60,24 +61,30 @@ export function compileRules(
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
   }
-  // What is written for each rule and host costs a tenth of other ties.
+  // For the size limit, an entry for one rule and one host costs a tenth of a dependency.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
 }
 
-const SHARED = new WeakMap<RuleScope, Map<string, unknown>>();
+const CACHE = new WeakMap<RuleScope, Map<string, unknown>>();
 
-/** Thousands of groups may say the same of thousands of hosts: that is worked out once, unless it is wrong. */
-function shared<T>({ findings }: Compilation, scope: RuleScope, key: string, workOut: () => T): T {
-  const known = SHARED.get(scope) ?? new Map<string, unknown>();
-  SHARED.set(scope, known);
+/**
+ * Returns the result of `compute`, cached by cluster and `key`, because thousands of groups can have the same
+ * rule over thousands of hosts. Nothing is cached after an error, so that each group reports its own.
+ */
+function cached<T>({ diagnostics }: Compilation, scope: RuleScope, key: string, compute: () => T): T {
+  const known = CACHE.get(scope) ?? new Map<string, unknown>();
+  CACHE.set(scope, known);
   if (known.has(key)) return known.get(key) as T;
-  const value = workOut();
-  if (findings.length === 0) known.set(key, value);
+  const value = compute();
+  if (diagnostics.length === 0) known.set(key, value);
   return value;
 }
 
-/** Places where none may be would always be empty, so they are none (Kubernetes: nodeAffinityPolicy Honor). */
+/**
+ * Removes the hosts that affinity excludes from a spread, and counts the remaining domains. Otherwise an
+ * excluded domain would always be the emptiest (Kubernetes: nodeAffinityPolicy Honor).
+ */
 function openPlaces(places: HostPlaces, allowed: Uint8Array | undefined) {
   const placeOfHost = places.placeOfHost.map((place, host) => (allowed?.[host] === 0 ? NOWHERE : place));
   return { placeOfHost, open: new Set(placeOfHost.filter((place) => place !== NOWHERE)).size };
@@ -88,17 +95,22 @@ interface HostPlaces {
   readonly places: number;
 }
 
-/** Numbers the places 0, 1, ...: the hosts, or the domains of a name or kind that hosts are in. */
-export function placesOf(
+/**
+ * Numbers the locations of `hosts` from 0. The locations are the hosts themselves if `over` is "host", and
+ * otherwise their domains with the name or kind `over`.
+ */
+export function numberPlaces(
   compilation: Compilation,
   hosts: readonly number[],
   over: string,
-  path: Path,
+  path: KeyPath,
 ): HostPlaces {
   const { domainsOfHost } = compilation;
-  const isMeant = isCalled(compilation, over);
-  const at = hosts.map((host) => (over === "host" ? host : [...domainsOfHost[host]].find(isMeant)));
-  const numbers = new Map([...new Set(at)].filter((one) => one !== undefined).map((one, i) => [one, i]));
+  const matches = domainMatcher(compilation, over);
+  const at = hosts.map((host) => (over === "host" ? host : [...domainsOfHost[host]].find(matches)));
+  const numbers = new Map(
+    [...new Set(at)].filter((place) => place !== undefined).map((place, i) => [place, i]),
+  );
   const placeOfHost = new Int32Array(domainsOfHost.length).fill(NOWHERE);
   hosts.forEach((host, i) => {
     placeOfHost[host] = numbers.get(at[i] ?? NOWHERE) ?? NOWHERE;
@@ -118,9 +130,16 @@ export function placesOf(
   return { placeOfHost, places: numbers.size };
 }
 
-/** 1 for each host that the instances may be on; undefined when they may be on all. */
-function allowedHosts(compilation: Compilation, scope: RuleScope, given: Instances): Uint8Array | undefined {
-  const places = given.in?.only ?? [];
+/**
+ * Returns a mask with 1 for each host that a group's instances may run on, or undefined if all hosts are
+ * allowed.
+ */
+function allowedHosts(
+  compilation: Compilation,
+  scope: RuleScope,
+  spec: InstanceGroupSpec,
+): Uint8Array | undefined {
+  const places = spec.in?.only ?? [];
   const { hosts, closed } = scope;
   if (places.length === 0 && closed.length === 0) return undefined;
   const allowed = new Uint8Array(compilation.hosts.length);
@@ -128,35 +147,39 @@ function allowedHosts(compilation: Compilation, scope: RuleScope, given: Instanc
     for (const host of hosts) allowed[host] = closed.includes(host) ? 0 : 1;
     return allowed;
   }
-  for (const place of places) for (const host of someHostsAt(compilation, scope, place)) allowed[host] = 1;
+  for (const place of places) for (const host of requireHostsAt(compilation, scope, place)) allowed[host] = 1;
   return allowed;
 }
 
-/** Gives the first of a group's instances the hosts on one of which each begins; a variant may have more of them, or fewer. */
-export function addBeginnings(
+/**
+ * Sets the initial hosts of a group's first instances from the counts in `in`. The counts need not add up to
+ * the size of the group, which a variant can change.
+ */
+export function addInitialPlacement(
   compilation: Compilation,
   scope: RuleScope,
-  { given }: Group,
+  { spec }: ExpandedGroup,
   members: readonly number[],
 ): void {
   const { instances } = compilation;
   let next = 0;
-  for (const { place, count } of given.in?.begin ?? []) {
-    const beginsOn = someHostsAt(compilation, scope, place);
-    for (const one of members.slice(next, next + count)) instances[one] = { ...instances[one], beginsOn };
+  for (const { place, count } of spec.in?.begin ?? []) {
+    const beginsOn = requireHostsAt(compilation, scope, place);
+    for (const instance of members.slice(next, next + count))
+      instances[instance] = { ...instances[instance], beginsOn };
     next += count;
   }
 }
 
-/** It is reported if there are none. */
-function someHostsAt(compilation: Compilation, scope: RuleScope, place: Name): number[] {
-  const some = hostsAt(compilation, scope, place)?.hosts;
-  if (some?.length === 0)
+/** Returns the cluster's hosts at `place`, and reports an error if there are none. */
+function requireHostsAt(compilation: Compilation, scope: RuleScope, place: Name): number[] {
+  const matched = hostsAt(compilation, scope, place)?.hosts;
+  if (matched?.length === 0)
     compilation.report(place.path, `no host of the cluster is in ${JSON.stringify(place.name)}`);
-  return some ?? [];
+  return matched ?? [];
 }
 
-/** How many of these hosts are in each domain. */
+/** Returns the number of `hosts` in each domain, by domain index. */
 function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[]): Map<number, number> {
   const counts = new Map<number, number>();
   for (const host of hosts)
@@ -165,8 +188,9 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
 }
 
 /**
- * Hosts of the cluster that a name stands for, or that are in a domain, and the domains; undefined, and reported, if it is none.
- * `suits` limits suggestions by how many hosts and domains a name stands for.
+ * Returns the cluster's hosts that `place` names or contains, and the domains that it names. Reports an
+ * unknown name and returns undefined. `suits` filters suggestions by the numbers of hosts and domains that a
+ * name refers to.
  */
 export function hostsAt(
   compilation: Compilation,
@@ -175,10 +199,10 @@ export function hostsAt(
   suits: (hosts: number, domains: number) => boolean = (count) => count > 0,
 ): { hosts: number[]; domains: readonly number[] } | undefined {
   const { names } = compilation;
-  const isOwn = (host: number) => host >= hosts[0] && host < hosts[0] + hosts.length;
+  const isInCluster = (host: number) => host >= hosts[0] && host < hosts[0] + hosts.length;
   let hostsIn: Map<number, number> | undefined;
-  const fits = ({ kind, indices }: Found): boolean => {
-    if (kind === "host") return suits(indices.filter(isOwn).length, 0);
+  const fits = ({ kind, indices }: NameMatch): boolean => {
+    if (kind === "host") return suits(indices.filter(isInCluster).length, 0);
     hostsIn ??= hostsByDomain(compilation, hosts);
     const count = indices.reduce((sum, domain) => sum + (hostsIn?.get(domain) ?? 0), 0);
     return suits(count, indices.length);
@@ -188,14 +212,16 @@ export function hostsAt(
   const found = names.find(inCluster, ["host", "domain"], "host, host group or domain", { suits: fits });
   if (found === undefined) return undefined;
   return {
-    hosts: [...new Set(hostsOf(compilation, found))].filter(isOwn).sort((a, b) => a - b),
+    hosts: [...new Set(hostsOf(compilation, found))].filter(isInCluster).sort((a, b) => a - b),
     domains: found.kind === "host" ? [] : found.indices,
   };
 }
 
-/** The hosts themselves, or those in any of the domains. */
-function hostsOf({ domainsOfHost }: Compilation, { kind, indices }: Found): readonly number[] {
+/** Returns the hosts that a name matches, or the hosts in any of the domains that it matches. */
+function hostsOf({ domainsOfHost }: Compilation, { kind, indices }: NameMatch): readonly number[] {
   if (kind === "host") return indices;
-  const meant = new Set(indices);
-  return [...domainsOfHost.keys()].filter((host) => [...domainsOfHost[host]].some((one) => meant.has(one)));
+  const matched = new Set(indices);
+  return [...domainsOfHost.keys()].filter((host) =>
+    [...domainsOfHost[host]].some((domain) => matched.has(domain)),
+  );
 }

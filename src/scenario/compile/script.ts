@@ -1,20 +1,23 @@
-/** The script: what is made to happen at which time, with a failure process for each part that a line makes fail. */
+/**
+ * Compiles the fault injection script into timed events, with a failure process for each component that an
+ * event fails.
+ */
 import { fixed } from "../../kernel/distributions.ts";
 import type { Dependent } from "../../model/dependents.ts";
 import type { FailureProcess, Owner } from "../../model/failures.ts";
 import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
-import type { Path } from "../paths.ts";
-import type { Struck } from "../schema/effects.ts";
+import type { KeyPath } from "../paths.ts";
+import type { EffectSpec } from "../schema/effects.ts";
 import type { Name } from "../schema/reference.ts";
 import type { ScriptLine } from "../schema/script.ts";
 import type { Compilation } from "./compilation.ts";
 import { type DomainEffects, domainEffects } from "./domain-effects.ts";
-import type { Found, PartKind } from "./names.ts";
+import type { NameMatch, PartKind } from "./names.ts";
 
-/** Names that a cause lists before it counts the others. */
+/** The maximum number of names in the cause of a scripted event. A longer list ends with "N others". */
 const NAMES_IN_CAUSE = 3;
 
-/** Adds a failure process of one line, and returns its index. */
+/** Adds a failure process for one line of the script and returns its index. */
 type AddProcess = (
   owner: Owner,
   subject: number,
@@ -22,15 +25,15 @@ type AddProcess = (
   suffix?: string,
 ) => number;
 
-/** Compiles the script; what it makes fail must be complete. */
+/** Returns the scripted events. Call this after all components and services have been added. */
 export function compileScript(compilation: Compilation): ScriptedEvent[] {
   const { names } = compilation;
   const { script, horizon } = compilation.scenario;
   return (script?.lines ?? []).flatMap((line, i): ScriptedEvent[] => {
     const path = ["script", i];
     const { at, fail, maintain, effect } = line;
-    const things = fail ?? maintain;
-    if (things === undefined || (fail !== undefined && maintain !== undefined)) {
+    const targets = fail ?? maintain;
+    if (targets === undefined || (fail !== undefined && maintain !== undefined)) {
       compilation.report(path, 'specify exactly one of "fail" and "maintain"');
       return [];
     }
@@ -41,20 +44,23 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
       );
     const isFailure = fail !== undefined;
     const kinds: PartKind[] = isFailure ? ["domain", "host", "instance"] : ["host"];
-    const words = isFailure ? "domain, host, host group, cluster or instance" : "host, host group or cluster";
-    // Hosts that are called like a domain can be told by their cluster; the domain has no other name. A service is meant last.
+    const kindsText = isFailure
+      ? "domain, host, host group, cluster or instance"
+      : "host, host group or cluster";
+    // A domain takes precedence over hosts of the same name, because hosts can be qualified with their
+    // cluster and a domain cannot. A service matches only if nothing else does.
     const kindsOf = ({ name }: Name): PartKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
       if (names.has(name, ["domain"])) return ["domain"];
       return names.has(name, kinds) || !names.has(name, ["service"]) ? kinds : ["service"];
     };
-    const found = things.flatMap((thing) => names.find(thing, kindsOf(thing), words) ?? []);
-    if (found.length < things.length) return [];
+    const found = targets.flatMap((target) => names.find(target, kindsOf(target), kindsText) ?? []);
+    if (found.length < targets.length) return [];
     checkFields(compilation, path, line, found);
     const indices = (kind: PartKind) => [
-      ...new Set(found.flatMap((one) => (one.kind === kind ? one.indices : []))),
+      ...new Set(found.flatMap((match) => (match.kind === kind ? match.indices : []))),
     ];
-    const cause = causeOf(compilation, things);
+    const cause = causeOf(compilation, targets);
     const [{ kind, indices: named, cluster }] = found;
     const crashes = line.for === undefined;
     const duration = line.for ?? Number.POSITIVE_INFINITY;
@@ -101,17 +107,22 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 }
 
 /**
- * The paths of an impairment, with one process for each host and effect. Hosts that the line names itself, `namedHosts`, have the
- * effect anyway. Hosts outside an unreachable place suffer the usual effect of what they lose.
+ * Returns the dependencies along which an impairment spreads, with one process for each host and effect.
+ * `namedHosts` are skipped, because the script line affects them directly. Hosts outside an unreachable
+ * location suffer the usual effect of the domain that they lose.
  */
 function pathsOf(
   { inside, outside }: DomainEffects,
-  struck: Struck | undefined,
+  effectSpec: EffectSpec | undefined,
   namedHosts: readonly number[],
   addProcess: AddProcess,
 ): ImpairmentPath[] {
   const processes = new Map<string, number>();
-  const withProcess = (dependent: Dependent, settings: Struck | undefined, suffix = ""): ImpairmentPath => {
+  const withProcess = (
+    dependent: Dependent,
+    settings: EffectSpec | undefined,
+    suffix = "",
+  ): ImpairmentPath => {
     const key = `${dependent.subject}${suffix}`;
     if (!processes.has(key)) processes.set(key, addProcess("host", dependent.subject, settings, suffix));
     return { ...dependent, process: processes.get(key) };
@@ -123,7 +134,7 @@ function pathsOf(
       .sort((a, b) => a.subject - b.subject);
   return [
     ...inside.filter(({ owner }) => owner === "domain"),
-    ...ofHosts(inside).map((dependent) => withProcess(dependent, struck)),
+    ...ofHosts(inside).map((dependent) => withProcess(dependent, effectSpec)),
     ...ofHosts(outside).map((dependent) => {
       const { effect, slow } = dependent.requirement;
       return withProcess(dependent, { effect, ...(slow && { slow }), diskLoss: 0 }, ` ${effect}`);
@@ -131,8 +142,13 @@ function pathsOf(
   ];
 }
 
-/** Fields that mean nothing for what is named. */
-function checkFields(compilation: Compilation, path: Path, line: ScriptLine, found: readonly Found[]): void {
+/** Reports the keys `for` and `effect` where they do not apply to the action or targets of a script line. */
+function checkFields(
+  compilation: Compilation,
+  path: KeyPath,
+  line: ScriptLine,
+  found: readonly NameMatch[],
+): void {
   const refuse = (key: "for" | "effect", why: string) => {
     if (line[key] !== undefined)
       compilation.report([...path, key], `"${key}" applies only to ${why}; remove it`, true);
@@ -142,8 +158,8 @@ function checkFields(compilation: Compilation, path: Path, line: ScriptLine, fou
     refuse("effect", "failures of domains and hosts");
 }
 
-function causeOf(compilation: Compilation, things: readonly Name[]): number {
-  const names = things.map(({ name }) => name);
+function causeOf(compilation: Compilation, targets: readonly Name[]): number {
+  const names = targets.map(({ name }) => name);
   const others = names.length - NAMES_IN_CAUSE + 1;
   if (others > 1) names.splice(-others, others, `${others} others`);
   return compilation.cause(`script ${names.join(", ")}`);

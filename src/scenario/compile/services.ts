@@ -1,83 +1,91 @@
-/** Services and the voters they hang on: who votes, and what must be there. */
+/** Compiles services, with their quorums, dependencies and SLOs. */
 import type { Quorum } from "../../model/quorums.ts";
-import type { Promised, Service, Term, YearObjective } from "../../model/services.ts";
+import type { Service, ServiceObjectives, Term, YearObjective } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Reference } from "../schema/reference.ts";
-import type { Service as Given } from "../schema/services.ts";
+import type { ServiceSpec } from "../schema/services.ts";
 import type { Compilation } from "./compilation.ts";
-import { singleServices } from "./groups.ts";
+import { expandService } from "./groups.ts";
 import { checkDepth } from "./limits.ts";
 import type { Names, PartKind } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
 
-/** One service of those written under a name. */
-interface Single {
+/** One of the services that a scenario entry creates. An entry with a `count` creates several. */
+interface ExpandedService {
   readonly name: string;
   readonly key: string;
-  readonly given: Given;
-  /** Names within it stand for what is `per` this one: "tenant-1-". */
+  readonly spec: ServiceSpec;
+  /** The prefix of the instance groups that exist `per` this service, such as "tenant-1-". */
   readonly prefix: string;
 }
 
-function singles({ scenario }: Compilation): Single[] {
-  return Object.entries(scenario.services ?? {}).flatMap(([key, given]) =>
-    singleServices(scenario, key).map((name) => ({ name, key, given, prefix: `${name}-` })),
+function expandServices({ scenario }: Compilation): ExpandedService[] {
+  return Object.entries(scenario.services ?? {}).flatMap(([key, spec]) =>
+    expandService(scenario, key).map((name) => ({ name, key, spec, prefix: `${name}-` })),
   );
 }
 
-/** Names of all services in their order. */
+/** Returns the names of all services, in the order of their indices. */
 export function serviceNames(compilation: Compilation): string[] {
-  return singles(compilation).map(({ name }) => name);
+  return expandServices(compilation).map(({ name }) => name);
 }
 
-/** Adds quorums and services; hosts and instances must have their names. */
+/** Adds all quorums and services. Call this after the names of hosts and instances have been registered. */
 export function addServices(compilation: Compilation): void {
   const { names } = compilation;
-  const all = singles(compilation);
-  for (const [i, { name }] of all.entries()) names.add("service", name, [i]);
-  for (const [key, alike] of positionsBy(all, (one) => one.key)) names.add("service", key, alike);
-  const voters = all.flatMap((service) =>
-    Object.entries(service.given.quorum ?? {}).map(([called, given]) => ({ service, called, given })),
+  const expanded = expandServices(compilation);
+  for (const [i, { name }] of expanded.entries()) names.add("service", name, [i]);
+  for (const [key, indices] of positionsBy(expanded, (service) => service.key))
+    names.add("service", key, indices);
+  const declaredQuorums = expanded.flatMap((service) =>
+    Object.entries(service.spec.quorum ?? {}).map(([called, spec]) => ({ service, called, spec })),
   );
-  const platforms = new Set(
+  const managementPlanes = new Set(
     Object.values(compilation.scenario.clusters).map(
       (cluster) => cluster.isSelfManaged && cluster.management,
     ),
   );
-  const uses = (called: string) => voters.filter((one) => one.called === called).length;
-  const quorums = voters.map(({ service, called, given }, i): Quorum => {
+  const uses = (called: string) => declaredQuorums.filter((quorum) => quorum.called === called).length;
+  const quorums = declaredQuorums.map(({ service, called, spec }, i): Quorum => {
     const path = ["services", service.key, "quorum", called];
-    const isOnly = Object.keys(service.given.quorum ?? {}).length === 1;
+    const isOnly = Object.keys(service.spec.quorum ?? {}).length === 1;
     const name = uses(called) === 1 ? called : isOnly ? service.name : `${service.name} ${called}`;
-    const members = given.members.flatMap(
+    const members = spec.members.flatMap(
       (reference) =>
-        names.parts(within(names, service, reference), votersAmong(names, reference), VOTERS)?.parts ?? [],
+        names.parts(
+          scopedToService(names, service, reference),
+          memberKinds(names, reference),
+          MEMBER_KINDS_TEXT,
+        )?.parts ?? [],
     );
     if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
       compilation.report(path, "a member is listed twice");
-    // What a person calls so is meant before a platform's own voters.
-    if (!platforms.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
+    // The quorum of a built-in management plane must not shadow a component that the user gave the same name.
+    if (!managementPlanes.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
       names.add("quorum", name, [i]);
-    const { rebuild } = service.given;
-    return { name, members, ...given.times, ...(rebuild && { restore: rebuild }) };
+    const { rebuild } = service.spec;
+    return { name, members, ...spec.times, ...(rebuild && { restore: rebuild }) };
   });
-  const services = all.map((one): Service => {
-    const own = voters.flatMap(({ service }, i): Term[] =>
-      service === one ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
+  const services = expanded.map((current): Service => {
+    const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
+      service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
     );
-    const { needs = [], quorum, count, standby } = one.given;
-    const terms = [...own, ...together(needs.flatMap((reference) => termOf(names, one, reference)))];
+    const { needs = [], quorum, count, standby } = current.spec;
+    const terms = [
+      ...quorumTerms,
+      ...mergeServiceTerms(needs.flatMap((reference) => termOf(names, current, reference))),
+    ];
     if (needs.length === 0 && quorum === undefined)
       compilation.report(
-        ["services", one.key],
+        ["services", current.key],
         "the service has no dependencies; specify them, as in {needs: 80% of worker} or {quorum: {etcd: control-plane}}",
       );
     return {
-      name: one.name,
-      ...promised(compilation, one.key, one.given.objective),
-      ...(count !== undefined && { oneOf: one.key }),
+      name: current.name,
+      ...objectivesOf(compilation, current.key, current.spec.objective),
+      ...(count !== undefined && { oneOf: current.key }),
       ...(standby && { isStandby: true }),
       terms,
     };
@@ -86,8 +94,8 @@ export function addServices(compilation: Compilation): void {
     terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),
   );
   const next = (service: number) => needed[service];
-  checkDepth(all.length, next, (service) => ["services", all[service].key]);
-  all.forEach(({ key }, service) => {
+  checkDepth(expanded.length, next, (service) => ["services", expanded[service].key]);
+  expanded.forEach(({ key }, service) => {
     if (reach(next(service), next).has(service))
       compilation.report(
         ["services", key, "needs"],
@@ -96,7 +104,7 @@ export function addServices(compilation: Compilation): void {
   });
   compilation.quorums.push(...quorums);
   compilation.services.push(...services);
-  all.forEach(({ key, given: { failures = {}, standby } }, service) => {
+  expanded.forEach(({ key, spec: { failures = {}, standby } }, service) => {
     for (const [name, { tested }] of Object.entries(failures))
       if (tested !== undefined && !standby)
         compilation.report(
@@ -108,41 +116,53 @@ export function addServices(compilation: Compilation): void {
   });
 }
 
-/** The services of the model; failure processes must be complete. */
+/**
+ * Returns the services of the model, marking those that have failure processes. Call this after all processes
+ * have been added.
+ */
 export function finishedServices({ services, processes }: Compilation): Service[] {
   const failing = new Set(processes.filter(({ owner }) => owner === "service").map(({ subject }) => subject));
-  return services.map((one, service) => (failing.has(service) ? { ...one, failsItself: true } : one));
+  return services.map((compiled, service) =>
+    failing.has(service) ? { ...compiled, failsItself: true } : compiled,
+  );
 }
 
-const VOTERS = "instance group, host group or domain";
+const MEMBER_KINDS_TEXT = "instance group, host group or domain";
 
-/** A place stands for the voter in it that nobody described: a quorum device, a witness. Hosts of that name are meant before. */
-function votersAmong(names: Names, { names: voters }: Reference): PartKind[] {
-  const isDescribed = voters.every((name) => names.has(name, ["instance", "host"]));
-  return isDescribed ? ["instance", "host"] : ["instance", "host", "domain"];
+/**
+ * Returns the kinds of components that can be quorum members in a reference. Hosts and instances take
+ * precedence. Otherwise a domain can stand for a member that is not modeled, such as a quorum device or
+ * witness.
+ */
+function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[] {
+  const isModeled = memberNames.every((name) => names.has(name, ["instance", "host"]));
+  return isModeled ? ["instance", "host"] : ["instance", "host", "domain"];
 }
 
-/** What is `per` a service goes by its name without that of the service within it. */
-function within(names: Names, { prefix }: Single, reference: Reference): Reference {
-  const own = reference.names.map((name) =>
+/**
+ * Returns `reference` with the service's prefix added to the names of instance groups that exist `per` that
+ * service.
+ */
+function scopedToService(names: Names, { prefix }: ExpandedService, reference: Reference): Reference {
+  const scoped = reference.names.map((name) =>
     names.has(`${prefix}${name}`, ["instance"]) ? `${prefix}${name}` : name,
   );
-  return { ...reference, names: own };
+  return { ...reference, names: scoped };
 }
 
-function termOf(names: Names, service: Single, reference: Reference): Term[] {
-  const words = "service, instance group, host, cluster or domain";
+function termOf(names: Names, service: ExpandedService, reference: Reference): Term[] {
+  const kindsText = "service, instance group, host, cluster or domain";
   const found = names.parts(
-    within(names, service, reference),
+    scopedToService(names, service, reference),
     ["service", "quorum", "instance", "host", "domain"],
-    words,
+    kindsText,
     service.key,
   );
   return found === undefined ? [] : [found];
 }
 
-/** All services that are needed are one term: each of them must be there. */
-function together(terms: readonly Term[]): Term[] {
+/** Merges the terms that require all of their services into a single term, and puts it first. */
+function mergeServiceTerms(terms: readonly Term[]): Term[] {
   const isService = ({ need, parts }: Term) =>
     need === parts.length && parts.every(({ kind }) => kind === "service");
   const parts = terms.filter(isService).flatMap((term) => term.parts);
@@ -150,20 +170,20 @@ function together(terms: readonly Term[]): Term[] {
   return parts.length === 0 ? others : [{ need: parts.length, parts }, ...others];
 }
 
-function promised(
+function objectivesOf(
   compilation: Compilation,
   service: string,
-  all: readonly (number | YearObjective)[] = [],
-): Promised {
+  objectives: readonly (number | YearObjective)[] = [],
+): ServiceObjectives {
   const { horizon, warmUp } = compilation.scenario;
-  const yearly = all.filter((one) => typeof one !== "number");
+  const yearly = objectives.filter((objective) => typeof objective !== "number");
   if (yearly.length > 0 && horizon - warmUp < YEAR)
     compilation.report(
       ["services", service, "objective"],
       `"years" requires at least one simulated year after the warm-up; specify horizon: ${1 + Math.ceil(warmUp / YEAR)}y`,
     );
   return {
-    objective: all.find((one) => typeof one === "number") ?? Number.NaN,
+    objective: objectives.find((objective) => typeof objective === "number") ?? Number.NaN,
     ...(yearly.length > 0 && { yearly }),
   };
 }

@@ -1,14 +1,18 @@
 /**
- * Generators take over from what they stand in for once they have started; a battery carries until then, or nothing does. Both can
- * fail when they are needed: at the loss of any of the others.
+ * Compiles standby power. A generator takes over from a lost supply once it has started, and a battery, if
+ * there is one, bridges the gap. Both can fail on demand, which is whenever any supply that they back up is
+ * lost.
  */
 import { mean } from "../../kernel/distributions.ts";
 import type { Requirement } from "../../model/domains.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 
-/** Hosts and services must be there. */
+/**
+ * Adds the start delays of generators and the on-demand failures of generators and batteries. Call this after
+ * hosts and services have been added.
+ */
 export function addStandbys(compilation: Compilation): void {
-  const { domains, hosts, services, givenDomains } = compilation;
+  const { domains, hosts, services, domainSpecs } = compilation;
   const needs: Pick<Requirement, "domains" | "batteries">[] = [
     ...[...domains, ...hosts].flatMap(({ requirements }) => requirements),
     ...services.flatMap(({ terms }) =>
@@ -17,11 +21,11 @@ export function addStandbys(compilation: Compilation): void {
       })),
     ),
   ];
-  const isGenerator = (domain: number) => givenDomains[domain].kind === "generator";
+  const isGenerator = (domain: number) => domainSpecs[domain].kind === "generator";
   for (const domain of domains.keys()) {
-    if (!isGenerator(domain) && givenDomains[domain].kind !== "battery") continue;
-    const others = needs.filter((one) => one.domains.includes(domain) || one.batteries?.includes(domain));
-    const subjects = [...new Set(others.flatMap((one) => one.domains))].filter(
+    if (!isGenerator(domain) && domainSpecs[domain].kind !== "battery") continue;
+    const others = needs.filter((need) => need.domains.includes(domain) || need.batteries?.includes(domain));
+    const subjects = [...new Set(others.flatMap((need) => need.domains))].filter(
       (other) => other !== domain && !isGenerator(other),
     );
     addDemands(compilation, domain, subjects);
@@ -29,12 +33,15 @@ export function addStandbys(compilation: Compilation): void {
   }
 }
 
-/** Its chances are those of being needed, not of getting power back. */
+/**
+ * Makes the `chance` failures of a generator or battery occur when one of the supplies `subjects` is lost,
+ * instead of when its own power returns.
+ */
 function addDemands(compilation: Compilation, domain: number, subjects: readonly number[]): void {
-  compilation.processes.forEach((one, process) => {
-    const { name, owner, subject, cause, atStart } = one;
+  compilation.processes.forEach((original, process) => {
+    const { name, owner, subject, cause, atStart } = original;
     if (owner !== "domain" || subject !== domain || atStart === undefined) return;
-    compilation.processes[process] = { ...one, atStart: undefined };
+    compilation.processes[process] = { ...original, atStart: undefined };
     if (subjects.length === 0) return;
     compilation.addCommonCause(["domains"], {
       name: `${name} on demand`,
@@ -48,10 +55,13 @@ function addDemands(compilation: Compilation, domain: number, subjects: readonly
   });
 }
 
-/** To start is to be away for so long. */
+/**
+ * Models a generator's start time as an outage of that length, which begins when one of the supplies
+ * `subjects` is lost.
+ */
 function addStart(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   const { name } = compilation.domains[domain];
-  const { start: repair } = compilation.givenDomains[domain];
+  const { start: repair } = compilation.domainSpecs[domain];
   if (mean(repair) === 0) return;
   const path = ["domains", name, "start"];
   const cause = compilation.cause("generator starting");

@@ -1,41 +1,55 @@
-/** Stores of one cluster: arrays that only some of its instances are on, and what is replicated on its hosts. */
+/**
+ * Compiles the datastores of a cluster: arrays that only some instance groups use, and storage that is
+ * replicated on its hosts.
+ */
+
+import type { Datastore } from "../../model/datastores.ts";
 import type { Part } from "../../model/services.ts";
-import type { Store } from "../../model/stores.ts";
-import type { Storage } from "../schema/choices.ts";
-import type { Cluster } from "../schema/clusters.ts";
+import type { StorageSpec } from "../schema/choices.ts";
+import type { ClusterSpec } from "../schema/clusters.ts";
 import { isAmount, type Name, phraseOf } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
+import { type Candidates, namesOfPhrase, withWords } from "./name-suggestions.ts";
 import type { Names } from "./names.ts";
-import { hostsAt, placesOf, type RuleScope } from "./rules.ts";
-import { type Candidates, namesOfPhrase, withWords } from "./unknown-names.ts";
+import { hostsAt, numberPlaces, type RuleScope } from "./rules.ts";
 
-/** Whether disks are on an array outside the hosts: a domain of that name. */
-export function isArray({ name, isName }: Storage, names: Names): boolean {
+/** Returns whether a `storage` setting names a domain, which means an array outside the hosts. */
+export function isStorageArray({ name, isName }: StorageSpec, names: Names): boolean {
   return isName && names.has(name, ["domain"]);
 }
 
-/** Reports a `storage` that is neither an array nor one of the words that the cluster's platform knows. */
-export function reportUnknownStorage(compilation: Compilation, cluster: Cluster, storage: Storage): void {
+/**
+ * Reports a `storage` that is neither an array nor a kind of storage that the cluster's platform supports.
+ */
+export function reportUnknownStorage(
+  compilation: Compilation,
+  cluster: ClusterSpec,
+  storage: StorageSpec,
+): void {
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
   const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
-  // A group of instances is on a single array, and only a whole cluster on one that is reached over a network.
+  // An instance group can use only a single array, and only a whole cluster can use an array that needs a
+  // network.
   const isValid = (domain: number) =>
-    compilation.domains[domain].effect === "stall" && (isOfCluster || !compilation.reachedOver.has(domain));
+    compilation.domains[domain].effect === "stall" && (isOfCluster || !compilation.arrayNetworks.has(domain));
   const arrays = () =>
     compilation.names.candidates(["domain"], {
       suits: ({ indices }) => indices.every(isValid) && (isOfCluster || indices.length === 1),
     });
   const redundant = isOfCluster ? redundantArrays(name, arrays) : undefined;
   if (redundant !== undefined) {
-    const remedy = `write \`storage: shared\`, and \`needs: ${redundant}\` on each host group`;
-    compilation.report(path, `"storage" takes one name; for redundant arrays, ${remedy}`);
+    const advice = `write \`storage: shared\`, and \`needs: ${redundant}\` on each host group`;
+    compilation.report(path, `"storage" takes one name; for redundant arrays, ${advice}`);
     return;
   }
   compilation.reportUnknown(path, "storage", name, () => withWords(words, arrays()));
 }
 
-/** The reference for `1 of array` or `array-a or array-b`, if it means some of several arrays. */
+/**
+ * Returns the `needs` reference for a phrase such as `1 of array` or `array-a or array-b`, or undefined if
+ * the phrase does not describe redundant arrays.
+ */
 function redundantArrays(written: string, arrays: () => Candidates): string | undefined {
   const phrase = phraseOf(written);
   if (phrase?.amount === undefined || !isAmount(phrase.amount) || phrase.amount === "all") return undefined;
@@ -46,16 +60,26 @@ function redundantArrays(written: string, arrays: () => Candidates): string | un
   return count < 2 || Number(phrase.amount) > count ? undefined : `${phrase.amount} of ${names.join(" + ")}`;
 }
 
-/** Each once: what the cluster names, and what its groups do; all its hosts need the cluster's own array, so that is none. */
-export function storesOf({ storage, instances = {} }: Cluster, names: Names): Storage[] {
-  const all = Object.values(instances).map((group) => group.storage ?? storage);
-  const isStore = (one: Storage) =>
-    isArray(one, names) ? one.name !== storage.name : one.store !== undefined;
-  return [...new Map(all.filter(isStore).map((one) => [one.name, one])).values()];
+/**
+ * Returns the distinct datastores that a cluster's instance groups use. The cluster's array is not among
+ * them, because it is modeled as a dependency of every host.
+ */
+export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names): StorageSpec[] {
+  const used = Object.values(instances).map((group) => group.storage ?? storage);
+  const isStore = (candidate: StorageSpec) =>
+    isStorageArray(candidate, names) ? candidate.name !== storage.name : candidate.store !== undefined;
+  return [...new Map(used.filter(isStore).map((candidate) => [candidate.name, candidate])).values()];
 }
 
-/** What has the witness of a store, if that is told: the host that is named or in the domain named, or else the domain. */
-export function witnessOf(compilation: Compilation, scope: RuleScope, { store }: Storage): Part | undefined {
+/**
+ * Returns the location of a datastore's witness, if the scenario names one: the named host, the only host in
+ * the named domain, or else the domain itself.
+ */
+export function witnessOf(
+  compilation: Compilation,
+  scope: RuleScope,
+  { store }: StorageSpec,
+): Part | undefined {
   const { witness } = store ?? {};
   if (witness === undefined) return undefined;
   const found = hostsAt(
@@ -82,35 +106,40 @@ export function witnessOf(compilation: Compilation, scope: RuleScope, { store }:
   return host === undefined ? { kind: "domain", index: domains[0] } : { kind: "host", index: host };
 }
 
-/** `scope` is that of the cluster's rules: its hosts, and the domains they are in; `witnessAt` what `witnessOf` says. */
+/**
+ * Compiles one datastore of a cluster. `scope` holds the cluster's hosts, and `witnessAt` is the result of
+ * `witnessOf`.
+ */
 export function compileStore(
   compilation: Compilation,
   scope: RuleScope,
   cluster: number,
-  storage: Storage,
+  storage: StorageSpec,
   witnessAt: Part | undefined,
-): Store {
+): Datastore {
   const { name, path, store } = storage;
   const common = { name: `${scope.cluster}/${name}`, cluster };
-  if (store === undefined || isArray(storage, compilation.names))
+  if (store === undefined || isStorageArray(storage, compilation.names))
     return { ...common, kind: "external", domain: arrayOf(compilation, { name, path }) };
-  const { apart, policies: _, witness: __, isTold, ...policy } = store;
+  const { apart, policies: _, witness: __, hasExplicitCopies, ...policy } = store;
   const holders = scope.hosts.filter((host) => witnessAt?.kind !== "host" || host !== witnessAt.index);
-  const { placeOfHost, places } = placesOf(compilation, holders, apart, path);
+  const { placeOfHost, places } = numberPlaces(compilation, holders, apart, path);
   const { replicas, witnesses, need } = policy;
-  // All pieces of a volume are at places of their own, beside the one that has the witness if that is told.
-  const pieces = replicas + (witnessAt === undefined ? witnesses : 0);
-  // By default there are more copies than some clusters have hosts: Ceph and Longhorn then go on with fewer.
-  if ((isTold || witnesses > 0) && places > 0 && pieces > places) {
+  // Each replica and witness of a volume needs a separate failure domain, except a witness with an explicit
+  // location.
+  const domainsNeeded = replicas + (witnessAt === undefined ? witnesses : 0);
+  // The default replica count may exceed the size of a small cluster. Ceph and Longhorn then run with fewer
+  // replicas.
+  if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > places) {
     const what =
-      pieces === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
-    const remedy =
-      pieces === replicas || replicas > places
+      domainsNeeded === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
+    const advice =
+      domainsNeeded === replicas || replicas > places
         ? ""
         : "; if the witness is external, specify its location, as in witness: small-site";
     compilation.report(
       path,
-      `${replicas} replicas${what} need ${pieces} separate failure domains, but the cluster has only ${places}${remedy}`,
+      `${replicas} replicas${what} need ${domainsNeeded} separate failure domains, but the cluster has only ${places}${advice}`,
     );
   } else if (places > 0 && need > places + (witnessAt === undefined ? 0 : 1))
     compilation.report(

@@ -1,29 +1,35 @@
-/** Failures that something else sets off: `{chance: 10%, when: feed, after: 5m}`. */
+/** Compiles cascading failures, which another failure triggers: `{chance: 10%, when: feed, after: 5m}`. */
 import { mean } from "../../kernel/distributions.ts";
 import type { Trigger } from "../../model/common-causes.ts";
-import type { Path } from "../paths.ts";
+import type { KeyPath } from "../paths.ts";
 import type { Name } from "../schema/reference.ts";
+import { ownersOf } from "./common-causes.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
-import { around, nearOnes } from "./domains.ts";
-import type { Found, PartKind } from "./names.ts";
+import { nearestDomains, withEnclosing } from "./domains.ts";
+import { withWords } from "./name-suggestions.ts";
+import type { NameMatch, PartKind } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
-import { ownersOf } from "./shared-failures.ts";
-import { withWords } from "./unknown-names.ts";
 
-/** Adds common causes for each; those that a change sets off are its mistakes. Failure processes must be complete. */
+/**
+ * Adds a triggered common cause for each failure mode whose `when` names a component. If `when` names a
+ * change, the failure is an operator error and is compiled with that change. Call this after the failure
+ * processes have been added.
+ */
 export function addTriggers(compilation: Compilation): void {
-  for (const { path, cause, processes, given } of compilation.processGroups.values()) {
-    const { trigger } = given;
+  for (const { path, cause, processes, spec } of compilation.processGroups.values()) {
+    const { trigger } = spec;
     if (trigger === undefined) continue;
     const { when, chance, after } = trigger;
     if (Object.hasOwn(compilation.scenario.changes ?? {}, when.name)) continue;
-    const ownOf = processes.map((process) => perService(compilation, process, when.name));
-    const found = ownOf[0].length > 0 ? { kind: "instance", indices: [] } : setOffBy(compilation, when);
+    const serviceInstances = processes.map((process) => perService(compilation, process, when.name));
+    const found =
+      serviceInstances[0].length > 0 ? { kind: "instance", indices: [] } : resolveTrigger(compilation, when);
     if (found === undefined) continue;
     if (trigger.hitsAnother)
       compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
     const takesTime = after !== undefined && mean(after) > 0;
-    // Two parts that set each other off and are repaired in no time would do so for ever, without time going on.
+    // Two components that trigger each other with no delay and no repair time would loop forever at one
+    // instant.
     if (!takesTime && processes.some((process) => mean(compilation.processes[process].repair) === 0))
       compilation.report(
         path,
@@ -32,10 +38,10 @@ export function addTriggers(compilation: Compilation): void {
     const owner = found.kind as Trigger["owner"];
     const subjectsOf = processes.map((process, i) =>
       owner === "domain"
-        ? nearTo(compilation, process, found.indices, path)
-        : [...found.indices, ...ownOf[i]],
+        ? triggeringDomains(compilation, process, found.indices, path)
+        : [...found.indices, ...serviceInstances[i]],
     );
-    // Those that the same things set off fail together.
+    // Processes with the same triggers share one common cause.
     const groups = [...positionsBy(subjectsOf, String).values()];
     for (const group of groups) {
       const subjects = subjectsOf[group[0]];
@@ -54,19 +60,24 @@ export function addTriggers(compilation: Compilation): void {
   }
 }
 
-/** Domains and hosts are meant before instances. */
-function setOffBy(compilation: Compilation, when: Name): Found | undefined {
+/** Resolves the name in `when`. Domains and hosts take precedence over instances. */
+function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undefined {
   const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
-  const words = "domain, host, host group, instance, cluster or change";
+  const kindsText = "domain, host, host group, instance, cluster or change";
   const kinds: PartKind[] = isHardware ? ["domain", "host"] : ["domain", "host", "instance"];
-  if (names.has(when.name, kinds)) return names.find(when, kinds, words);
+  if (names.has(when.name, kinds)) return names.find(when, kinds, kindsText);
   const changes = Object.keys(scenario.changes ?? {});
-  compilation.reportUnknown(when.path, words, when.name, () => withWords(changes, names.candidates(kinds)));
+  compilation.reportUnknown(when.path, kindsText, when.name, () =>
+    withWords(changes, names.candidates(kinds)),
+  );
   return undefined;
 }
 
-/** The instances of a name that are `per` the service whose process this is. */
+/**
+ * Returns the instances of the group `name` that exist `per` the service that `process` belongs to, if it
+ * belongs to one.
+ */
 function perService(
   { names, processes, services }: Compilation,
   process: number,
@@ -77,21 +88,22 @@ function perService(
 }
 
 /**
- * Of these domains those that the one which fails is in or needs; if it has none, the nearest. A domain among them counts,
- * too, so that alike ones, which set off each other, are one group.
+ * Returns the domains among `candidates` that trigger `process`: those that its component is in or needs, or
+ * else the nearest. A domain that is itself a candidate is included, so that peers that trigger each other
+ * form one group.
  */
-function nearTo(
+function triggeringDomains(
   compilation: Compilation,
   process: number,
-  all: readonly number[],
-  path: Path,
+  candidates: readonly number[],
+  path: KeyPath,
 ): readonly number[] {
   const { owner, subject } = compilation.processes[process];
   const itself = owner === "domain" ? [subject] : [];
   const requirements = owner === "host" ? compilation.hosts[subject].requirements : [];
-  const places = around(compilation, [...itself, ...requirements.flatMap(({ domains }) => domains)]);
-  const others = all.filter((domain) => !itself.includes(domain));
-  const own = others.filter((domain) => places.includes(domain));
-  const near = own.length > 0 ? own : nearOnes(compilation, others, places, path);
-  return all.filter((domain) => near.includes(domain) || itself.includes(domain));
+  const places = withEnclosing(compilation, [...itself, ...requirements.flatMap(({ domains }) => domains)]);
+  const others = candidates.filter((domain) => !itself.includes(domain));
+  const direct = others.filter((domain) => places.includes(domain));
+  const near = direct.length > 0 ? direct : nearestDomains(compilation, others, places, path);
+  return candidates.filter((domain) => near.includes(domain) || itself.includes(domain));
 }

@@ -1,20 +1,26 @@
-/** Scenarios in files, and the files that they name: all of the language that needs Node. */
+/**
+ * Loads scenarios, and the files that they name, from the file system. Unlike the rest of the loader, this
+ * needs Node.js.
+ */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
-import { decoded } from "../../text/decoded.ts";
-import type { Path, RawMap } from "../paths.ts";
-import { scenarioText, TABLE_MAX } from "../readable.ts";
-import { shown } from "../schema/type.ts";
-import { type FileTexts, type Resolved, readScenario, variantsIn, wholeOf, writtenIn } from "./load.ts";
-import { allRight, type Source, scenarioError } from "./problems.ts";
-import { namedBytes, Unreadable } from "./read-file.ts";
+import { decodeText } from "../../text/decode.ts";
+import { scenarioText, TABLE_MAX } from "../input-files.ts";
+import type { KeyPath, RawMap } from "../paths.ts";
+import { describeValue } from "../schema/type.ts";
+import { type FileTexts, parseRaw, type Resolved, readScenario, resolveInclude, variantsIn } from "./load.ts";
+import { collectOrThrow, type Source, scenarioError } from "./problems.ts";
+import { readReferencedFile, UnreadableFileError } from "./read-file.ts";
 
-/** Reads a scenario file. ScenarioError when its content is wrong, or it cannot be read. */
+/** Reads a scenario file. Throws a ScenarioError if the file is unreadable or invalid. */
 export function loadScenario(path: string): Resolved {
   return parseScenario(scenarioText(path), path);
 }
 
-/** `readScenario` of one whose other files lie beside `fileName`, unless they are among `files`. */
+/**
+ * Parses the text of a scenario. Files that it names are taken from `files`, or else read relative to
+ * `fileName`.
+ */
 export function parseScenario(
   text: string,
   fileName: string,
@@ -23,44 +29,61 @@ export function parseScenario(
   variant?: string,
 ): Resolved {
   return readScenario(
-    { text, fileName, ownName: ownNameOf(fileName), overrides, files, variant },
-    { textOf },
+    { text, fileName, ownName: scenarioNameOf(fileName), overrides, files, variant },
+    { textOf: readReferencedText },
   );
 }
 
-/** What is written in a scenario and in what it includes, right or not. ScenarioError when either is no map in YAML. */
-export function writtenWhole(text: string, fileName: string): RawMap {
-  return wholeOf(writtenIn(text, fileName), textOf).data;
+/**
+ * Returns the unvalidated data of a scenario, merged with its included file. Throws a ScenarioError if either
+ * is not a YAML map.
+ */
+export function parseRawWithInclude(text: string, fileName: string): RawMap {
+  return resolveInclude(parseRaw(text, fileName), readReferencedText).data;
 }
 
-/** A scenario is called like its file, without folders and ending. */
-export function ownNameOf(fileName: string): string {
+/** Returns the name of the scenario in `fileName`: the file's base name without its YAML extension. */
+export function scenarioNameOf(fileName: string): string {
   return basename(fileName).replace(/\.ya?ml$/, "");
 }
 
-/** The text of a file that a scenario names at `path`: a regular one, in its folder or below. ScenarioError for any other. */
-export function textOf(name: string, source: Source, path: Path): string {
+/**
+ * Returns the text of the file `name`, which the scenario refers to at `path`. Throws a ScenarioError unless
+ * it is a regular file in or below the scenario's folder.
+ */
+export function readReferencedText(name: string, source: Source, path: KeyPath): string {
   try {
-    return decoded(namedBytes(name, source.fileName, TABLE_MAX));
+    return decodeText(readReferencedFile(name, source.fileName, TABLE_MAX));
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
-    throw scenarioError(source, [{ path, message: `${shown(name)} cannot be read: ${error.message}` }]);
+    if (!(error instanceof UnreadableFileError)) throw error;
+    throw scenarioError(source, [
+      { path, message: `${describeValue(name)} cannot be read: ${error.message}` },
+    ]);
   }
 }
 
-/** A scenario as it is written, then each of its variants. ScenarioError with what is wrong in any of them. */
+/**
+ * Returns the baseline scenario followed by each of its variants. Throws one ScenarioError with the problems
+ * of all of them.
+ */
 export function parseVariants(
   text: string,
   fileName: string,
   overrides: Readonly<Record<string, unknown>> = {},
 ): Resolved[] {
   const { name: _, ...changes } = overrides;
-  const { variants } = variantsIn(writtenIn(text, fileName), ownNameOf(fileName), overrides);
+  const { variants } = variantsIn(parseRaw(text, fileName), scenarioNameOf(fileName), overrides);
   const readVariant = (name: string) => () => parseScenario(text, fileName, changes, {}, name);
-  return allRight([() => parseScenario(text, fileName, overrides), ...[...variants.keys()].map(readVariant)]);
+  return collectOrThrow([
+    () => parseScenario(text, fileName, overrides),
+    ...[...variants.keys()].map(readVariant),
+  ]);
 }
 
-/** SHA-256 of the text and of the files it names, in hex: names a scenario in results. */
+/**
+ * Returns the hexadecimal SHA-256 hash of a scenario's text and the files that it names. It identifies the
+ * scenario in results.
+ */
 export function scenarioHash(text: string, files: FileTexts): string {
   const hash = createHash("sha256").update(text);
   for (const name of Object.keys(files).sort()) hash.update(JSON.stringify([name, files[name]]));

@@ -1,16 +1,22 @@
-/** `include: estate.yaml`: a scenario that lies under this one. What both name is one thing, and this one has the last word. */
+/**
+ * Implements `include: estate.yaml`, which merges a scenario over another. Entries with the same name are
+ * merged, and the including file wins any conflict.
+ */
 
-import { isMap, type Path, type RawMap, valueAt } from "../paths.ts";
+import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { scenario } from "../schema/scenario.ts";
-import { located, ScenarioError, type Source, scenarioError } from "./problems.ts";
+import { locateAll, ScenarioError, type Source, scenarioError } from "./problems.ts";
 
-/** What a file holds, and what is needed to point into it. */
+/** The unvalidated data of a YAML file, with the source that is needed to report positions in it. */
 export interface Parsed {
   readonly file: Source;
   readonly data: RawMap;
 }
 
-/** The name of the file that is included, if any. ScenarioError when it is no name. */
+/**
+ * Returns the name of the included file, if there is one. Throws a ScenarioError if `include` is not a file
+ * name.
+ */
 export function includedName({ file, data: { include } }: Parsed): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
   const message = "expected a single file name, as in `include: estate.yaml`";
@@ -18,15 +24,16 @@ export function includedName({ file, data: { include } }: Parsed): string | unde
 }
 
 /**
- * Both as one scenario, whose problems are told where they are written. `parse` reads the included file, given what messages call
- * it. ScenarioError when that is no scenario, with nothing of its content: it may be anybody's secret.
+ * Returns `main` merged over the included file `name`, so that each problem is reported in the file where it
+ * was written. `parse` reads the included file, given the name to use in messages. If that file is not a
+ * scenario, this throws a ScenarioError without quoting it, because it could hold secrets.
  */
-export function withIncluded(own: Parsed, name: string, parse: (fileName: string) => Parsed): Parsed {
-  const under = scenarioIn(own.file, name, parse);
-  const { include: _, ...over } = own.data;
-  const includedAt = (path: Path) =>
-    stepsIn(under.data, path) > stepsIn(over, path) ? under.file : undefined;
-  return { file: { ...own.file, includedAt }, data: laidOver(under.data, over, []) as RawMap };
+export function withIncluded(main: Parsed, name: string, parse: (fileName: string) => Parsed): Parsed {
+  const base = scenarioIn(main.file, name, parse);
+  const { include: _, ...overlay } = main.data;
+  const includedAt = (path: KeyPath) =>
+    matchedDepth(base.data, path) > matchedDepth(overlay, path) ? base.file : undefined;
+  return { file: { ...main.file, includedAt }, data: merge(base.data, overlay, []) as RawMap };
 }
 
 function scenarioIn(source: Source, name: string, parse: (fileName: string) => Parsed): Parsed {
@@ -46,51 +53,58 @@ function scenarioIn(source: Source, name: string, parse: (fileName: string) => P
   if (data.clusters === undefined && data.domains === undefined)
     throw refused("it has no clusters or domains");
   const file = { ...parsed.file, isIncluded: true };
-  const stranger = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
-  if (stranger !== undefined) {
-    const [{ line, column }] = located(file, [{ path: [stranger], message: "", atKey: true }]);
+  const unknownKey = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
+  if (unknownKey !== undefined) {
+    const [{ line, column }] = locateAll(file, [{ path: [unknownKey], message: "", atKey: true }]);
     throw refused(`it has an unknown key at ${file.fileName}:${line}:${column}`);
   }
   const nested = ["include", "variants"].filter((key) => Object.hasOwn(data, key));
   const message = `this key is not allowed in an included file; move it to ${source.fileName}`;
   if (nested.length === 0) return { file, data };
-  const findings = nested.map((key) => ({ path: [key], message, atKey: true }));
-  throw new ScenarioError(located(file, findings));
+  const diagnostics = nested.map((key) => ({ path: [key], message, atKey: true }));
+  throw new ScenarioError(locateAll(file, diagnostics));
 }
 
-/** How much of a path is written. */
-function stepsIn(data: RawMap, path: Path): number {
+/** Returns how many leading keys of `path` exist in `data`. */
+function matchedDepth(data: RawMap, path: KeyPath): number {
   const missing = path.findIndex((_, i) => valueAt(data, path.slice(0, i + 1)) === undefined);
   return missing < 0 ? path.length : missing;
 }
 
-/** A key with nothing behind it, as over lines that are commented out, says nothing. */
-function laidOver(under: unknown, over: unknown, path: Path): unknown {
-  if (over === null || over === undefined) return under === undefined ? over : under;
-  const [lower, upper] = [under, over].map((one) =>
-    typeof one === "number" && isThing(path) ? { count: one } : one,
+/**
+ * Merges `overlay` over `base`. An empty key, such as one whose children are commented out, keeps the base
+ * value.
+ */
+function merge(base: unknown, overlay: unknown, path: KeyPath): unknown {
+  if (overlay === null || overlay === undefined) return base === undefined ? overlay : base;
+  const [lower, upper] = [base, overlay].map((value) =>
+    typeof value === "number" && isEntry(path) ? { count: value } : value,
   );
-  if (!isMap(lower) || !isMap(upper) || !isJoined(path, lower, upper)) return over;
+  if (!isMap(lower) || !isMap(upper) || !isMergeable(path, lower, upper)) return overlay;
   const keys = new Set([...Object.keys(lower), ...Object.keys(upper)]);
   return Object.fromEntries(
-    [...keys].map((key) => [key, laidOver(valueAt(lower, [key]), valueAt(upper, [key]), [...path, key])]),
+    [...keys].map((key) => [key, merge(valueAt(lower, [key]), valueAt(upper, [key]), [...path, key])]),
   );
 }
 
 const IN_CLUSTERS = ["hosts", "instances", "pools"];
 const CHOICES = ["platform", "recovery", "rebalancing", "storage"];
 
-/** `domains.rack`, `clusters.prod.hosts.esx` */
-function isThing(path: Path): boolean {
+/** Returns whether `path` leads to a named entry, such as `domains.rack` or `clusters.prod.hosts.esx`. */
+function isEntry(path: KeyPath): boolean {
   return path.length === 2 || (path.length === 4 && isInCluster(path));
 }
 
-function isInCluster([section, , key]: Path): boolean {
+function isInCluster([section, , key]: KeyPath): boolean {
   return section === "clusters" && IN_CLUSTERS.includes(String(key));
 }
 
-/** Things and their failures are joined by name, a choice with the same choice. Any other value is one: half of two is neither. */
-function isJoined(path: Path, lower: RawMap, upper: RawMap): boolean {
+/**
+ * Returns whether two maps at `path` are merged key by key. This holds for entries, their `failures`, and the
+ * settings of the same option. Any other value is replaced whole, because a mix of two values would mean
+ * neither.
+ */
+function isMergeable(path: KeyPath, lower: RawMap, upper: RawMap): boolean {
   const depth = isInCluster(path) ? 4 : 2;
   const [key, ...inside] = path.slice(depth).map(String);
   if (key === undefined) return true;

@@ -1,82 +1,94 @@
-/** From YAML text to a scenario that was read: SI units, every default filled in, and where each value is from. */
+/**
+ * Reads YAML text into a resolved scenario, with SI units, all defaults filled in, and the origin of each
+ * value.
+ */
 import { isLegacy } from "../../compat/scenario/detect.ts";
-import { inForceByOldPath, valuesInForce } from "../../compat/scenario/explained.ts";
+import { effectiveByOldPath, effectiveValues } from "../../compat/scenario/explained.ts";
 import { type Legacy, openLegacy } from "../../compat/scenario/open.ts";
-import type { Written } from "../../model/unknowns.ts";
+import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
 import { positionsBy } from "../compile/positions-by.ts";
-import { isMap, type Path, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
-import { type ExplainedValue, type Finding, Given, Reading } from "../schema/given.ts";
-import { managementOf } from "../schema/management.ts";
+import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { ConfigNode, type Diagnostic, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
+import { managementDefaults } from "../schema/management.ts";
 import { type Scenario, scenario as scenarioType } from "../schema/scenario.ts";
 import { shortText } from "../schema/type.ts";
-import { type LevelOf, type WrittenRange, withNumbers } from "../uncertainty/ranges.ts";
+import { type LevelOf, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
 import { includedName, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
-import { strangersIn } from "./strangers.ts";
+import { unresolvedNamesIn } from "./unresolved-names.ts";
 import { takeVariants, type WithVariants, writtenInVariant } from "./variants.ts";
-import { checkDocument, parsed } from "./yaml.ts";
+import { checkDocument, parseYaml } from "./yaml.ts";
 
-/** Texts of files by the names that a scenario gives them. */
+/** The contents of the files that a scenario refers to, keyed by the names that it uses for them. */
 export type FileTexts = Readonly<Record<string, string>>;
 
-/** A scenario that was read; `source` lets later checks point into the file. */
+/**
+ * A scenario that has been parsed, validated and completed with defaults. Its `source` lets later checks
+ * report positions in the file.
+ */
 export interface Resolved {
-  /** That of its file, or of the variant it is. */
+  /** The name of the variant, or else the base name of the scenario's file. */
   readonly name: string;
   readonly scenario: Scenario;
-  /** What a person wrote of it, with the changes of its variant and from outside. */
+  /**
+   * The data that the user wrote, with the variant's changes and the overrides applied but without defaults.
+   */
   readonly written: RawMap;
-  /** What is in force, in the words of the language, defaults filled in. */
+  /** The effective values in scenario syntax, including defaults. */
   readonly raw: RawMap;
-  /** Every value with where it comes from. */
+  /** Every effective value with its origin. */
   readonly values: readonly ExplainedValue[];
-  /** What it does not know; `scenario` and `raw` have a number for each. */
+  /** The uncertain parameters. `scenario` and `raw` hold one concrete value for each. */
   readonly ranges: readonly WrittenRange[];
-  /** To read it again by. */
-  readonly asWritten: Written;
+  /** The inputs that are needed to read the scenario again, for example with another parameter sample. */
+  readonly asWritten: WrittenScenario;
   readonly source: Source;
-  /** The outages of its script, if they are in a file. */
+  /** The outage log that the script replays, if it names one. */
   readonly record?: OutageRecord;
-  /** What it read besides itself, by the names it gives to files. */
+  /** The contents of the other files that were read, keyed by the names that the scenario uses for them. */
   readonly files: FileTexts;
-  /** Names of the variants written in it. */
+  /** The names of the variants that the scenario defines. */
   readonly variants: readonly string[];
-  /** The variant it is; undefined as it is written. */
+  /** The name of the selected variant, or undefined for the baseline. */
   readonly variant: string | undefined;
-  /** What was changed in it from outside, by path. */
+  /** The values that the caller overrode, keyed by dotted path. */
   readonly overrides: Readonly<Record<string, unknown>>;
-  /** Present only for a file of 0.1.0. Then `written` and `raw` are in that language, and `scenario` is only its translated part. */
+  /**
+   * Extra data that is present only for a file in the format of version 0.1.0. In that case `written` and
+   * `raw` use the old syntax, and `scenario` holds only the part that could be translated.
+   */
   readonly legacy?: Legacy;
 }
 
 interface ReadOptions {
-  /** Is asked for files that are not among its own; `path` is where the scenario names them. */
-  readonly textOf?: (name: string, source: Source, path: Path) => string;
-  /** Ranges have their middle values unless given. */
+  /**
+   * Returns the text of a file that was not supplied with the scenario. `path` is where the scenario names
+   * the file.
+   */
+  readonly textOf?: (name: string, source: Source, path: KeyPath) => string;
+  /** Returns the quantile to use for each uncertain parameter. The default is the median. */
   readonly levelOf?: LevelOf;
-  /** A file of 0.1.0 is read even if it has settings that cannot be simulated. */
+  /** If true, a file of version 0.1.0 is read even if it has settings that cannot be simulated. */
   readonly forConversion?: boolean;
 }
 
-/**
- * Reads a scenario, or one of its variants. ScenarioError with all problems.
- */
+/** Reads a scenario or one of its variants. Throws a ScenarioError that lists all problems found. */
 export function readScenario(
-  { text, fileName, ownName, overrides, files: fileTexts, variant }: Written,
-  { textOf = notAtHand, levelOf = () => 0.5, forConversion = false }: ReadOptions = {},
+  { text, fileName, ownName, overrides, files: fileTexts, variant }: WrittenScenario,
+  { textOf = throwMissingFile, levelOf = () => 0.5, forConversion = false }: ReadOptions = {},
 ): Resolved {
   const files = { ...fileTexts };
-  const textAt = (name: string, source: Source, path: Path) => {
+  const textAt = (name: string, source: Source, path: KeyPath) => {
     if (!Object.hasOwn(files, name)) files[name] = textOf(name, source, path);
     return files[name];
   };
-  const own = writtenIn(text, fileName);
-  const isOld = isLegacy(own.data);
-  const { file, data } = isOld ? own : wholeOf(own, textAt);
-  const { base, variants, findings: wrongVariants } = variantsIn({ file, data }, ownName, overrides);
-  // A variant stays what it is when an override takes it off the list.
+  const main = parseRaw(text, fileName);
+  const isOld = isLegacy(main.data);
+  const { file, data } = isOld ? main : resolveInclude(main, textAt);
+  const { base, variants, diagnostics: variantErrors } = variantsIn({ file, data }, ownName, overrides);
+  // The selected variant still applies if an override removes it from the list of variants.
   const changes =
     variant === undefined ? {} : (variants.get(variant) ?? takeVariants(data, ownName).variants.get(variant));
   if (changes === undefined)
@@ -87,34 +99,35 @@ export function readScenario(
   const { name = variant ?? (isOld ? data.name : ownName), ...others } = overrides;
   const ofBase = Object.entries(others).filter(([path]) => !isOfVariants(path));
   const written = changed(file, base, { ...changes, ...Object.fromEntries(ofBase) });
-  if (isOld && wrongVariants.length > 0) throw scenarioError(inFile, wrongVariants);
+  if (isOld && variantErrors.length > 0) throw scenarioError(inFile, variantErrors);
   const { legacy, source } = isOld
     ? openLegacy(written, inFile, { textOf: textAt, forConversion })
     : { legacy: undefined, source: inFile };
   const current = legacy?.translation ?? written;
-  const { numbers, ranges, findings: wrongRanges } = withNumbers(current, source, levelOf);
-  if (wrongRanges.length > 0) throw scenarioError(source, wrongRanges);
+  const { numbers, ranges, findings: rangeErrors } = substituteRanges(current, source, levelOf);
+  if (rangeErrors.length > 0) throw scenarioError(source, rangeErrors);
 
-  const reading = new Reading();
-  const given = new Given(reading, [], numbers, managementOf(current), "platform default");
-  const scenario = given.read(scenarioType);
-  const findings = [...wrongVariants, ...reading.findings];
-  if (findings.length > 0) throw wrongAs(source, [...findings, ...strangersIn(reading, current)]);
+  const context = new ReadContext();
+  const root = new ConfigNode(context, [], numbers, managementDefaults(current), "platform default");
+  const scenario = root.read(scenarioType);
+  const diagnostics = [...variantErrors, ...context.diagnostics];
+  if (diagnostics.length > 0)
+    throw validationError(source, [...diagnostics, ...unresolvedNamesIn(context, current)]);
   const recorded = scenario.script?.record;
   const record = recorded && readOutages(recorded, textAt(recorded.file, source, ["script", "file"]));
   if (Array.isArray(record)) throw scenarioError(source, record);
   const aboveRanges = new Set(
     ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
   );
-  const read = reading.values.map((value) =>
+  const read = context.values.map((value) =>
     aboveRanges.has(value.path) ? withRanges(value, written) : value,
   );
-  const values = bySection(legacy === undefined ? read : valuesInForce(legacy, scenario, read));
+  const values = bySection(legacy === undefined ? read : effectiveValues(legacy, scenario, read));
   return {
     name: String(name),
     scenario,
     written,
-    raw: legacy === undefined ? reading.raw : inForceByOldPath(legacy, values),
+    raw: legacy === undefined ? context.raw : effectiveByOldPath(legacy, values),
     values,
     ranges,
     asWritten: { text, fileName, ownName, overrides, files, variant },
@@ -128,78 +141,96 @@ export function readScenario(
   };
 }
 
-/** The variants of a scenario after the overrides that concern them, such as `{variants: null}`. */
+/**
+ * Returns the variants of a scenario after applying the overrides that concern them, such as `{variants:
+ * null}`.
+ */
 export function variantsIn(
   { file, data }: Parsed,
   ownName: string,
-  overrides: Written["overrides"],
+  overrides: WrittenScenario["overrides"],
 ): WithVariants {
-  const own = Object.entries(overrides).filter(([path]) => isOfVariants(path));
-  return takeVariants(own.length === 0 ? data : changed(file, data, Object.fromEntries(own)), ownName);
+  const variantOverrides = Object.entries(overrides).filter(([path]) => isOfVariants(path));
+  return takeVariants(
+    variantOverrides.length === 0 ? data : changed(file, data, Object.fromEntries(variantOverrides)),
+    ownName,
+  );
 }
 
 function isOfVariants(path: string): boolean {
   return path === "variants" || path.startsWith("variants.");
 }
 
-/** A scenario with what it includes. */
-export function wholeOf(own: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
-  const name = includedName(own);
-  if (name === undefined) return own;
-  const text = textOf(name, own.file, ["include"]);
-  return withIncluded(own, name, (fileName) => writtenIn(text, fileName));
+/** Returns the parsed file `main` merged with the file that it includes, if any. */
+export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
+  const name = includedName(main);
+  if (name === undefined) return main;
+  const text = textOf(name, main.file, ["include"]);
+  return withIncluded(main, name, (fileName) => parseRaw(text, fileName));
 }
 
-/** A value that holds ranges is told as it is written, and the numbers that stand for them beside it. */
-function withRanges(told: ExplainedValue, written: RawMap): ExplainedValue {
-  const value = shortText(valueAt(written, parsePath(told.path)));
-  return { ...told, value, standsFor: `median ${told.value}` };
+/**
+ * Returns `explained` with its uncertain parameters shown as the user wrote them, and their medians in
+ * `standsFor`.
+ */
+function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
+  const value = shortText(valueAt(written, parsePath(explained.path)));
+  return { ...explained, value, standsFor: `median ${explained.value}` };
 }
 
-function notAtHand(name: string, source: Source, path: Path): string {
+function throwMissingFile(name: string, source: Source, path: KeyPath): string {
   const message = `${JSON.stringify(name)} was not saved or supplied with the scenario`;
   throw scenarioError(source, [{ path, message }]);
 }
 
-/** What a file holds, in whatever words: maps, lists and scalars. ScenarioError when it is no YAML, or no map. */
-export function writtenIn(text: string, fileName: string): Parsed {
-  const file = parsed(text, fileName);
-  const wrong = syntaxError(file);
-  if (wrong !== undefined) throw wrong;
+/**
+ * Parses YAML text into unvalidated maps, lists and scalars. Throws a ScenarioError if it is not a valid YAML
+ * map.
+ */
+export function parseRaw(text: string, fileName: string): Parsed {
+  const file = parseYaml(text, fileName);
+  const error = syntaxError(file);
+  if (error !== undefined) throw error;
   checkDocument(file);
   return { file, data: plainData(file) };
 }
 
-/** Values of one section together, in the order in which the sections were read first. */
+/** Returns `values` grouped by section, in the order in which the sections first occur. */
 function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
   return [...positionsBy(values, ({ section }) => section).values()].flatMap((indices) =>
     indices.map((i) => values[i]),
   );
 }
 
-/** A file in the language of 0.1.0 that lacks its `name` gets a few errors, and then the remedy for all of them. */
-const MOST_OLD = 5;
+/**
+ * The maximum number of errors about keys of version 0.1.0. More suggest an old file that lacks its `name`,
+ * so one hint replaces the rest.
+ */
+const OLD_KEY_ERRORS_MAX = 5;
 
-function wrongAs(source: Source, findings: readonly Finding[]): ScenarioError {
-  const old = findings.filter(({ isOld }) => isOld);
-  const { problems } = scenarioError(source, old.length > MOST_OLD ? old : findings);
-  if (old.length <= MOST_OLD) return new ScenarioError(problems);
+function validationError(source: Source, diagnostics: readonly Diagnostic[]): ScenarioError {
+  const old = diagnostics.filter(({ isOld }) => isOld);
+  const { problems } = scenarioError(source, old.length > OLD_KEY_ERRORS_MAX ? old : diagnostics);
+  if (old.length <= OLD_KEY_ERRORS_MAX) return new ScenarioError(problems);
   const message = `more keys are from version 0.1.0; add the "name" key that this format requires, then run the file as it is or upgrade it with "quorate convert ${source.fileName}"`;
-  return new ScenarioError([...problems.slice(0, MOST_OLD), { ...problems[MOST_OLD], message }]);
+  return new ScenarioError([
+    ...problems.slice(0, OLD_KEY_ERRORS_MAX),
+    { ...problems[OLD_KEY_ERRORS_MAX], message },
+  ]);
 }
 
-/** The document as maps, lists and scalars. */
+/** Converts the YAML document to plain maps, lists and scalars. Throws a ScenarioError unless it is a map. */
 function plainData(source: Source): RawMap {
-  const wrong = (message: string) => scenarioError(source, [{ path: [], message }]);
+  const errorWith = (message: string) => scenarioError(source, [{ path: [], message }]);
   let data: unknown;
   try {
-    // What aliases come to has been counted.
+    // The library's alias limit is not needed, because `checkDocument` has already bounded the expanded size.
     data = source.document.toJS({ maxAliasCount: -1 });
   } catch (error) {
-    throw wrong(error instanceof Error ? error.message : String(error));
+    throw errorWith(error instanceof Error ? error.message : String(error));
   }
-  if (data === null || data === undefined) throw wrong("the file is empty");
-  if (!isMap(data)) throw wrong("a scenario must be a YAML map with keys such as clusters and services");
+  if (data === null || data === undefined) throw errorWith("the file is empty");
+  if (!isMap(data)) throw errorWith("a scenario must be a YAML map with keys such as clusters and services");
   return data;
 }
 

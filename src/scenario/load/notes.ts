@@ -1,32 +1,43 @@
-/** What decides although no line of the scenario says it, in sentences for `quorate validate`. */
+/**
+ * Produces the notes that `quorate validate` prints about important defaults that the scenario does not
+ * mention.
+ */
 import type { Resolved } from "./load.ts";
 
-/** Of a scenario as it is written and its variants. */
+/** Returns the notes on a baseline scenario and its variants, one sentence each. */
 export function notesOn(base: Resolved, variants: readonly Resolved[]): string[] {
-  return [...sizes(base), ...variants.flatMap((variant) => lostRecovery(base, variant))];
+  return [...defaultSizeNotes(base), ...variants.flatMap((variant) => lostRecovery(base, variant))];
 }
 
-/** Whether a cluster has room hangs on how large its instances are. */
-function sizes({ values }: Resolved): string[] {
-  const unsaid = new Map<string, string[]>();
+/**
+ * Returns a note that lists the instance groups with a default size, because sizes decide whether a cluster
+ * has free capacity.
+ */
+function defaultSizeNotes({ values }: Resolved): string[] {
+  const defaulted = new Map<string, string[]>();
   for (const { path, value, origin } of values) {
     const [, group, key] = /^clusters\..+\.instances\.(.+)\.(cpu|memory)$/.exec(path) ?? [];
     if (group === undefined || origin !== "assumption") continue;
-    unsaid.set(group, [...(unsaid.get(group) ?? []), key === "cpu" ? `${value} vCPUs` : value]);
+    defaulted.set(group, [...(defaulted.get(group) ?? []), key === "cpu" ? `${value} vCPUs` : value]);
   }
-  const list = [...unsaid].map(([group, size]) => `${group} (${size.join(", ")})`);
+  const list = [...defaulted].map(([group, size]) => `${group} (${size.join(", ")})`);
   return list.length === 0 ? [] : [`these instance groups use the default size: ${list.join(", ")}`];
 }
 
-/** Another platform may not restart what a lost host ran, and nobody decided that. */
+/**
+ * Returns a note for each cluster whose variant switches to a platform that does not restart instances by
+ * default, and so loses automatic recovery without specifying that.
+ */
 function lostRecovery(base: Resolved, variant: Resolved): string[] {
   return Object.entries(variant.scenario.clusters).flatMap(([name, { on, recovery }]) => {
     const before = base.scenario.clusters[name];
     if (before === undefined || before.on === on) return [];
     const path = `clusters.${name}.recovery`;
-    const isSaid = variant.values.some((one) => one.path === path && one.origin === "set by you");
-    if (!isByHand(recovery.name) || isByHand(before.recovery.name) || isSaid) return [];
-    const choices = Object.keys(on.recovery).filter((choice) => !isByHand(choice));
+    const isExplicit = variant.values.some(
+      (explained) => explained.path === path && explained.origin === "set by you",
+    );
+    if (!isManual(recovery.name) || isManual(before.recovery.name) || isExplicit) return [];
+    const choices = Object.keys(on.recovery).filter((choice) => !isManual(choice));
     if (choices.length === 0) return [];
     return [
       `variant ${variant.name}: ${on.name} does not restart instances automatically by default, but the baseline uses ${before.recovery.name} on ${before.on.name}; for a fair comparison, also set ${path} to ${choices.join(" or ")}`,
@@ -34,6 +45,6 @@ function lostRecovery(base: Resolved, variant: Resolved): string[] {
   });
 }
 
-function isByHand(recovery: string): boolean {
+function isManual(recovery: string): boolean {
   return recovery === "none" || recovery === "people";
 }

@@ -1,10 +1,11 @@
-/** Changes of a scenario by path: variants, sweeps, options of the command line. */
-import { isMap, NO_KEYS, parsePath, type RawMap } from "../paths.ts";
-import { DEEPEST, LONGEST } from "./yaml.ts";
+/** Applies changes to a scenario by path, for variants, sweeps and command-line options. */
+import { FORBIDDEN_KEYS, isMap, parsePath, type RawMap } from "../paths.ts";
+import { NESTING_MAX, SCALAR_LENGTH_MAX } from "./yaml.ts";
 
 /**
- * Sets values at paths, making maps on the way; null takes away what is there. Returns a new tree. SyntaxError for a path that
- * cannot be read or leads nowhere.
+ * Returns a copy of `written` with each override set at its dotted path, creating maps as needed. A null
+ * value removes the key. Throws a SyntaxError if a path is malformed or passes through a value that is not a
+ * map.
  */
 export function applyOverrides(written: RawMap, overrides: Readonly<Record<string, unknown>>): RawMap {
   const raw = copyTree(written) as RawMap;
@@ -15,7 +16,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
     let parent: unknown = raw;
     path.forEach((step, i) => {
       if (typeof parent === "object" && parent !== null)
-        parent = inside(parent as RawMap, step, path[i + 1] ?? key);
+        parent = ensureChild(parent as RawMap, step, path[i + 1] ?? key);
     });
     if (typeof parent !== "object" || parent === null)
       throw new SyntaxError(`${text} cannot be set, because one of its parents is not a map`);
@@ -25,19 +26,25 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
   return raw;
 }
 
-/** Changes can come from the folder of a run: they hold nothing that the text of a scenario could not. */
+/**
+ * Applies the limits for scenario text to an override, because overrides can come from an untrusted results
+ * folder.
+ */
 function check(path: readonly string[], value: unknown): void {
-  const forbidden = path.find((step) => NO_KEYS.includes(step));
+  const forbidden = path.find((step) => FORBIDDEN_KEYS.includes(step));
   if (forbidden !== undefined) throw new SyntaxError(`"${forbidden}" cannot be overridden`);
-  if (path.length > DEEPEST) throw new SyntaxError("nested too deeply");
-  if ([...path, value].some((one) => typeof one === "string" && one.length > LONGEST))
+  if (path.length > NESTING_MAX) throw new SyntaxError("nested too deeply");
+  if ([...path, value].some((part) => typeof part === "string" && part.length > SCALAR_LENGTH_MAX))
     throw new SyntaxError("a key or value is too long");
   if (typeof value === "object")
     for (const [key, inner] of Object.entries(value ?? {})) check([...path, key], inner);
 }
 
-/** What is under a key, made where there is nothing; what is written short gets room: `ha` becomes `{ha: {}}`, 5 `{count: 5}`. */
-function inside(parent: RawMap, key: string, next: string): unknown {
+/**
+ * Returns the child of `parent` at `key`, creating it if necessary. Short forms are expanded so that `next`
+ * can be set in them: `ha` becomes `{ha: {}}`, and `5` becomes `{count: 5}`.
+ */
+function ensureChild(parent: RawMap, key: string, next: string): unknown {
   if (!Object.hasOwn(parent, key) || parent[key] === null) parent[key] = {};
   if (typeof parent[key] === "number") parent[key] = { count: parent[key] };
   if (key === "failures" && typeof parent[key] === "string") parent[key] = { from: parent[key] };
@@ -45,7 +52,10 @@ function inside(parent: RawMap, key: string, next: string): unknown {
   return parent[key];
 }
 
-/** A deep copy without sharing: YAML aliases become copies, so that a change of one does not show in the other. */
+/**
+ * Returns a deep copy in which YAML aliases are separate copies, so that changing one does not change the
+ * others.
+ */
 function copyTree(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copyTree);
   if (!isMap(value)) return value;

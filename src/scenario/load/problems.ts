@@ -1,6 +1,7 @@
 /**
- * Problems with a scenario, for a person: where (file:line:column and path), what is wrong, what would be right, and the
- * wrong value with a caret: nothing else of the file, which may be somebody's secrets. Whatever finds a problem (YAML, the schema, the compiler) ends up here.
+ * Turns the errors of the YAML parser, the schema and the compiler into messages for the user. Each gives the
+ * position (file:line:column and path), the problem, a suggestion and the invalid value with a caret. Nothing
+ * else from the file is shown, because it could hold secrets.
  */
 import {
   type Document,
@@ -15,9 +16,9 @@ import {
   type YAMLMap,
 } from "yaml";
 import { bytesOf, shortened } from "../../text/visible.ts";
-import { type Path, pathText } from "../paths.ts";
-import type { Finding } from "../schema/given.ts";
-import { unquoted } from "./unquoted.ts";
+import { type KeyPath, pathText } from "../paths.ts";
+import type { Diagnostic } from "../schema/config-node.ts";
+import { redact } from "./redact.ts";
 
 /** An error in a scenario, with its line and column counted from 1. */
 export interface Problem {
@@ -39,17 +40,21 @@ interface Quote {
   readonly wrong: string;
 }
 
-/** A scenario's text and what is needed to point into it. */
+/**
+ * The text of a scenario file, with the syntax tree and line index that are needed to report positions in it.
+ */
 export interface Source {
   readonly fileName: string;
   readonly text: string;
   readonly document: Document;
   readonly lines: LineCounter;
   readonly variant?: string;
-  /** Where a person wrote what is at a path; as it is unless given. */
-  readonly writtenAt?: (path: Path) => Path;
-  /** The included file, if that is where a path is written. */
-  readonly includedAt?: (path: Path) => Source | undefined;
+  /**
+   * Maps a path in the effective scenario to the path where the user wrote it. By default the two are equal.
+   */
+  readonly writtenAt?: (path: KeyPath) => KeyPath;
+  /** Returns the source of the included file if the value at `path` was written there. */
+  readonly includedAt?: (path: KeyPath) => Source | undefined;
   readonly isIncluded?: boolean;
 }
 
@@ -67,25 +72,28 @@ export class ScenarioError extends Error {
   }
 }
 
-/** Of more problems most follow from the first. */
-const TOLD_MAX = 10;
-/** Bytes of all that are told; the first always is. */
-const TOLD_BYTES = 3300;
+/** The maximum number of problems in one message. Further problems are mostly consequences of the first. */
+const PRINTED_MAX = 10;
+/** The maximum total size of the printed problems, in bytes. The first problem is always printed. */
+const PRINTED_BYTES_MAX = 3300;
 
-/** The first problems, and how many more there are. */
-export function problemsText(all: readonly Problem[]): string {
-  const told = all.slice(0, TOLD_MAX).map(printed);
-  while (told.length > 1 && bytesOf(told.join("\n")) > TOLD_BYTES) told.pop();
-  const more = all.length - told.length;
-  return [...told, ...(more > 0 ? [`... and ${more} more`] : [])].join("\n");
+/** Formats the first few `problems`, followed by the number that were left out. */
+export function problemsText(problems: readonly Problem[]): string {
+  const texts = problems.slice(0, PRINTED_MAX).map(formatProblem);
+  while (texts.length > 1 && bytesOf(texts.join("\n")) > PRINTED_BYTES_MAX) texts.pop();
+  const more = problems.length - texts.length;
+  return [...texts, ...(more > 0 ? [`... and ${more} more`] : [])].join("\n");
 }
 
-/** What all of these make of one file; ScenarioError with the problems of all, each once. */
-export function allRight<T>(makers: readonly (() => T)[]): T[] {
+/**
+ * Calls all `tasks` and returns their results. If any throws a ScenarioError, throws one that combines the
+ * distinct problems of all tasks.
+ */
+export function collectOrThrow<T>(tasks: readonly (() => T)[]): T[] {
   const problems = new Map<string, Problem>();
-  const made = makers.flatMap((make) => {
+  const results = tasks.flatMap((task) => {
     try {
-      return [make()];
+      return [task()];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       for (const problem of error.problems) {
@@ -96,48 +104,57 @@ export function allRight<T>(makers: readonly (() => T)[]): T[] {
       return [];
     }
   });
-  if (problems.size > 0) throw new ScenarioError([...problems.values()].sort(inOrder));
-  return made;
+  if (problems.size > 0) throw new ScenarioError([...problems.values()].sort(byPosition));
+  return results;
 }
 
-function inOrder(a: Problem, b: Problem): number {
+function byPosition(a: Problem, b: Problem): number {
   return Number(a.included ?? false) - Number(b.included ?? false) || a.line - b.line || a.column - b.column;
 }
 
-/** Findings with positions, in the order of the file; of an included file they repeat nothing that is wrong. */
-export function scenarioError(source: Source, findings: readonly Finding[]): ScenarioError {
-  return new ScenarioError(eachOnce(findings.map((finding) => placed(source, finding, true))));
+/**
+ * Returns a ScenarioError for `diagnostics`, sorted by position. Messages about an included file are
+ * redacted.
+ */
+export function scenarioError(source: Source, diagnostics: readonly Diagnostic[]): ScenarioError {
+  return new ScenarioError(sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic, true))));
 }
 
-/** The same as they are, for warnings and for what has no word of the file. */
-export function located(source: Source, findings: readonly Finding[]): Problem[] {
-  return eachOnce(findings.map((finding) => placed(source, finding)));
+/**
+ * Returns `diagnostics` as sorted problems without redacting them. Use it for warnings and for messages that
+ * quote nothing from the file.
+ */
+export function locateAll(source: Source, diagnostics: readonly Diagnostic[]): Problem[] {
+  return sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic)));
 }
 
-function eachOnce(problems: Problem[]): Problem[] {
-  return [...new Map(problems.sort(inOrder).map((problem) => [printed(problem), problem])).values()];
+function sortedUnique(problems: Problem[]): Problem[] {
+  return [...new Map(problems.sort(byPosition).map((problem) => [formatProblem(problem), problem])).values()];
 }
 
-/** What the YAML parser says to programmers, for whoever writes a scenario. */
-const YAML_REMEDIES: Readonly<Record<string, string>> = {
+/** Replacements, by error code, for messages of the YAML parser that are aimed at programmers. */
+const YAML_MESSAGES: Readonly<Record<string, string>> = {
   NON_STRING_KEY: "a key must be a name, not a map or list",
 };
 
-/** The first error or warning of the YAML parser; others, and what is taken for a key, are its consequences as a rule. */
+/**
+ * Returns the first error or warning of the YAML parser, if any. Later errors, and errors about non-string
+ * keys, are usually consequences of that one.
+ */
 export function syntaxError(source: Source): ScenarioError | undefined {
-  const all = [...source.document.errors, ...source.document.warnings];
-  const first = all.find(({ code }) => code !== "NON_STRING_KEY") ?? all[0];
+  const errors = [...source.document.errors, ...source.document.warnings];
+  const first = errors.find(({ code }) => code !== "NON_STRING_KEY") ?? errors[0];
   if (first === undefined) return undefined;
   const { pos, message, code } = first;
   const isList = source.text.endsWith(" of [", pos[0] + 1);
-  const remedy = isList
+  const advice = isList
     ? 'brackets are not allowed after "of"; join the names with +, as in 1 of feed + battery'
-    : YAML_REMEDIES[code];
-  // Behind a colon the parser repeats the text, to the end of the line.
-  return errorAt(source, pos[0], remedy ?? shortened(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX));
+    : YAML_MESSAGES[code];
+  // Drop everything after the colon, where the parser quotes the rest of the source line.
+  return errorAt(source, pos[0], advice ?? shortened(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX));
 }
 
-/** A problem at an offset of the text. */
+/** Returns a ScenarioError at the character `offset` of the source text. */
 export function errorAt(
   source: Pick<Source, "fileName" | "lines">,
   offset: number,
@@ -147,23 +164,26 @@ export function errorAt(
   return new ScenarioError([{ file: source.fileName, ...position, path: "", message }]);
 }
 
-/** A problem with a node of YAML. */
+/** Returns a ScenarioError that points at and quotes the YAML node `wrong`. */
 export function errorIn(source: Source, wrong: Node, message: string): ScenarioError {
   const [problem] = errorAt(source, startOf(wrong) ?? 0, message).problems;
   const quote = wrong === source.document.contents ? undefined : quoteOf(source, { wrong });
   return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);
 }
 
-/** Line and column of an offset, from 1. */
+/** Returns the line and column of a character `offset`, both counted from 1. */
 function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: number; column: number } {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(1, line), column: Math.max(1, col) };
 }
 
-/** A finding with its position. */
-export function placed(
+/**
+ * Converts a diagnostic into a problem with a file position. If `isError` is set, a message about an included
+ * file is redacted.
+ */
+export function locate(
   source: Source,
-  { path: found, message, atKey = false }: Finding,
+  { path: found, message, atKey = false }: Diagnostic,
   isError = false,
 ): Problem {
   const path = source.writtenAt?.(found) ?? found;
@@ -180,9 +200,9 @@ export function placed(
     path: pathText(isHidden && isKeyWrong ? path.slice(0, -1) : path),
     message: shortened(
       isHidden
-        ? unquoted(message, written.document, [isKeyWrong && (spot.key ?? spot.wrong), spot.value])
+        ? redact(message, written.document, [isKeyWrong && (spot.key ?? spot.wrong), spot.value])
         : message,
-      WHOLE_MAX,
+      STORED_MESSAGE_MAX,
     ),
     ...(isElsewhere && { variant }),
     ...(written.isIncluded && { included: true }),
@@ -190,15 +210,21 @@ export function placed(
   };
 }
 
-/** Nodes of YAML: what is wrong, nothing if it is the whole file; its key, if it is the value of one; and the value that it is about, or that should hold it. */
+/**
+ * The YAML nodes that a problem refers to. `wrong` is the node to point at, or undefined for the whole file.
+ * `key` is its key if that node is a map value. `value` is the value concerned, or the map that should
+ * contain it.
+ */
 interface Spot {
   readonly wrong?: unknown;
   readonly key?: unknown;
   readonly value?: unknown;
 }
 
-/** Where a path is in the text; where it ends early (a key is missing), the key of what should hold it. */
-function spotOf({ document }: Source, path: Path, atKey: boolean): Spot {
+/**
+ * Returns the YAML nodes at `path`. If a key is missing, points at the key of the map that should contain it.
+ */
+function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
   let node: unknown = document.contents;
   let key: unknown;
   for (const step of path) {
@@ -206,35 +232,40 @@ function spotOf({ document }: Source, path: Path, atKey: boolean): Spot {
     if (pair.key === undefined) return { wrong: key, value: node };
     [key, node] = [pair.key, pair.value];
   }
-  // A list or map starts on a line of its own, and YAML makes a missing value null: the key says more.
+  // Point at the key if the value is a block list or map, which starts on a later line, or if it is missing
+  // (null).
   const isBlock = (isYamlMap(node) || isSeq(node)) && node.flow !== true;
   const isEmpty = startOf(node) === undefined || (isScalar(node) && node.value === null);
   const isKey = atKey || isBlock || isEmpty || key === undefined || key === node;
   return isKey ? { wrong: key, value: node } : { wrong: node, key, value: node };
 }
 
-/** Characters of a key and of a value that are quoted, so that both fit 80 columns. */
-const KEY_QUOTED = 20;
-const WRONG_QUOTED = 50;
+/**
+ * The maximum length of a quoted key, in characters. Together with the quoted value, it fits in 80 columns.
+ */
+const QUOTED_KEY_MAX = 20;
+const QUOTED_VALUE_MAX = 50;
 
 function quoteOf({ text }: Source, spot: Spot): Quote | undefined {
   const [key, wrong] = [spot.key, spot.wrong].map((node) => {
     const written = isNode(node) && node.range ? text.slice(node.range[0], node.range[1]) : "\n";
-    // What goes over lines can have comments in it.
+    // A node that spans several lines is not quoted, because it can contain comments.
     return written.includes("\n") ? undefined : written;
   });
   if (!wrong) return undefined;
-  return { ...(key && { key: shortened(key, KEY_QUOTED) }), wrong: shortened(wrong, WRONG_QUOTED) };
+  return { ...(key && { key: shortened(key, QUOTED_KEY_MAX) }), wrong: shortened(wrong, QUOTED_VALUE_MAX) };
 }
 
-/** What a map has under a key; an item of a list is pointed at itself. */
+/** Returns the key and value nodes at `step` in a map. For a list item, both are the item itself. */
 function child(node: unknown, step: string | number): Partial<Pair> {
   if (isYamlMap(node)) return pairsOf(node).get(String(step)) ?? {};
   const item = isSeq(node) ? node.items[Number(step)] : undefined;
   return { key: item, value: item };
 }
 
-/** A map with thousands of keys can have a problem at each. */
+/**
+ * Caches an index of each map's keys, because a map with thousands of keys can have a problem at every key.
+ */
 const PAIRS = new WeakMap<YAMLMap, ReadonlyMap<unknown, Pair>>();
 
 function pairsOf(map: YAMLMap): ReadonlyMap<unknown, Pair> {
@@ -248,14 +279,19 @@ function startOf(node: unknown): number | undefined {
   return (node as Node | null | undefined)?.range?.[0];
 }
 
-/** Characters of a path and a message, whatever a file makes them say. */
+/**
+ * The maximum length of a printed path, in characters, so that a file cannot cause arbitrarily long output.
+ */
 const PATH_MAX = 120;
+/** The maximum length of a printed message, in characters. */
 const MESSAGE_MAX = 320;
-/** Of a message where it is data, as in JSON. */
-const WHOLE_MAX = 1000;
+/** The maximum length of a message in structured output such as JSON, in characters. */
+const STORED_MESSAGE_MAX = 1000;
 
-/** `file:line:col path: message`, and what is wrong with a caret under it. */
-function printed({ file, line, column, path, message, variant, quote }: Problem): string {
+/**
+ * Formats a problem as `file:line:column path: message`, followed by the invalid value with a caret under it.
+ */
+function formatProblem({ file, line, column, path, message, variant, quote }: Problem): string {
   const where = variant === undefined ? "" : `in variant ${shortened(variant, PATH_MAX)}: `;
   const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
   if (quote === undefined) return head;

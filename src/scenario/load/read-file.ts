@@ -1,10 +1,12 @@
-/** Reads files that may be somebody else's: never without end, and never what lies elsewhere. */
+/**
+ * Reads untrusted files, with a limit on their size. A scenario can only name files in or below its folder.
+ */
 import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
 
-/** Why a file is not read; says nothing of what is in it. */
-export class Unreadable extends Error {
-  /** The system's code for the reason, such as ENOENT, if it has one. */
+/** Signals that a file cannot be read. The message gives the reason and never includes the file's content. */
+export class UnreadableFileError extends Error {
+  /** The system's error code, such as ENOENT, if there is one. */
   readonly code: string | undefined;
 
   constructor(message: string, code?: string) {
@@ -15,76 +17,89 @@ export class Unreadable extends Error {
 
 export const MB = 1_000_000;
 
-const WHY: Readonly<Record<string, string>> = {
+const ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file",
   ENOTDIR: "there is no such file",
   EACCES: "permission to read the file was denied",
   ELOOP: "the path contains a symbolic link loop",
 };
 
-/** What the shell hands over: /dev/stdin, <(make-site), >(gzip). */
+/**
+ * Matches the paths of streams that a shell provides, such as /dev/stdin or the result of `<(make-site)` or
+ * `>(gzip)`.
+ */
 export const STREAM = /^\/dev\/(null|stdin|stdout|stderr|fd\/\d+)$|^\/proc\/self\/fd\/\d+$/;
 
-/** A file that a person gave, or a pipe, of at most so many bytes. Throws Unreadable. */
-export function givenBytes(file: string, most: number): Buffer {
-  return orUnreadable(() => bytesAt(file, most, true));
+/**
+ * Reads a file or pipe that the user named. Throws an UnreadableFileError if that fails or it exceeds
+ * `maxBytes`.
+ */
+export function readUserFile(file: string, maxBytes: number): Buffer {
+  return orUnreadable(() => bytesAt(file, maxBytes, true));
 }
 
-/** A regular file that `scenario` names, whose real path is in the scenario's folder or below. Throws Unreadable. */
-export function namedBytes(name: string, scenario: string, most: number): Buffer {
+/**
+ * Reads the file `name` that the scenario file `scenario` refers to. Throws an UnreadableFileError unless it
+ * is a regular file of at most `maxBytes` whose real path is in or below the scenario's folder.
+ */
+export function readReferencedFile(name: string, scenario: string, maxBytes: number): Buffer {
   if (STREAM.test(scenario))
-    throw new Unreadable("a scenario that is read from a pipe cannot refer to other files");
+    throw new UnreadableFileError("a scenario that is read from a pipe cannot refer to other files");
   return orUnreadable(() => {
     const folder = resolve(dirname(scenario));
-    // First by its name, so that nobody learns what there is elsewhere.
-    const real = realpathSync(below(folder, resolve(folder, name)));
-    return bytesAt(below(realpathSync(folder), real), most, false);
+    // Check the path before resolving links, so that error messages do not reveal which files exist
+    // elsewhere.
+    const real = realpathSync(requireInside(folder, resolve(folder, name)));
+    return bytesAt(requireInside(realpathSync(folder), real), maxBytes, false);
   });
 }
 
-function below(folder: string, path: string): string {
-  const way = relative(folder, path);
-  if (way.split(sep)[0] !== ".." && !isAbsolute(way)) return path;
-  throw new Unreadable("it is outside the scenario's folder; copy it into that folder");
+function requireInside(folder: string, path: string): string {
+  const relativePath = relative(folder, path);
+  if (relativePath.split(sep)[0] !== ".." && !isAbsolute(relativePath)) return path;
+  throw new UnreadableFileError("it is outside the scenario's folder; copy it into that folder");
 }
 
-function bytesAt(file: string, most: number, mayBePipe: boolean): Buffer {
-  // Looked at before it is opened: to open a device can do something.
-  const kind = statSync(file);
-  if (kind.isDirectory()) throw new Unreadable("this is a folder, not a file", "EISDIR");
-  if (!kind.isFile() && !(mayBePipe && (kind.isFIFO() || STREAM.test(file))))
-    throw new Unreadable(`this is a ${kind.isFIFO() ? "pipe" : "device"}, not a file`);
-  // Or a pipe that nobody writes to would be waited for for ever.
+function bytesAt(file: string, maxBytes: number, mayBePipe: boolean): Buffer {
+  // Check the file type first, because merely opening a device can have side effects.
+  const stats = statSync(file);
+  if (stats.isDirectory()) throw new UnreadableFileError("this is a folder, not a file", "EISDIR");
+  if (!stats.isFile() && !(mayBePipe && (stats.isFIFO() || STREAM.test(file))))
+    throw new UnreadableFileError(`this is a ${stats.isFIFO() ? "pipe" : "device"}, not a file`);
+  // Without O_NONBLOCK, opening a pipe that has no writer would block forever.
   const descriptor = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);
   try {
-    return bytesIn(descriptor, most);
+    return bytesIn(descriptor, maxBytes);
   } finally {
     closeSync(descriptor);
   }
 }
 
 const CHUNK = 65_536;
-/** How long a pipe is given to find its writer, and between two looks at it, ms. */
-const PATIENCE = 2000;
-const PAUSE = 2;
+/** How long to wait for a pipe to get a writer, in milliseconds. */
+const WRITER_TIMEOUT_MS = 2000;
+const POLL_INTERVAL_MS = 2;
 
-function bytesIn(descriptor: number, most: number): Buffer {
-  const kind = fstatSync(descriptor);
+function bytesIn(descriptor: number, maxBytes: number): Buffer {
+  const stats = fstatSync(descriptor);
   const chunks: Buffer[] = [];
   const chunk = Buffer.allocUnsafe(CHUNK);
-  const patientUntil = kind.isFIFO() ? performance.now() + PATIENCE : 0;
-  for (let size = 0; Math.max(size, kind.size) <= most; ) {
+  const deadline = stats.isFIFO() ? performance.now() + WRITER_TIMEOUT_MS : 0;
+  for (let size = 0; Math.max(size, stats.size) <= maxBytes; ) {
     const count = readNow(descriptor, chunk);
-    if (count === undefined && kind.isFile()) throw new Unreadable("this is a device, not a file");
-    if (count === 0 && (size > 0 || performance.now() > patientUntil)) return Buffer.concat(chunks);
+    if (count === undefined && stats.isFile()) throw new UnreadableFileError("this is a device, not a file");
+    if (count === 0 && (size > 0 || performance.now() > deadline)) return Buffer.concat(chunks);
     if (count) chunks.push(Buffer.from(chunk.subarray(0, count)));
-    else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE);
+    else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_INTERVAL_MS);
     size += count ?? 0;
   }
-  throw new Unreadable(`the file is too large; the maximum is ${most / MB} MB`);
+  throw new UnreadableFileError(`the file is too large; the maximum is ${maxBytes / MB} MB`);
 }
 
-/** Bytes read: 0 at the end, undefined while a writer has nothing yet. */
+/**
+ * Reads without blocking. Returns the number of bytes read, 0 at the end, or undefined if no data is
+ * available yet.
+ */
 function readNow(descriptor: number, into: Buffer): number | undefined {
   try {
     return readSync(descriptor, into);
@@ -98,9 +113,9 @@ function orUnreadable(read: () => Buffer): Buffer {
   try {
     return read();
   } catch (error) {
-    if (error instanceof Unreadable || !(error instanceof Error && "code" in error)) throw error;
-    throw new Unreadable(
-      WHY[String(error.code)] ?? `the file cannot be read (${error.code})`,
+    if (error instanceof UnreadableFileError || !(error instanceof Error && "code" in error)) throw error;
+    throw new UnreadableFileError(
+      ERROR_MESSAGES[String(error.code)] ?? `the file cannot be read (${error.code})`,
       String(error.code),
     );
   }

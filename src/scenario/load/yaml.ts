@@ -1,4 +1,7 @@
-/** What YAML can hold and a scenario cannot, and how much of it: found before anything is made of it. */
+/**
+ * Parses YAML with limits on its size and depth, and rejects unsupported YAML features before any data is
+ * built.
+ */
 import {
   Composer,
   isAlias,
@@ -12,37 +15,49 @@ import {
   Parser,
   type Scalar,
 } from "yaml";
-import { NO_KEYS } from "../paths.ts";
+import { FORBIDDEN_KEYS } from "../paths.ts";
 import { errorAt, errorIn, type Source } from "./problems.ts";
 
-/** Words, signs and blanks of a text, of which the parser needs 300 bytes and 3 us each. */
+/**
+ * The maximum number of lexical tokens, including white space. The parser needs 300 bytes and 3 microseconds
+ * for each.
+ */
 const TOKENS_MAX = 1_000_000;
-/** Values and keys once all aliases are written out; a long one counts once more for so many characters. */
+/**
+ * The maximum number of keys and values after aliases are expanded. Every `CHARACTERS_PER_VALUE` characters
+ * of a scalar count as one more.
+ */
 const VALUES_MAX = 500_000;
-const LONG = 50;
+const CHARACTERS_PER_VALUE = 50;
 const ALIASES_MAX = 10_000;
-/** Maps and lists in each other. */
-export const DEEPEST = 40;
-/** Characters of a key or value: patterns are tried on them that take more than proportional time. */
-export const LONGEST = 1000;
+/** The maximum nesting depth of maps and lists. */
+export const NESTING_MAX = 40;
+/**
+ * The maximum length of a key or value, in characters. Some patterns that are matched against them take
+ * superlinear time.
+ */
+export const SCALAR_LENGTH_MAX = 1000;
 
 const TOO_DEEP = "nested too deeply";
 
-/** As `parseDocument` of the library, which would overflow its stack, or its memory. ScenarioError for a text that is too much. */
-export function parsed(text: string, fileName: string): Source {
+/**
+ * Parses `text` like the YAML library's `parseDocument`, but throws a ScenarioError for input that would
+ * overflow the stack or exhaust memory.
+ */
+export function parseYaml(text: string, fileName: string): Source {
   const lines = new LineCounter();
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
-  const wrong = (message: string) => errorAt({ fileName, lines }, parser.offset, message);
+  const errorFor = (message: string) => errorAt({ fileName, lines }, parser.offset, message);
   function* tokens() {
     let count = 0;
     for (const word of new Lexer().lex(text)) {
       if (++count > TOKENS_MAX)
-        throw wrong('the scenario exceeds the size limit here; use "count" for identical components');
-      if (parser.stack.length > 2 * DEEPEST) throw wrong(TOO_DEEP);
+        throw errorFor('the scenario exceeds the size limit here; use "count" for identical components');
+      if (parser.stack.length > 2 * NESTING_MAX) throw errorFor(TOO_DEEP);
       for (const token of parser.next(word)) {
         yield token;
-        // Only the first is told.
+        // Only the first syntax error is reported, so parsing stops there.
         if (token.type === "error") return yield* parser.end();
       }
     }
@@ -59,27 +74,30 @@ export function parsed(text: string, fileName: string): Source {
   return { fileName, text, document, lines };
 }
 
-/** Of a node with its aliases written out. */
+/** The size of a YAML node after its aliases are expanded. */
 interface Extent {
   readonly values: number;
   readonly depth: number;
 }
 
-/** Throws a ScenarioError for the first thing in a document that a scenario cannot hold. Takes time in proportion to the text. */
+/**
+ * Throws a ScenarioError at the first part of a document that is too large or unsupported. Runs in time
+ * linear in the text.
+ */
 export function checkDocument(source: Source): void {
-  const wrong = (node: Node, message: string) => errorIn(source, node, message);
-  /** Undefined while it is not at its end. */
+  const errorFor = (node: Node, message: string) => errorIn(source, node, message);
+  /** The extent of each anchor's node, or undefined while that node is still being measured. */
   const anchors = new Map<string, Extent | undefined>();
   let aliases = 0;
 
   function extentOf(node: unknown, above: number): Extent {
     if (!isNode(node)) return { values: 0, depth: 0 };
-    if (above > DEEPEST) throw wrong(node, TOO_DEEP);
+    if (above > NESTING_MAX) throw errorFor(node, TOO_DEEP);
     if (node.anchor !== undefined) anchors.set(node.anchor, undefined);
-    const extent = ownExtent(node, above);
-    if (above + extent.depth > DEEPEST) throw wrong(node, TOO_DEEP);
+    const extent = measure(node, above);
+    if (above + extent.depth > NESTING_MAX) throw errorFor(node, TOO_DEEP);
     if (extent.values > VALUES_MAX)
-      throw wrong(
+      throw errorFor(
         node,
         `this has more than ${VALUES_MAX.toLocaleString("en-US")} values after YAML aliases are expanded`,
       );
@@ -87,24 +105,25 @@ export function checkDocument(source: Source): void {
     return extent;
   }
 
-  function ownExtent(node: Node, above: number): Extent {
+  function measure(node: Node, above: number): Extent {
     if (isAlias(node)) {
-      const meant = anchors.get(node.source);
-      if (meant === undefined) throw wrong(node, "this alias has no anchor; define it earlier with &name");
+      const target = anchors.get(node.source);
+      if (target === undefined)
+        throw errorFor(node, "this alias has no anchor; define it earlier with &name");
       if (++aliases > ALIASES_MAX)
-        throw wrong(node, 'there are too many YAML aliases; use "count" for identical components');
-      return meant;
+        throw errorFor(node, 'there are too many YAML aliases; use "count" for identical components');
+      return target;
     }
     if (node.tag !== undefined && !/:(map|seq|str|int|float|bool|null|merge)$|^!$/.test(node.tag))
-      throw wrong(node, "this YAML tag (!!) is not supported; remove it");
+      throw errorFor(node, "this YAML tag (!!) is not supported; remove it");
     if (!isCollection(node)) {
       const { length } = String(node.value);
-      if (length > LONGEST)
-        throw wrong(
+      if (length > SCALAR_LENGTH_MAX)
+        throw errorFor(
           node,
-          `this value is too long; the maximum is ${LONGEST.toLocaleString("en-US")} characters`,
+          `this value is too long; the maximum is ${SCALAR_LENGTH_MAX.toLocaleString("en-US")} characters`,
         );
-      return { values: 1 + Math.floor(length / LONG), depth: 0 };
+      return { values: 1 + Math.floor(length / CHARACTERS_PER_VALUE), depth: 0 };
     }
     const keys = new Set<unknown>();
     let [values, depth] = [1, 0];
@@ -119,11 +138,14 @@ export function checkDocument(source: Source): void {
     return { values, depth };
   }
 
-  /** The parser would compare each key with all before it. */
+  /**
+   * Rejects forbidden and duplicate keys. The parser's own duplicate check is disabled because it takes
+   * quadratic time.
+   */
   function checkKey(key: Scalar, before: Set<unknown>): void {
-    if (NO_KEYS.includes(key.value)) throw wrong(key, `"${key.value}" cannot be a key`);
+    if (FORBIDDEN_KEYS.includes(key.value)) throw errorFor(key, `"${key.value}" cannot be a key`);
     if (before.has(key.value))
-      throw wrong(
+      throw errorFor(
         key,
         /^[\d.]+\s*%/.test(String(key.value))
           ? 'a percentage cannot be used as a key twice; use "rest" for the last one: {50%: 4m, rest: 5h}'

@@ -1,5 +1,8 @@
-/** Changes: planned work on hosts, instances, domains or services, one after the other, and what it can bring about. */
-import { fact } from "../../catalog/fact.ts";
+/**
+ * The schema of planned changes: rollouts over hosts, instances, domains or services, and the bad changes
+ * that they can deliver.
+ */
+import { sourced } from "../../catalog/sourced-default.ts";
 import { withFieldData } from "./field-data.ts";
 import { hours } from "./hours.ts";
 import { duration, interval, percentage } from "./quantities.ts";
@@ -7,17 +10,17 @@ import { name, names } from "./reference.ts";
 import { time } from "./time.ts";
 import { count, map, named, optional, required, setting, type ValueOf, word } from "./type.ts";
 
-const flaw = map({
+const badChange = map({
   chance: setting(percentage, "change failure rate: probability that a rollout is bad"),
   after: setting(
     time,
     "delay from receiving a bad change to failing",
-    fact("0s", "the failure is immediate"),
+    sourced("0s", "the failure is immediate"),
   ),
   noticed: setting(
     time,
     "time to detect a bad change and stop the rollout (MTTD)",
-    fact("0s", "detection is immediate"),
+    sourced("0s", "detection is immediate"),
   ),
   repair: setting(time, "rollback time once responders start work; for hosts, the repair time of each"),
   by: optional(name, "team that rolls back, or `nobody`; by default the first team"),
@@ -34,15 +37,15 @@ export const change = map({
   atOnce: setting(
     count(),
     "number of targets changed concurrently (maxUnavailable)",
-    fact(1, "one target at a time"),
+    sourced(1, "one target at a time"),
   ),
   pause: optional(duration, "bake time between stages"),
   takes: optional(time, "downtime per target, excluding a host's drain and an instance's startup"),
   blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
   failures: optional(
-    withFieldData(named(flaw, "a map of failure modes by name"), "change"),
+    withFieldData(named(badChange, "a map of failure modes by name"), "change"),
     "bad changes, which can fail every target that they reach",
   ),
 });
 
-export type Change = ValueOf<typeof change>;
+export type ChangeSpec = ValueOf<typeof change>;

@@ -1,21 +1,29 @@
 /**
- * Choices: a name, or the name with its own settings inside: `masakari`, `{ha: {isolation: power-off}}`. What can be chosen,
- * and what follows for the engine, is the platform's.
+ * The schema of choices, which are written as a name (`masakari`) or as a name with settings (`{ha:
+ * {isolation: power-off}}`). The platform defines the available choices and the engine policies that each
+ * implies.
  */
-import { assumed, type Facts, type FactValue, fact, lay } from "../../catalog/fact.ts";
+
 import {
   type Choices,
   type EnginePolicies,
   majority,
   type Options,
   type Platform,
+  type PlatformDatastore,
   type Policies,
-  type Store,
 } from "../../catalog/platforms/platform.ts";
+import {
+  assumed,
+  type DefaultTree,
+  type DefaultValue,
+  mergeDefaults,
+  sourced,
+} from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
-import { isMap, mapValues, type Path, type RawMap } from "../paths.ts";
-import { type Given, Wrong } from "./given.ts";
+import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindOfName } from "./kinds.ts";
 import { POLICY_SETTINGS, POLICY_TYPES, withSource } from "./policies.ts";
 import { duration, durationOrNever, quantity } from "./quantities.ts";
@@ -23,6 +31,7 @@ import { type Name, name } from "./reference.ts";
 import { time } from "./time.ts";
 import {
   count,
+  describeValue,
   either,
   flag,
   flowText,
@@ -32,7 +41,6 @@ import {
   optional,
   type Setting,
   setting,
-  shown,
   type Type,
   text,
   type Values,
@@ -40,94 +48,109 @@ import {
   word,
 } from "./type.ts";
 
-export interface Chosen {
+/** A choice that has been read, such as a platform, recovery method or rebalancer. */
+export interface SelectedChoice {
   readonly name: string;
-  /** Its settings, SI. */
+  /** The settings of the choice, in SI units. */
   readonly values: RawMap;
-  /** What follows for the engine's policies, where the platform's options have these values, and `storage` changes some. */
-  readonly policies: (tuned: RawMap, storage?: Facts) => Facts;
+  /**
+   * Returns the engine policies that the choice implies. `tuned` holds the values of the platform's options,
+   * and `storage` holds the policies that the datastore overrides.
+   */
+  readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }
 
-/** What people write for some choices. */
-const CALLED: Readonly<Record<string, string>> = {
+/** Maps common synonyms to the names of choices. */
+const SYNONYMS: Readonly<Record<string, string>> = {
   off: "none",
   no: "none",
   false: "none",
   manual: "people",
 };
 
-/** The name chosen, and where its settings are. Throws Wrong for what is no choice. */
+/**
+ * Returns the selected name and the node that holds its settings. Throws an InvalidValueError if the value is
+ * not one of the choices in `types`.
+ */
 function chosenIn(
-  given: Given,
+  node: ConfigNode,
   types: Readonly<Record<string, Type<unknown>>>,
-): { name: string; inside?: Given } {
+): { name: string; inside?: ConfigNode } {
   const known = Object.keys(types);
-  const written = isMap(given.value) ? given.value : (CALLED[String(given.value)] ?? given.value);
+  const written = isMap(node.value) ? node.value : (SYNONYMS[String(node.value)] ?? node.value);
   const names = isMap(written) ? Object.keys(written) : [written];
   const [name] = names;
-  const said =
+  const nameAsValue =
     isMap(written) &&
     !known.includes(String(name)) &&
-    Object.values(written).find((one) => known.includes(String(one)));
-  if (said) {
-    const choice = String(said);
-    const inside = Object.fromEntries(Object.entries(written).filter(([, value]) => value !== said));
-    if (names.length === 1) throw new Wrong(`an option is selected by its name alone; write ${choice}`);
-    if (given.at(choice).accepts(types[choice], inside))
-      throw new Wrong(
+    Object.values(written).find((candidate) => known.includes(String(candidate)));
+  if (nameAsValue) {
+    const choice = String(nameAsValue);
+    const inside = Object.fromEntries(Object.entries(written).filter(([, value]) => value !== nameAsValue));
+    if (names.length === 1)
+      throw new InvalidValueError(`an option is selected by its name alone; write ${choice}`);
+    if (node.at(choice).accepts(types[choice], inside))
+      throw new InvalidValueError(
         `settings go in a map under the option's name; write ${flowText({ [choice]: inside })}`,
       );
     const keys = Object.keys(types[choice].settings ?? {});
-    throw new Wrong(
+    throw new InvalidValueError(
       `${keys.length === 0 ? "this option has no settings" : `the settings of this option (${keys.join(", ")}) go in a map under its name`}; to use the defaults, write ${choice}`,
     );
   }
   const timed = known.find((choice) => types[choice].settings?.takes !== undefined);
   if (timed && isMap(written) && typeof name === "string" && Object.hasOwn(POLICY_SETTINGS.recovery, name))
-    throw new Wrong(
-      `${shown(name)} is determined by the platform; to set a measured recovery time, write {${timed}: {takes: 8m}}`,
+    throw new InvalidValueError(
+      `${describeValue(name)} is determined by the platform; to set a measured recovery time, write {${timed}: {takes: 8m}}`,
     );
   if (typeof name !== "string" || names.length !== 1)
-    throw new Wrong(
+    throw new InvalidValueError(
       `expected exactly one option (${known.join(", ")}), with any settings under its name: {${known[0]}: {...}}`,
     );
-  if (!known.includes(name)) throw new Wrong(`${shown(name)} is not valid here; ${suggestion(name, known)}`);
-  given.tell(name);
-  return { name, ...(isMap(written) && { inside: given.at(name) }) };
+  if (!known.includes(name))
+    throw new InvalidValueError(`${describeValue(name)} is not valid here; ${suggestion(name, known)}`);
+  node.recordValue(name);
+  return { name, ...(isMap(written) && { inside: node.at(name) }) };
 }
 
-/** Of a way to recover that was measured as a whole. */
+/** The `takes` setting, for a recovery method whose total time the user has measured. */
 const TAKES = optional(
   time,
   "measured time from a host failure to the first instance restart; replaces the platform's timings",
 );
 
-/** One of these, with its settings. */
-export function choiceOf(choices: Choices): Type<Chosen> {
+/** Returns the type that accepts one of `choices` with its settings. */
+export function choiceOf(choices: Choices): Type<SelectedChoice> {
   const types = mapValues(choices, ({ settings, recovery }) =>
     map({ ...settingsOf(settings), ...(recovery?.by && { takes: TAKES }) }),
   );
   return {
     words: Object.keys(choices).join(", "),
     schema: schemaOf(types),
-    read: (given) => {
-      const { name, inside } = chosenIn(given, types);
+    read: (node) => {
+      const { name, inside } = chosenIn(node, types);
       const { does: _, settings: options = {}, ...policies } = choices[name];
-      const values = (inside ?? given.as({}).at(name)).read(types[name]) as RawMap | undefined;
+      const values = (inside ?? node.withValue({}).at(name)).read(types[name]) as RawMap | undefined;
       const written = isMap(inside?.written) ? inside.written : {};
-      const takes = written.takes === undefined ? {} : measured(written.takes as FactValue, policies);
+      const takes = written.takes === undefined ? {} : measured(written.takes as DefaultValue, policies);
       return {
         name,
         values: values ?? {},
         policies: (tuned, storage = {}) =>
-          [storage, policiesOf(options, values ?? {}, written, tuned), takes].reduce(lay, policies as Facts),
+          [storage, policiesOf(options, values ?? {}, written, tuned), takes].reduce(
+            mergeDefaults,
+            policies as DefaultTree,
+          ),
       };
     },
   };
 }
 
-/** The whole time counts from the death of a host; where people act, that is how long they take. */
-function measured(takes: FactValue, { recovery: { by } = {} }: Policies): Facts {
+/**
+ * Returns the policies that make recovery take the measured time `takes`, counted from the host failure. For
+ * manual recovery, that time becomes the operator's response time.
+ */
+function measured(takes: DefaultValue, { recovery: { by } = {} }: Policies): DefaultTree {
   const noticed = by?.value === "operator" ? "0s" : takes;
   const recovery = { deadAfter: noticed, primaryLostAfter: noticed, fencing: "0s", preparation: "0s" };
   const acting = noticed === takes ? {} : { operator: takes };
@@ -137,38 +160,47 @@ function measured(takes: FactValue, { recovery: { by } = {} }: Policies): Facts 
   );
 }
 
-/** A name, or the name with what is set inside. */
+/** Returns the JSON Schema of a choice: a name, or a map from one name to its settings. */
 function schemaOf(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
   const inside = mapValues(types, ({ schema }) => schema);
   return { anyOf: [{ enum: Object.keys(types) }, keysOf(1, inside)] };
 }
 
-/** Settings for options, by the defaults the product ships. */
+/** Converts product options into schema settings, whose defaults are those that the product ships with. */
 export function settingsOf(options: Options = {}): Record<string, Setting<unknown>> {
-  return mapValues(options, ({ meaning, otherwise, words }) =>
-    setting(words === undefined ? typeOf(otherwise.value) : word(...words), meaning, otherwise),
+  return mapValues(options, ({ meaning, fallback, words }) =>
+    setting(words === undefined ? typeOf(fallback.value) : word(...words), meaning, fallback),
   );
 }
 
-/** What a default is, all values are. */
-function typeOf(example: FactValue): Type<unknown> {
+/** Infers the type of an option from its default value. */
+function typeOf(example: DefaultValue): Type<unknown> {
   if (typeof example === "boolean") return flag;
   if (typeof example === "number") return count(0);
   return "value" in parseUnit(String(example), "duration") ? duration : quantity("percentage");
 }
 
-/** What follows from options, each with the source of its default or with the name of the option that was set. */
-function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): Facts {
-  return Object.entries(options).reduce((all: Facts, [name, { otherwise, sets }]) => {
-    // What was wrong is reported already.
-    if (values[name] === undefined) return all;
-    const from = written[name] === undefined ? otherwise : { source: `${name}, set by you` };
-    return lay(all, withSource(sets(values[name] as never, tuned as Record<string, number>), from));
+/**
+ * Returns the policies that `options` imply. Each cites the source of the option's default, or the option's
+ * name if the user set it.
+ */
+function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
+  return Object.entries(options).reduce((merged: DefaultTree, [name, { fallback, sets }]) => {
+    // An invalid value has already been reported.
+    if (values[name] === undefined) return merged;
+    const from = written[name] === undefined ? fallback : { source: `${name}, set by you` };
+    return mergeDefaults(
+      merged,
+      withSource(sets(values[name] as never, tuned as Record<string, number>), from),
+    );
   }, {});
 }
 
-/** `vsphere`, or with what is tuned `{openstack: {service_down_time: 120s}}`. */
-export function platformType(platform: Platform): Type<Chosen> {
+/**
+ * Returns the type of a cluster's `platform`: `vsphere`, or with options `{openstack: {service_down_time:
+ * 120s}}`.
+ */
+export function platformType(platform: Platform): Type<SelectedChoice> {
   return {
     ...choiceOf({ [platform.name]: { does: platform.title, settings: platform.options } }),
     words: "a platform name, optionally with settings: {openstack: {service_down_time: 120s}}",
@@ -182,7 +214,7 @@ const storeSettings = {
   apart: setting(
     text,
     "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
-    fact("host", "each replica is on a different host"),
+    sourced("host", "each replica is on a different host"),
   ),
   awaits: optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
   rebuild: optional(time, "time to restore a volume from backup after all replicas are lost"),
@@ -196,20 +228,20 @@ const votingSettings = {
   ),
 };
 
-/** Where disks are. */
-export interface Storage {
-  /** An array, "shared", "local", "empty", or a store of the platform. */
+/** The `storage` of a cluster or instance group, which determines where the instances' disks are. */
+export interface StorageSpec {
+  /** The name of an array or replicated datastore, or "shared", "local" or "empty". */
   readonly name: string;
-  readonly path: Path;
-  /** A person wrote the name and nothing more: an array of that name is meant before a store. */
+  readonly path: KeyPath;
+  /** True if the user wrote only a name. An array with that name then takes precedence over a datastore. */
   readonly isName: boolean;
-  /** Of a store on the hosts. */
+  /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
   readonly store?: EnginePolicies["store"] & {
     readonly apart: string;
-    /** Where its witness is, and whether a person said how many copies there are. */
+    /** The host or domain of the witness, if the scenario names one. */
     readonly witness?: Name;
-    readonly isTold: boolean;
-    readonly policies: Facts;
+    readonly hasExplicitCopies: boolean;
+    readonly policies: DefaultTree;
   };
 }
 
@@ -218,10 +250,11 @@ type StoreValues = Values<typeof storeSettings> & { readonly witness?: number | 
 const PLACES = ["shared", "local", "empty"];
 
 /**
- * A store as textbooks have it, on any platform: more than half of the pieces must be reachable, and nothing takes time. With two
- * copies a third piece votes, or the loss of either would stop both: LINSTOR's diskless tiebreaker for DRBD.
+ * A textbook replicated datastore, available on every platform. A majority of replicas and witnesses must be
+ * reachable, and there are no delays. Two replicas get a witness, like LINSTOR's diskless tiebreaker for
+ * DRBD, because otherwise losing either would stop the volume.
  */
-const REPLICATED: Store = {
+const REPLICATED: PlatformDatastore = {
   does: "each volume is replicated on several hosts",
   copies: assumed(2, "tolerates the loss of one replica"),
   witnesses: (copies) => (copies === 2 ? 1 : 0),
@@ -231,9 +264,12 @@ const REPLICATED: Store = {
   },
 };
 
-/** `array-1`, `local`, `vsan`, `{ceph: {copies: 3, apart: rack}}`. */
-export function storageOn(own: Readonly<Record<string, Store>>): Type<Storage> {
-  const stores: Readonly<Record<string, Store>> = { ...own, replicated: REPLICATED };
+/**
+ * Returns the type of `storage` on a platform with the given datastores: `array-1`, `local`, `vsan` or
+ * `{ceph: {copies: 3, apart: rack}}`.
+ */
+export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
+  const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };
   const known = Object.keys(stores);
   const types = mapValues(
     stores,
@@ -242,49 +278,53 @@ export function storageOn(own: Readonly<Record<string, Store>>): Type<Storage> {
   return {
     words: `the name of an array, or one of shared, local, empty, ${known.join(", ")}`,
     schema: { anyOf: [{ type: "string", examples: [...PLACES, ...known] }, schemaOf(types)] },
-    read: (given) => {
-      const written = given.value;
-      const common = { path: given.path, isName: typeof given.written === "string" };
+    read: (node) => {
+      const written = node.value;
+      const common = { path: node.path, isName: typeof node.written === "string" };
       if (typeof written === "string" && !known.includes(written))
-        return { name: value("", {}, String).read(given), ...common };
+        return { name: value("", {}, String).read(node), ...common };
       const arrays = isMap(written) ? Object.keys(written).filter((key) => kindOfName(key) === "array") : [];
       if (arrays.length > 0)
-        throw new Wrong(
+        throw new InvalidValueError(
           `arrays are domains: add \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`, and use only the name here: ${arrays[0]}`,
         );
-      const { name, inside: chosen } = chosenIn(given, types);
-      const values = (chosen ?? given.as({}).at(name)).read(types[name]);
-      // What is wrong is reported; what would follow from it is not.
-      if (values === undefined || !given.isRight) return { name, ...common };
+      const { name, inside: chosen } = chosenIn(node, types);
+      const values = (chosen ?? node.withValue({}).at(name)).read(types[name]);
+      // Stop after an error, so that its consequences are not reported as further errors.
+      if (values === undefined || !node.hasNoErrors) return { name, ...common };
       const witness = typeof values.witness === "object" ? values.witness : undefined;
-      const { store: facts, ...policies } = storePolicies(stores[name], values, chosen?.written);
-      const inForce = given.as(undefined).with({ policies: facts }).at("policies").read(POLICY_TYPES.store);
+      const { store: storeDefaults, ...policies } = storePolicies(stores[name], values, chosen?.written);
+      const effective = node
+        .withValue(undefined)
+        .withDefaults({ policies: storeDefaults })
+        .at("policies")
+        .read(POLICY_TYPES.store);
       const { apart, copies } = values;
       return {
         name,
         ...common,
-        store: { ...inForce, apart, witness, isTold: copies !== undefined, policies },
+        store: { ...effective, apart, witness, hasExplicitCopies: copies !== undefined, policies },
       };
     },
   };
 }
 
 function storePolicies(
-  { does: _, copies: otherwise, witnesses: witnessesOf, need, ...policies }: Store,
+  { does: _, copies: fallback, witnesses: witnessesOf, need, ...policies }: PlatformDatastore,
   { copies, witness }: StoreValues,
   written: unknown,
-): Facts {
-  const replicas = copies ?? Number(otherwise.value);
+): DefaultTree {
+  const replicas = copies ?? Number(fallback.value);
   const votes = typeof witness === "object" ? 1 : (witness ?? witnessesOf?.(replicas) ?? 0);
-  const said = (key: string, ...keys: readonly string[]): Facts => {
+  const userOverride = (key: string, ...keys: readonly string[]): DefaultTree => {
     const value = isMap(written) ? written[key] : undefined;
-    const store = Object.fromEntries(keys.map((one) => [one, value]));
+    const store = Object.fromEntries(keys.map((policyKey) => [policyKey, value]));
     return value === undefined ? {} : withSource({ store }, { source: `${key}, set by you` });
   };
-  const pieces = { replicas, witnesses: votes, need: need(replicas, votes) };
+  const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
   return [
-    withSource({ store: pieces }, copies === undefined ? otherwise : { source: "copies, set by you" }),
-    said("awaits", "rebuildAfter", "rebuildAfterDiskLoss"),
-    said("rebuild", "restore"),
-  ].reduce(lay, policies as Facts);
+    withSource({ store: counts }, copies === undefined ? fallback : { source: "copies, set by you" }),
+    userOverride("awaits", "rebuildAfter", "rebuildAfterDiskLoss"),
+    userOverride("rebuild", "restore"),
+  ].reduce(mergeDefaults, policies as DefaultTree);
 }

@@ -1,25 +1,32 @@
-/** What the engine goes by in one cluster: the platform's facts, what was chosen and tuned of them, and what its keys say. */
-import { type Facts, lay } from "../../catalog/fact.ts";
+/**
+ * Derives a cluster's engine policies from the platform's defaults, the selected choices and options, and the
+ * cluster's keys.
+ */
+
 import type { EnginePolicies, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
-import type { Cluster } from "./clusters.ts";
-import { Given, Reading } from "./given.ts";
+import type { ClusterSpec } from "./clusters.ts";
+import { ConfigNode, ReadContext } from "./config-node.ts";
 import { POLICY_TYPES, withSource } from "./policies.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
 
-/** Slower than 10 Gb/s, bytes/s. */
-const SLOW = 1.25e9;
+/** The bandwidth of 10 Gb/s, in bytes per second. A network below it counts as slow. */
+const SLOW_NETWORK_LIMIT = 1.25e9;
 
-/** `given` is the cluster. */
+/**
+ * Returns the engine policies of the cluster at `node`, whose platform is `on` and whose parsed settings are
+ * `keys`.
+ */
 export function clusterPolicies(
-  given: Given,
+  node: ConfigNode,
   on: Platform,
-  keys: Omit<Cluster, "on" | "policies" | "isSelfManaged">,
+  keys: Omit<ClusterSpec, "on" | "policies" | "isSelfManaged">,
 ): ClusterPolicies {
   const { platform, recovery, rebalancing, storage, hosts, spare, migration, diskTimeout, proactive } = keys;
-  const isSlow = Object.values(hosts).some(({ network }) => network < SLOW);
-  const facts = laid(
+  const isSlow = Object.values(hosts).some(({ network }) => network < SLOW_NETWORK_LIMIT);
+  const defaults = mergeLayers(
     on.policies,
     isSlow ? on.onSlowNetwork : undefined,
     platform.policies(platform.values),
@@ -37,26 +44,37 @@ export function clusterPolicies(
       { source: "" },
     ),
   );
-  // Where each is from is told below `policies`, which nobody can write.
-  const policies = given.as(undefined).with({ policies: facts }, "platform default").at("policies");
+  // The origin of each value is recorded under `policies`, a key that scenarios cannot set.
+  const policies = node
+    .withValue(undefined)
+    .withDefaults({ policies: defaults }, "platform default")
+    .at("policies");
   const { store: _, ...types } = POLICY_TYPES;
   return mapValues(types, (type, name) =>
     policies.at(name).read<unknown>(type),
   ) as unknown as ClusterPolicies;
 }
 
-/** Recovery by some policies, of which nothing is told. */
-export function recoveryBy(...some: readonly (Policies | undefined)[]): EnginePolicies["recovery"] {
-  return new Given(new Reading(), [], undefined, laid(...some)).at("recovery").read(POLICY_TYPES.recovery);
+/**
+ * Returns the recovery policy that results from merging `layers`, without recording the origins of its
+ * values.
+ */
+export function recoveryBy(...layers: readonly (Policies | undefined)[]): EnginePolicies["recovery"] {
+  return new ConfigNode(new ReadContext(), [], undefined, mergeLayers(...layers))
+    .at("recovery")
+    .read(POLICY_TYPES.recovery);
 }
 
-/** Each over those before. */
-function laid(...some: readonly (Policies | Facts | undefined)[]): Facts {
-  return some.reduce((under: Facts, over) => lay(under, (over ?? {}) as Facts), {});
+/** Merges `layers` of policies, with later layers overriding earlier ones. */
+function mergeLayers(...layers: readonly (Policies | DefaultTree | undefined)[]): DefaultTree {
+  return layers.reduce(
+    (base: DefaultTree, overlay) => mergeDefaults(base, (overlay ?? {}) as DefaultTree),
+    {},
+  );
 }
 
-/** Room that is kept free for lost hosts. */
-function admissionOf(spare: Cluster["spare"]): object {
+/** Returns the admission control policy for a cluster's `spare` setting. */
+function admissionOf(spare: ClusterSpec["spare"]): object {
   if (typeof spare === "number") return { policy: spare === 0 ? "none" : "percentage", hosts: spare };
   const { dedicated, slots } = spare;
   return dedicated === undefined

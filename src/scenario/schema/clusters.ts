@@ -1,11 +1,12 @@
-/** Clusters: a platform, its hosts and what runs on them, and what is chosen of what the platform offers. */
-import { type Facts, fact } from "../../catalog/fact.ts";
+/** The schema of clusters: the platform, its hosts and instances, and the platform features in use. */
+
 import { type Choices, PLATFORM_NAMES, PLATFORMS, type Platform } from "../../catalog/platforms/index.ts";
+import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { choiceOf, platformType, storageOn } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
-import { type Given, Wrong } from "./given.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostsOn } from "./hosts.ts";
 import { demand, EVICTIONS, instancesOn } from "./instances.ts";
 import { type Money, money } from "./money.ts";
@@ -13,6 +14,7 @@ import { capacity, durationOrNever } from "./quantities.ts";
 import {
   count,
   counted,
+  describeValue,
   either,
   flag,
   flowText,
@@ -21,7 +23,6 @@ import {
   optional,
   required,
   setting,
-  shown,
   type Type,
   text,
   type ValueOf,
@@ -29,14 +30,16 @@ import {
   word,
 } from "./type.ts";
 
-/** A factor, or no limit. */
+/** The type of an overcommit ratio: a number of at least 1, or `unlimited`. */
 const factor = value(
   "a ratio such as 1.5, or unlimited",
   { anyOf: [{ type: "number", minimum: 1 }, { const: "unlimited" }] },
   (written) => {
     if (written === "unlimited") return Number.POSITIVE_INFINITY;
     if (typeof written === "number" && written >= 1) return written;
-    throw new Wrong(`${shown(written)} is not a valid ratio; use a number of at least 1, or unlimited`);
+    throw new InvalidValueError(
+      `${describeValue(written)} is not a valid ratio; use a number of at least 1, or unlimited`,
+    );
   },
 );
 
@@ -44,12 +47,15 @@ const pool = map({
   shares: setting(
     either(word("low", "normal", "high"), count(), (written) => typeof written === "string"),
     "CPU shares per vCPU: `low` (500), `normal` (1000), `high` (2000), or a number",
-    fact("normal", "all pools have equal shares"),
+    sourced("normal", "all pools have equal shares"),
   ),
   reserved: optional(capacity, "CPU and memory reservation shared by the pool's instances"),
 });
 
-/** `1`: room for one lost host is kept free on all; `{dedicated: 1}`: one stands empty. */
+/**
+ * The type of `spare`. `1` reserves capacity for one host failure across all hosts, and `{dedicated: 1}`
+ * keeps one host empty.
+ */
 const spare = either(
   count(0),
   map({
@@ -62,15 +68,15 @@ const spare = either(
   (written) => !isMap(written),
 );
 
-const GENERAL: Facts = {
-  eviction: fact("migrate", "instances are live-migrated before host maintenance where possible"),
+const COMMON_DEFAULTS: DefaultTree = {
+  eviction: sourced("migrate", "instances are live-migrated before host maintenance where possible"),
   overcommit: {
-    cpu: fact("unlimited", "only reservations limit placement"),
-    memory: fact("unlimited", "only reservations limit placement"),
+    cpu: sourced("unlimited", "only reservations limit placement"),
+    memory: sourced("unlimited", "only reservations limit placement"),
   },
-  evc: fact(false, "each host exposes its native CPU generation"),
-  spare: fact(0, "no failover capacity is reserved"),
-  proactive: fact("none", "failure warnings trigger no action"),
+  evc: sourced(false, "each host exposes its native CPU generation"),
+  spare: sourced(0, "no failover capacity is reserved"),
+  proactive: sourced("none", "failure warnings trigger no action"),
 };
 
 const clusterOn = (platform: Platform) =>
@@ -138,94 +144,118 @@ const costs: Type<Readonly<Record<string, Money>> | Money> = either(
 
 const types = new Map<Platform, ReturnType<typeof clusterOn>>();
 
-/** Made when the first cluster needs it. Keys are the same on all platforms; what can be chosen differs. */
+/**
+ * Returns the cluster type for `platform`, building it on first use. All platforms have the same keys but
+ * different choices.
+ */
 function typeOn(platform: Platform): ReturnType<typeof clusterOn> {
   const type = types.get(platform) ?? clusterOn(platform);
   types.set(platform, type);
   return type;
 }
 
-export interface Cluster extends ValueOf<ReturnType<typeof clusterOn>> {
+export interface ClusterSpec extends ValueOf<ReturnType<typeof clusterOn>> {
+  /** The catalog entry of the cluster's platform. */
   readonly on: Platform;
   readonly policies: ClusterPolicies;
-  /** It has the default management, which the platform brings. */
+  /** True if the cluster uses its platform's default management plane. */
   readonly isSelfManaged: boolean;
 }
 
-export const cluster: Type<Cluster> = {
+export const cluster: Type<ClusterSpec> = {
   words: "a cluster: {platform: vsphere, hosts: {esx: {count: 8}}, ...}",
   schema: {},
   get settings() {
     return typeOn(PLATFORMS[0]).settings;
   },
-  read: (given) => {
-    if (!isMap(given.written)) throw new Wrong(`${shown(given.written)} is not ${cluster.words}`);
-    const { per, count, ...one } = given.written;
+  read: (node) => {
+    if (!isMap(node.written))
+      throw new InvalidValueError(`${describeValue(node.written)} is not ${cluster.words}`);
+    const { per, count, ...single } = node.written;
     if (per !== undefined || count !== undefined) {
       const key = per === undefined ? "count" : "per";
-      given.report(oneByOne(String(given.path.at(-1)), one, per), [key], true);
-      return cluster.read(given.as(one));
+      node.report(countedClusterMessage(String(node.path.at(-1)), single, per), [key], true);
+      return cluster.read(node.withValue(single));
     }
-    const on = given.at("platform").read<Platform | undefined>({ read: platformIn });
+    const on = node.at("platform").read<Platform | undefined>({ read: platformIn });
     if (on === undefined) {
-      // What is the same on all platforms is checked all the same.
-      const { recovery, rebalancing, storage, ...others } = one;
-      return cluster.read(given.as({ ...others, platform: "plain" }));
+      // Despite the invalid platform, check the keys that are common to all platforms.
+      const { recovery, rebalancing, storage, ...others } = single;
+      return cluster.read(node.withValue({ ...others, platform: "plain" }));
     }
-    const facts = { ...GENERAL, ...firstOf(on), ...on.cluster, ...(given.facts as Facts | undefined) };
-    const keys = typeOn(on).read(given.with(facts, "platform default"));
-    const policies = given.isRight ? clusterPolicies(given, on, keys) : ({} as ClusterPolicies);
-    const isSelfManaged = one.management === undefined || Object.hasOwn(facts, "management");
+    const defaults = {
+      ...COMMON_DEFAULTS,
+      ...defaultChoices(on),
+      ...on.cluster,
+      ...(node.defaults as DefaultTree | undefined),
+    };
+    const keys = typeOn(on).read(node.withDefaults(defaults, "platform default"));
+    const policies = node.hasNoErrors ? clusterPolicies(node, on, keys) : ({} as ClusterPolicies);
+    const isSelfManaged = single.management === undefined || Object.hasOwn(defaults, "management");
     return { ...keys, on, isSelfManaged, policies };
   },
 };
 
-/** Each cluster has a name; what several have in common YAML repeats. */
-function oneByOne(name: string, { platform = "plain", hosts }: RawMap, per: unknown): string {
+/**
+ * Returns the error message for a cluster with `count` or `per`. It shows how to repeat a cluster with a YAML
+ * anchor instead.
+ */
+function countedClusterMessage(name: string, { platform = "plain", hosts }: RawMap, per: unknown): string {
   const groups = Object.entries(isMap(hosts) ? hosts : { esx: 3 });
   const hostsIn = (number: number) =>
     groups.map(([group, written]) => {
-      const own = isMap(written) ? written : { count: written };
-      return [group, per === undefined ? written : { ...own, in: `${per}-${number}` }];
+      const settings = isMap(written) ? written : { count: written };
+      return [group, per === undefined ? written : { ...settings, in: `${per}-${number}` }];
     });
   const [first, second] = [1, 2].map((number) => flowText({ hosts: Object.fromEntries(hostsIn(number)) }));
   return `clusters have no "count" or "per"; write a separate entry for each: ${name}-1: &${name} {platform: ${flowText(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
 }
 
-/** What a platform does unless told stands first. */
-function firstOf({ recovery, rebalancing }: Platform): Facts {
-  const first = (choices: Choices) => fact(Object.keys(choices)[0], "the platform's default behavior");
+/**
+ * Returns the default `recovery` and `rebalancing` of a platform, which are the first choices that it lists.
+ */
+function defaultChoices({ recovery, rebalancing }: Platform): DefaultTree {
+  const first = (choices: Choices) => sourced(Object.keys(choices)[0], "the platform's default behavior");
   return { recovery: first(recovery), rebalancing: first(rebalancing) };
 }
 
-/** One that is not known is reported, with the names there are. */
-function platformIn({ written }: Given): Platform {
-  const said = isMap(written) ? Object.keys(written)[0] : written;
-  const platform = PLATFORMS.find(({ name }) => name === said);
+/**
+ * Returns the platform that a node names. Throws an InvalidValueError with suggestions if it is missing or
+ * unknown.
+ */
+function platformIn({ written }: ConfigNode): Platform {
+  const platformName = isMap(written) ? Object.keys(written)[0] : written;
+  const platform = PLATFORMS.find(({ name }) => name === platformName);
   if (platform !== undefined) return platform;
-  if (said === undefined) throw new Wrong(`"platform" is missing; use one of ${PLATFORM_NAMES.join(", ")}`);
-  throw new Wrong(`there is no platform ${shown(said)}; ${suggestion(String(said), PLATFORM_NAMES)}`);
+  if (platformName === undefined)
+    throw new InvalidValueError(`"platform" is missing; use one of ${PLATFORM_NAMES.join(", ")}`);
+  throw new InvalidValueError(
+    `there is no platform ${describeValue(platformName)}; ${suggestion(String(platformName), PLATFORM_NAMES)}`,
+  );
 }
 
-/** What editors know of clusters: what is the same on all platforms, and by platform what can be chosen. */
-export function clusterSchema(): Type<Cluster>["schema"] {
-  const own = ["platform", "recovery", "rebalancing", "storage"];
+/**
+ * Returns the JSON Schema of a cluster for editors: the common keys, plus the choices of each platform as
+ * conditions.
+ */
+export function clusterSchema(): Type<ClusterSpec>["schema"] {
+  const platformKeys = ["platform", "recovery", "rebalancing", "storage"];
   const keysIn = (platform: Platform) => typeOn(platform).schema.properties as Record<string, object>;
-  const properties = { ...keysIn(PLATFORMS[0]), ...Object.fromEntries(own.map((key) => [key, {}])) };
+  const properties = { ...keysIn(PLATFORMS[0]), ...Object.fromEntries(platformKeys.map((key) => [key, {}])) };
   const { required: _, ...schema } = typeOn(PLATFORMS[0]).schema;
   return {
     ...schema,
     properties: { ...properties, platform: { anyOf: [{ enum: PLATFORM_NAMES }, { type: "object" }] } },
     allOf: PLATFORMS.map((platform) => {
       const { name } = platform;
-      const mine = keysIn(platform);
+      const platformProperties = keysIn(platform);
       return {
         if: {
           properties: { platform: { anyOf: [{ const: name }, { type: "object", required: [name] }] } },
           required: ["platform"],
         },
         // biome-ignore lint/suspicious/noThenProperty: JSON Schema's word
-        then: { properties: Object.fromEntries(own.map((key) => [key, mine[key]])) },
+        then: { properties: Object.fromEntries(platformKeys.map((key) => [key, platformProperties[key]])) },
       };
     }),
   };

@@ -1,8 +1,11 @@
-/** Domains: places, feeds, switches, arrays; whatever takes down or cuts off what hangs on it. */
-import { fact } from "../../catalog/fact.ts";
+/**
+ * The schema of failure domains, such as locations, power feeds, switches and arrays, whose loss affects
+ * their dependents.
+ */
+import { sourced } from "../../catalog/sourced-default.ts";
 import { isMap, mapValues } from "../paths.ts";
-import { age, type Failure, failuresOf } from "./failures.ts";
-import { type Given, Wrong } from "./given.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
+import { age, type FailureSpec, failuresOf } from "./failures.ts";
 import { KINDS, kindOfName, rechargeOf } from "./kinds.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
@@ -12,13 +15,16 @@ import { count, flag, map, number, optional, setting, type Type, type ValueOf, w
 
 const kinds = Object.keys(KINDS);
 
-/** Data sheets give a time, for one load; the charger's share of the load holds for all. */
-const timesAsLong: Type<number> = {
+/**
+ * The type of `recharge`. It is a multiple and not a duration, because the recharge time on a data sheet
+ * holds for only one load, whereas the ratio holds for any.
+ */
+const rechargeFactor: Type<number> = {
   ...number(0),
-  read: (given) => {
-    if (typeof given.value !== "string") return number(0).read(given);
-    throw new Wrong(
-      `"recharge" is a multiple of "lasts", not a duration; specify a number such as 10 instead of ${given.value}`,
+  read: (node) => {
+    if (typeof node.value !== "string") return number(0).read(node);
+    throw new InvalidValueError(
+      `"recharge" is a multiple of "lasts", not a duration; specify a number such as 10 instead of ${node.value}`,
     );
   },
 };
@@ -38,14 +44,14 @@ const domainOf = (kind: string) =>
       "ride-through (autonomy) time: how long dependents survive an outage, on battery or thermal inertia",
     ),
     recharge: optional(
-      timesAsLong,
+      rechargeFactor,
       "recharge time as a multiple of the ride-through time used: 10 for a battery, 1 for cooling",
     ),
     shutsDown: optional(flag, "hosts shut down their instances gracefully before `lasts` expires"),
     start: setting(
       time,
       "startup time after power returns; for a generator, after the primary supply fails",
-      fact("0s", "no startup delay"),
+      sourced("0s", "no startup delay"),
     ),
     age,
     failures: setting(failuresOf(kind), "failure modes"),
@@ -54,60 +60,60 @@ const domainOf = (kind: string) =>
 
 const types = mapValues(KINDS, (_, kind) => domainOf(kind));
 
-export interface Domain extends Omit<ValueOf<ReturnType<typeof domainOf>>, "failures"> {
-  readonly failures: Readonly<Record<string, Failure>>;
+export interface DomainSpec extends Omit<ValueOf<ReturnType<typeof domainOf>>, "failures"> {
+  readonly failures: Readonly<Record<string, FailureSpec>>;
 }
 
-export const domain: Type<Domain> = {
+export const domain: Type<DomainSpec> = {
   ...types.rack,
   words: "a domain: {} for the defaults of its kind, or a map with count, in, needs, failures, ...",
-  read: (given) => {
-    const kind = kindOf(given);
+  read: (node) => {
+    const kind = kindOf(node);
     const isName = (item: unknown) => typeof item === "string" && /^\w[\w .-]*$/.test(item);
-    if (Array.isArray(given.written) && given.written.length > 0 && given.written.every(isName))
-      throw new Wrong(
-        `a domain cannot be a list; write a separate entry for each: ${given.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
+    if (Array.isArray(node.written) && node.written.length > 0 && node.written.every(isName))
+      throw new InvalidValueError(
+        `a domain cannot be a list; write a separate entry for each: ${node.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
       );
     const { failures, lasts, start } = KINDS[kind];
-    const own = isMap(given.written) ? given.written : {};
-    const isCarried = (own.lasts ?? lasts) !== undefined;
-    if (!isCarried && own.recharge !== undefined)
-      given.report(
+    const keys = isMap(node.written) ? node.written : {};
+    const hasRideThrough = (keys.lasts ?? lasts) !== undefined;
+    if (!hasRideThrough && keys.recharge !== undefined)
+      node.report(
         '"recharge" requires "lasts"; add a ride-through time or remove this key',
         ["recharge"],
         true,
       );
-    if (!isCarried && own.shutsDown === true)
-      given.report(
+    if (!hasRideThrough && keys.shutsDown === true)
+      node.report(
         '"shutsDown" requires "lasts"; add a ride-through time or remove this key',
         ["shutsDown"],
         true,
       );
-    const facts = {
-      kind: fact(kind, "inferred from the name"),
+    const defaults = {
+      kind: sourced(kind, "inferred from the name"),
       failures,
       ...(lasts && { lasts }),
-      ...(isCarried && { recharge: rechargeOf(KINDS[kind]) }),
+      ...(hasRideThrough && { recharge: rechargeOf(KINDS[kind]) }),
       ...(start && { start }),
     };
-    checkPer(given);
-    return types[kind].read(given.with(facts));
+    checkPer(node);
+    return types[kind].read(node.withDefaults(defaults));
   },
 };
 
-function kindOf(given: Given): string {
-  const { path, written } = given;
+function kindOf(node: ConfigNode): string {
+  const { path, written } = node;
   const name = String(path.at(-1));
-  const said = isMap(written) ? written.kind : undefined;
-  if (typeof said === "string" && kinds.includes(said)) return said;
-  // What is said and wrong is reported as such.
-  const kind = kindOfName(name) ?? (said === undefined ? undefined : "rack");
+  const explicitKind = isMap(written) ? written.kind : undefined;
+  if (typeof explicitKind === "string" && kinds.includes(explicitKind)) return explicitKind;
+  // An invalid explicit `kind` is reported when that key is read, so any kind will do here.
+  const kind = kindOfName(name) ?? (explicitKind === undefined ? undefined : "rack");
   if (kind !== undefined) return kind;
-  given.report(
+  node.report(
     `the kind of ${JSON.stringify(name)} cannot be inferred from its name; specify it, as in {kind: switch}. The kinds are ${kinds.join(", ")}`,
     [],
     true,
   );
-  // What else is wrong is told at once.
+  // Continue with an arbitrary kind, so that the domain's other errors are reported in the same run.
   return "rack";
 }

@@ -1,19 +1,19 @@
-/** What a failure does to a host: `effect`, of failures and of lines of a script. */
+/** The schema of `effect`, which specifies what a failure mode or scripted failure does to hosts. */
 import type { Effect, Slowness } from "../../model/effects.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { Wrong } from "./given.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { areShares, duration, quantity, sharesOf } from "./quantities.ts";
 import { map, optional, type Type, value, word } from "./type.ts";
 
-export interface Struck {
-  /** Unless given that of its kind; hosts are down. */
+export interface EffectSpec {
+  /** The effect on hosts. The default is `down`, or for a domain the effect of its kind. */
   readonly effect?: Effect;
   readonly slow?: Slowness;
-  /** Probability that the disks in it are destroyed. */
+  /** The probability that the failure destroys the disks of an affected host. */
   readonly diskLoss: number;
 }
 
-const EFFECTS: Readonly<Record<string, Struck>> = {
+const EFFECTS: Readonly<Record<string, EffectSpec>> = {
   down: { effect: "down", diskLoss: 0 },
   destroyed: { effect: "down", diskLoss: 1 },
   "cut-off": { effect: "cut-off", diskLoss: 0 },
@@ -28,18 +28,21 @@ export function effectName(effect: Effect): string {
   return Object.keys(EFFECTS).find((name) => EFFECTS[name].effect === effect) ?? effect;
 }
 
-const left = quantity("percentage", { isPositive: true, most: 1 });
+const remainingShare = quantity("percentage", { isPositive: true, most: 1 });
 const slow = map({
-  network: optional(left, "remaining percentage of the bandwidth for migration and rebuilds"),
-  cpu: optional(left, "remaining percentage of CPU capacity"),
+  network: optional(remainingShare, "remaining percentage of the bandwidth for migration and rebuilds"),
+  cpu: optional(remainingShare, "remaining percentage of CPU capacity"),
   pause: optional(
     duration,
     "initial delay of the host's messages; a quorum leader on the host is replaced if this exceeds the election timeout",
   ),
 });
 
-/** `down`, `{slow: {network: 50%}}`, or `{90%: down, 10%: destroyed}`. */
-export const effect: Type<Struck> = {
+/**
+ * The type of `effect`: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as `{90%: down, 10%:
+ * destroyed}`.
+ */
+export const effect: Type<EffectSpec> = {
   words: `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, or {90%: down, 10%: destroyed}`,
   schema: {
     anyOf: [
@@ -52,22 +55,22 @@ export const effect: Type<Struck> = {
       },
     ],
   },
-  read: (given) => {
-    const written = given.value;
+  read: (node) => {
+    const written = node.value;
     if (isMap(written) && Object.hasOwn(written, "slow")) {
-      const { network = 1, cpu = 1, pause = 0 } = given.at("slow").read(slow) ?? {};
+      const { network = 1, cpu = 1, pause = 0 } = node.at("slow").read(slow) ?? {};
       return { effect: "slow", slow: { network, cpu, pause }, diskLoss: 0 };
     }
-    if (isMap(written)) return value("", {}, chances).read(given);
-    return EFFECTS[word(...Object.keys(EFFECTS)).read(given)];
+    if (isMap(written)) return value("", {}, parseEffectMix).read(node);
+    return EFFECTS[word(...Object.keys(EFFECTS)).read(node)];
   },
 };
 
-function chances(written: unknown): Struck {
+function parseEffectMix(written: unknown): EffectSpec {
   const entries = Object.entries(written as RawMap);
   const keys = entries.map(([key]) => key);
   if (!areShares(keys) || entries.some(([, word]) => word !== "down" && word !== "destroyed"))
-    throw new Wrong(
+    throw new InvalidValueError(
       'only "down" and "destroyed" can be combined by probability: {90%: down, 10%: destroyed}',
     );
   const shares = sharesOf(keys);

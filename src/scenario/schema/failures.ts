@@ -1,19 +1,19 @@
 /**
- * Failures: what can fail, fails in the same words. Those a thing has by default hold key by key; what a person writes of one
- * changes only that, `none` takes it away, and `from` puts those of field data in their place.
+ * The schema of failure modes, which is the same for every kind of component. A scenario overrides the
+ * default modes key by key, `none` removes a mode, and `from` replaces the defaults with field data.
  */
-import { type Facts, fact } from "../../catalog/fact.ts";
+import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { type Distribution, exponential, mean, piecewiseHazard } from "../../kernel/distributions.ts";
-import type { Warning } from "../../model/failures.ts";
+import type { FailureWarning } from "../../model/failures.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { HOUR, YEAR } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { effect, type Struck } from "./effects.ts";
+import { type CommonCauseModelSpec, commonCauseModel } from "./common-causes.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
+import { type EffectSpec, effect } from "./effects.ts";
 import { withFieldData } from "./field-data.ts";
-import { type Given, Wrong } from "./given.ts";
-import { type SharedFailures, sharedFailures } from "./hits.ts";
-import { moreOften, timesIn } from "./more-often.ts";
 import { duration, interval, orUnknown, percentage, positiveDuration, quantity } from "./quantities.ts";
+import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
 import { type Name, name } from "./reference.ts";
 import { time, lifetime as timeToFailure } from "./time.ts";
 import {
@@ -33,46 +33,51 @@ import {
 
 interface Chance {
   readonly chance: number;
-  /** From then to the failure, s; at once unless given. */
+  /** The delay from the triggering event to the failure, in seconds. By default the failure is immediate. */
   readonly after?: Distribution;
 }
 
-export interface Failure extends Struck {
-  /** Time to the next failure, s; of a part that ages from new to the first. Undefined where only `trigger` sets it off. */
+/** A failure mode that has been read from a scenario, in SI units. */
+export interface FailureSpec extends EffectSpec {
+  /**
+   * The time to the next failure, in seconds. If `isAgeing`, it is the time from new to the first failure. It
+   * is undefined for a failure that occurs only at startup or through `trigger`.
+   */
   readonly lifetime?: Distribution;
   readonly isAgeing: boolean;
-  /** From the end of its lifetime to the failure, s. */
+  /** The delay from the end of `lifetime` to the failure, in seconds. */
   readonly aged?: Distribution;
   readonly renewed?: string;
-  /** Each time it is to start. */
+  /** The chance of failing at each start. */
   readonly atStart?: Chance;
   readonly trigger?: Chance & {
     readonly when: Name;
-    /** Of a change: not what is worked on fails, but another. */
+    /** For an operator error, true if it fails a peer instead of the component being changed. */
     readonly hitsAnother: boolean;
   };
   readonly noticed?: Distribution;
   readonly tested?: number;
-  /** Undefined for the crash of a guest, which a reset cures. */
+  /** The repair time in seconds, or undefined for a guest crash, which a reset clears. */
   readonly repair?: Distribution;
   readonly by?: Name;
-  readonly hits?: SharedFailures;
-  readonly warning?: Warning;
+  readonly hits?: CommonCauseModelSpec;
+  readonly warning?: FailureWarning;
 }
 
 const anyRate = quantity("percentage", { isPositive: true });
 
-/** Less than all of them. */
+/** The type of an annualized failure rate, which must be below 100%. */
 const rate: Type<number> = {
   ...anyRate,
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },
-  read: (given) => {
-    const written = typeof given.written === "string" && given.written.replace(/ (a|per) year$/, "");
-    // With a unit, 100 and more would be rejected next.
-    const bare = Number(given.written) >= 100 && `${given.written}%`;
-    const share = anyRate.read(bare || written ? given.as(bare || written) : given);
+  read: (node) => {
+    const written = typeof node.written === "string" && node.written.replace(/ (a|per) year$/, "");
+    // A bare number of 100 or more is rejected as too large, because suggesting a percent sign would only
+    // lead to that error.
+    const bare = Number(node.written) >= 100 && `${node.written}%`;
+    const share = anyRate.read(bare || written ? node.withValue(bare || written) : node);
     if (share < 1) return share;
-    throw new Wrong(
+    throw new InvalidValueError(
       `an annualized failure rate must be less than 100%; for more frequent failures, specify mtbf: ${Number((365 / share).toPrecision(3))}d`,
     );
   },
@@ -104,7 +109,7 @@ const settings = {
   ),
   count: optional(count(1, 100_000), "number of identical parts that can each cause this failure"),
   hits: optional(
-    either(sharedFailures, word("another"), (written) => written !== "another"),
+    either(commonCauseModel, word("another"), (written) => written !== "another"),
     "common-cause failure: `hits: {10%: rack}`; `another` means that a change breaks the wrong component",
   ),
   effect: optional(effect, "effect on hosts; by default `down`, or the effect of the domain's kind"),
@@ -132,103 +137,106 @@ const settings = {
   ),
 };
 
-/** Exactly one of each is said; what a person says replaces whichever is the default. */
+/**
+ * Groups of mutually exclusive keys. A key that the user sets replaces the default for any key of its group.
+ */
 const ALTERNATIVES = [
   ["mtbf", "afr", "fit", "lifetime", "chance"],
   ["repair", "mttr"],
 ];
 
-const written = map(settings, { repair: "4h" });
+const failureMap = map(settings, { repair: "4h" });
 
-/** Software is there or not: it has no effect on hosts, and they give no warning of it. */
-const { effect: _effect, warning: _warning, ...ofSoftware } = settings;
-const writtenOfSoftware = map(ofSoftware, { repair: "4h" }) as typeof written;
+/** Instances and services have no `effect` or `warning`, because both concern hosts. */
+const { effect: _effect, warning: _warning, ...softwareSettings } = settings;
+const softwareFailureMap = map(softwareSettings, { repair: "4h" }) as typeof failureMap;
 
-function failureOf(kind: string): Type<Failure> {
-  const type = kind === "instance" || kind === "service" ? writtenOfSoftware : written;
-  const failure: Type<Failure> = {
+function failureOf(kind: string): Type<FailureSpec> {
+  const type = kind === "instance" || kind === "service" ? softwareFailureMap : failureMap;
+  const failure: Type<FailureSpec> = {
     ...type,
-    read: (given) => {
-      const times = timesIn(given.written);
+    read: (node) => {
+      const times = parseMultiplier(node.written);
       if (times !== undefined)
-        return failure.read(given.as({}).with(moreOften((given.facts ?? {}) as Facts, times)));
-      const own = isMap(given.written) ? given.written : {};
-      const replaced = ALTERNATIVES.filter((keys) => keys.some((key) => Object.hasOwn(own, key))).flat();
-      if (replaced.includes("lifetime") && own.lifetime === undefined) replaced.push("renewed");
-      if (replaced.includes("chance") && own.chance === undefined) replaced.push("after");
-      const facts = Object.entries(given.facts ?? {}).filter(([key]) => !replaced.includes(key));
-      const values = type.read(given.with(Object.fromEntries(facts)));
-      const isAtStart = values.chance !== undefined && own.when === undefined;
+        return failure.read(
+          node.withValue({}).withDefaults(scaleRate((node.defaults ?? {}) as DefaultTree, times)),
+        );
+      const userKeys = isMap(node.written) ? node.written : {};
+      const replaced = ALTERNATIVES.filter((keys) => keys.some((key) => Object.hasOwn(userKeys, key))).flat();
+      if (replaced.includes("lifetime") && userKeys.lifetime === undefined) replaced.push("renewed");
+      if (replaced.includes("chance") && userKeys.chance === undefined) replaced.push("after");
+      const defaults = Object.entries(node.defaults ?? {}).filter(([key]) => !replaced.includes(key));
+      const values = type.read(node.withDefaults(Object.fromEntries(defaults)));
+      const isAtStart = values.chance !== undefined && userKeys.when === undefined;
       const isCrash =
-        kind === "instance" && !isAtStart && (values.repair ?? own.repair ?? own.mttr) === undefined;
-      for (const keys of ALTERNATIVES.slice(0, isCrash ? 1 : 2)) checkOne(given, values, keys);
+        kind === "instance" &&
+        !isAtStart &&
+        (values.repair ?? userKeys.repair ?? userKeys.mttr) === undefined;
+      for (const keys of ALTERNATIVES.slice(0, isCrash ? 1 : 2)) checkExactlyOne(node, values, keys);
       if (isCrash)
         refuse(
-          given,
+          node,
           ["by"],
           'requires "repair"; without a repair time, the platform or the first team resets the guest',
         );
       if (isAtStart && kind === "instance")
         refuse(
-          given,
+          node,
           ["after", "hits", "noticed", "tested", "by"],
           "does not apply to a failure at instance startup; remove it",
         );
       if (isAtStart && kind === "service")
-        refuse(given, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
-      if ((values.lifetime ?? own.lifetime) === undefined)
-        refuse(
-          given,
-          ["renewed"],
-          'requires "lifetime", because a constant failure rate has no age to reset',
-        );
+        refuse(node, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
+      if ((values.lifetime ?? userKeys.lifetime) === undefined)
+        refuse(node, ["renewed"], 'requires "lifetime", because a constant failure rate has no age to reset');
       if (values.chance !== undefined)
-        refuse(given, ["count"], 'requires a constant failure rate; specify "mtbf", "afr" or "fit"');
-      return failureFrom(given, values);
+        refuse(node, ["count"], 'requires a constant failure rate; specify "mtbf", "afr" or "fit"');
+      return failureFrom(node, values);
     },
   };
   return failure;
 }
 
-function refuse(given: Given, keys: readonly string[], why: string): void {
-  for (const key of keys)
-    if (given.at(key).written !== undefined) given.report(`"${key}" ${why}`, [key], true);
+function refuse(node: ConfigNode, keys: readonly string[], why: string): void {
+  for (const key of keys) if (node.at(key).written !== undefined) node.report(`"${key}" ${why}`, [key], true);
 }
 
 const TYPICAL: Readonly<Record<string, string>> = { mtbf: "mtbf: 2y", repair: "repair: 4h" };
 
-function checkOne(given: Given, values: object, keys: readonly string[]): void {
+function checkExactlyOne(node: ConfigNode, values: object, keys: readonly string[]): void {
   const found = keys.filter(
-    (key) => (values as RawMap)[key] !== undefined || (given.written as RawMap)?.[key] !== undefined,
+    (key) => (values as RawMap)[key] !== undefined || (node.written as RawMap)?.[key] !== undefined,
   );
-  // An unknown word may be the one that is missing.
-  const isNamed = Object.keys((given.written ?? {}) as RawMap).every((key) => Object.hasOwn(settings, key));
-  if (found.length === 1 || (found.length === 0 && !isNamed)) return;
+  // A misspelled key may be the missing one, and it has already been reported.
+  const allKeysKnown = Object.keys((node.written ?? {}) as RawMap).every((key) =>
+    Object.hasOwn(settings, key),
+  );
+  if (found.length === 1 || (found.length === 0 && !allKeysKnown)) return;
   const several = keys.map((key) => JSON.stringify(key)).join(", ");
-  given.report(
+  node.report(
     found.length === 0
       ? `one of ${several} is required, such as ${TYPICAL[keys[0]]}`
       : `only one of ${found.join(" and ")} can be set`,
   );
 }
 
-function failureFrom(given: Given, values: ValueOf<typeof written>): Failure {
+function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): FailureSpec {
   const { effect = { diskLoss: 0 }, repair, mttr, by, hits, warning, chance, when, after } = values;
   const { lifetime, renewed, noticed, tested } = values;
   if (chance === undefined && (when !== undefined || (after !== undefined && lifetime === undefined)))
-    given.report(
+    node.report(
       `${JSON.stringify(when === undefined ? "after" : "when")} requires "chance": {chance: 10%, when: feed, repair: 4h}`,
     );
   const hitsAnother = hits === "another";
   if (hitsAnother && when === undefined)
-    given.report(
+    node.report(
       '"another" requires a change in "when": {chance: 1%, when: patches, hits: another, repair: 1h}',
       ["hits"],
     );
   const { share = 1, ahead, severity } = warning ?? {};
   return {
     ...effect,
-    ...lifetimeOf(given, values),
+    ...lifetimeOf(node, values),
     ...(chance !== undefined &&
       (when === undefined
         ? { atStart: { chance, after } }
@@ -244,15 +252,19 @@ function failureFrom(given: Given, values: ValueOf<typeof written>): Failure {
   };
 }
 
-/** With so many parts each with that rate. */
+/**
+ * Returns the lifetime distribution of a failure mode. A `count` of identical parts multiplies the failure
+ * rate.
+ */
 function lifetimeOf(
-  given: Given,
-  { mtbf, afr, fit, lifetime, count: parts = 1 }: ValueOf<typeof written>,
-): Pick<Failure, "lifetime" | "isAgeing"> {
+  node: ConfigNode,
+  { mtbf, afr, fit, lifetime, count: parts = 1 }: ValueOf<typeof failureMap>,
+): Pick<FailureSpec, "lifetime" | "isAgeing"> {
   if (lifetime !== undefined && parts > 1)
-    given.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
-  // The hazard, per s, for an annual failure rate: -ln(1 - afr) per 8,760 h.
-  const hazards = (afr ?? []).map((one) => (-log1p(-one) / YEAR) * parts);
+    node.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
+  // An annualized failure rate corresponds to a hazard of -ln(1 - afr) per 8,760 h, here converted to per
+  // second.
+  const hazards = (afr ?? []).map((yearlyRate) => (-log1p(-yearlyRate) / YEAR) * parts);
   if (hazards.length > 1) {
     const ends = hazards.slice(1).map((_, i) => (i + 1) * YEAR);
     return { lifetime: piecewiseHazard(ends, hazards), isAgeing: true };
@@ -266,11 +278,14 @@ function lifetimeOf(
 export const age = setting(
   duration,
   "initial age, for `afr` by year of age",
-  fact("0s", "new at the start of the simulation"),
+  sourced("0s", "new at the start of the simulation"),
 );
 
-/** Failures of a "host", an "instance", a "service", or of domains of a kind. */
-export function failuresOf(kind: string): Type<Readonly<Record<string, Failure>>> {
+/**
+ * Returns the type of the `failures` map for `kind`, which is "host", "instance", "service" or a kind of
+ * domain.
+ */
+export function failuresOf(kind: string): Type<Readonly<Record<string, FailureSpec>>> {
   const words = "a map of failure modes by name, such as {crash: {mtbf: 2y, repair: 10m}}";
   return withFieldData(named(failureOf(kind), words), kind);
 }

@@ -1,15 +1,22 @@
-/** Failures by the name of field data, in the place of the default ones: `lanl-2005`, `{from: lanl-2005, psu: ...}`. */
-import { type Facts, isFact } from "../../catalog/fact.ts";
+/**
+ * Lets a field data set replace the default failure modes: `failures: lanl-2005` or `failures: {from:
+ * lanl-2005, psu: ...}`.
+ */
+
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
+import { type DefaultTree, isSourcedDefault } from "../../catalog/sourced-default.ts";
 import { listed, suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
-import { type Given, Wrong } from "./given.ts";
-import { moreOften, timesIn } from "./more-often.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { orUnknown } from "./quantities.ts";
-import { shown, type Type } from "./type.ts";
+import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
+import { describeValue, type Type } from "./type.ts";
 
-/** `own`: failures by name of a kind of thing; `kind`: "host", "instance", "service", "change", or that of domains. */
-export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
+/**
+ * Extends `base`, the type of a map of failure modes, to accept field data and rate multipliers. `kind` is
+ * "host", "instance", "service", "change" or a kind of domain.
+ */
+export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
   const data = namesFor(kind);
   const from = {
     anyOf: [
@@ -19,75 +26,91 @@ export function withFieldData<T>(own: Type<T>, kind: string): Type<T> {
     description:
       "field data set that replaces the default failure modes, or a multiplier of their rates such as 3x",
   };
-  const schema = { ...own.schema, properties: { from } };
+  const schema = { ...base.schema, properties: { from } };
   return {
-    words: own.words,
-    each: own.each,
+    words: base.words,
+    each: base.each,
     schema: { anyOf: [from, schema] },
-    read: (given) => {
-      const { written } = given;
+    read: (node) => {
+      const { written } = node;
       const { from: source, ...rest } = isMap(written) ? written : { from: written };
-      if (typeof rest.times === "number") throw new Wrong(insteadOfTimes(given, rest.times, source, kind));
-      const all = source === undefined ? given : failuresFrom(given.as(rest), source, kind);
-      return defaultsFirst(own.read(all), Object.keys(all.facts ?? {}));
+      if (typeof rest.times === "number")
+        throw new InvalidValueError(insteadOfTimes(node, rest.times, source, kind));
+      const resolved = source === undefined ? node : failuresFrom(node.withValue(rest), source, kind);
+      return defaultsFirst(base.read(resolved), Object.keys(resolved.defaults ?? {}));
     },
   };
 }
 
-/** The order of failures numbers their processes, so it must not depend on which default ones a scenario writes out. */
+/**
+ * Returns `failures` with the default modes first. Their order numbers the failure processes, so it must not
+ * depend on which defaults a scenario spells out.
+ */
 function defaultsFirst<T>(failures: T, defaults: readonly string[]): T {
   if (!isMap(failures)) return failures;
   const names = [...defaults.filter((name) => Object.hasOwn(failures, name)), ...Object.keys(failures)];
   return Object.fromEntries(names.map((name) => [name, failures[name]])) as T;
 }
 
-/** The data sets that cover a kind of thing. */
+/** Returns the names of the field data sets that cover components of `kind`. */
 function namesFor(kind: string): string[] {
   return FIELD_DATA.filter(({ kinds }) => Object.hasOwn(kinds, kind)).map(({ name }) => name);
 }
 
-/** `{times: 3}` is `{from: 3x}`; the data set that is multiplied is kept. */
-function insteadOfTimes(given: Given, times: number, source: unknown, kind: string): string {
-  if (timesIn(`${times}x`) === undefined)
+/**
+ * Returns the error message for `{times: 3}`, which suggests `from: 3x` and keeps any data set that was
+ * named.
+ */
+function insteadOfTimes(node: ConfigNode, times: number, source: unknown, kind: string): string {
+  if (parseMultiplier(`${times}x`) === undefined)
     return '"times" is not a valid key, and a multiplier must be greater than zero';
   const names = namesFor(kind);
-  const data = names.find((name) => name === source) ?? (given.facts === undefined ? names[0] : undefined);
+  const data = names.find((name) => name === source) ?? (node.defaults === undefined ? names[0] : undefined);
   return `"times" is not a valid key; write \`from: ${times}x${data === undefined ? "" : ` ${data}`}\``;
 }
 
-/** `lanl-2005`, `3x` the default ones, `3x lanl-2005`; `given` with these below what is written. */
-function failuresFrom(given: Given, source: unknown, kind: string): Given {
-  const [, often, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
-  const times = timesIn(often);
+/**
+ * Returns `node` with the default failure modes that `source` selects: a data set (`lanl-2005`), a multiple
+ * of the defaults (`3x`), or both (`3x lanl-2005`).
+ */
+function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNode {
+  const [, multiplier, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
+  const times = parseMultiplier(multiplier);
   const isDefault = times !== undefined && name === source;
-  // No field data tell of starts that get stuck, which is all that instances have by default.
-  const kept = kind === "instance" ? (given.facts as Facts) : {};
+  // Instances keep their only default mode, a stuck start, because no field data set covers it.
+  const kept = kind === "instance" ? (node.defaults as DefaultTree) : {};
   const from = isDefault
-    ? given
-    : given.with(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
-  if (from.facts === undefined)
-    throw new Wrong(`there are no default failure modes to multiply; write ${source} ${namesFor(kind)[0]}`);
+    ? node
+    : node.withDefaults(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
+  if (from.defaults === undefined)
+    throw new InvalidValueError(
+      `there are no default failure modes to multiply; write ${source} ${namesFor(kind)[0]}`,
+    );
   if (times === undefined) return from;
-  return from.with(mapValues(from.facts as Facts, (failure) => moreOften(failure as Facts, times)));
+  return from.withDefaults(
+    mapValues(from.defaults as DefaultTree, (failure) => scaleRate(failure as DefaultTree, times)),
+  );
 }
 
-function fieldData(name: unknown, kind: string): Facts {
+function fieldData(name: unknown, kind: string): DefaultTree {
   const names = [...namesFor(kind), "none"];
   if (typeof name !== "string")
-    throw new Wrong(
-      `${shown(name)} is not a map of failure modes or the name of a field data set; ${listed(names)}`,
+    throw new InvalidValueError(
+      `${describeValue(name)} is not a map of failure modes or the name of a field data set; ${listed(names)}`,
     );
   const data = FIELD_DATA.find((known) => known.name === name);
   if (data === undefined)
-    throw new Wrong(`there is no field data set ${shown(name)}; ${suggestion(name, names)}`);
+    throw new InvalidValueError(
+      `there is no field data set ${describeValue(name)}; ${suggestion(name, names)}`,
+    );
   if (Object.hasOwn(data.kinds, kind)) return withName(data.kinds[kind], data.name);
   const known = Object.keys(data.kinds).join(", ");
-  throw new Wrong(`${name} has no data for the kind ${JSON.stringify(kind)}; it covers ${known}`);
+  throw new InvalidValueError(`${name} has no data for the kind ${JSON.stringify(kind)}; it covers ${known}`);
 }
 
-/** Sources that begin with the name of the data set. */
-function withName(facts: Facts, data: string): Facts {
-  return mapValues(facts, (one) =>
-    isFact(one) ? { ...one, source: `${data}: ${one.source}` } : withName(one, data),
+/** Returns `defaults` with each source prefixed by `data`, the name of the data set. */
+function withName(defaults: DefaultTree, data: string): DefaultTree {
+  return mapValues(defaults, (child) =>
+    isSourcedDefault(child) ? { ...child, source: `${data}: ${child.source}` } : withName(child, data),
   );
 }

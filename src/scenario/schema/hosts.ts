@@ -1,8 +1,14 @@
-/** Hosts of a cluster: groups alike, each with a name. */
-import { assumed, type Facts, type FactValue, fact, lay } from "../../catalog/fact.ts";
+/** The schema of host groups, each a named set of identical hosts in a cluster. */
+import {
+  assumed,
+  type DefaultTree,
+  type DefaultValue,
+  mergeDefaults,
+  sourced,
+} from "../../catalog/sourced-default.ts";
 import { isMap } from "../paths.ts";
+import { ConfigNode, InvalidValueError, ReadContext } from "./config-node.ts";
 import { age, failuresOf } from "./failures.ts";
-import { Given, Reading, Wrong } from "./given.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
 import { bandwidth, capacity, positiveDuration, quantity, size } from "./quantities.ts";
@@ -26,54 +32,60 @@ const settings = map({
     references,
     "nested cluster: the instances (VMs) of another cluster that act as these hosts",
   ),
-  numa: setting(count(1, 64), "number of equal NUMA nodes per host", fact(1, "NUMA topology is ignored")),
-  hugePages: setting(size, "memory reserved for huge pages", fact("0B", "huge pages can use any memory")),
+  numa: setting(count(1, 64), "number of equal NUMA nodes per host", sourced(1, "NUMA topology is ignored")),
+  hugePages: setting(size, "memory reserved for huge pages", sourced("0B", "huge pages can use any memory")),
   generation: setting(
     count(1, 1000),
     "CPU generation; a host runs instances of the same or an older generation",
-    fact(1, "all hosts have the same CPU generation"),
+    sourced(1, "all hosts have the same CPU generation"),
   ),
   failures: setting(failuresOf("host"), "failure modes of each host"),
   cost: optional(money(), "cost per host"),
 });
 
-export type Hosts = ValueOf<typeof settings>;
+export type HostGroupSpec = ValueOf<typeof settings>;
 
-/** What a host is that is an instance; all else it has from that. */
-const NESTED: Facts = {
+/** The defaults of a nested host. It takes its size and start time from the instance that it runs on. */
+const NESTED: DefaultTree = {
   network: assumed("10Gbps", "a virtual NIC; contention with other VMs on the same server is not modeled"),
   failures: {},
 };
 
-export function hostsOn(facts: Facts): Type<Hosts> {
-  const { cpu: _cpu, memory: _memory, start: _start, ...others } = facts;
+export function hostsOn(defaults: DefaultTree): Type<HostGroupSpec> {
+  const { cpu: _cpu, memory: _memory, start: _start, ...others } = defaults;
   const nested = { ...others, ...NESTED };
   return {
     ...settings,
-    read: (given) => {
-      if (isMap(given.written) && given.written.instances === "none")
-        throw new Wrong(
+    read: (node) => {
+      if (isMap(node.written) && node.written.instances === "none")
+        throw new InvalidValueError(
           '"instances: none" is not valid on hosts; to keep instances off these hosts, set `in: other-hosts` on the instances',
         );
-      const isNested = isMap(given.written) && given.written.instances !== undefined;
-      if (isNested && isMap(given.written) && given.written.count !== undefined)
-        given.report('nested hosts take their number from "instances"; remove "count"', ["count"]);
-      checkPer(given);
-      const hosts = settings.read(given.with(isNested ? nested : booting(facts, given), "platform default"));
-      return hosts.per === undefined ? hosts : { ...hosts, in: { dealt: [hosts.per] } };
+      const isNested = isMap(node.written) && node.written.instances !== undefined;
+      if (isNested && isMap(node.written) && node.written.count !== undefined)
+        node.report('nested hosts take their number from "instances"; remove "count"', ["count"]);
+      checkPer(node);
+      const hosts = settings.read(
+        node.withDefaults(isNested ? nested : withRebootTime(defaults, node), "platform default"),
+      );
+      return hosts.per === undefined ? hosts : { ...hosts, in: { distributed: [hosts.per] } };
     },
   };
 }
 
-/** A `start` other than the default is also the time that a crashed host takes to reboot. */
-function booting(facts: Facts, given: Given): Facts {
-  const start = given.at("start");
-  const { crash } = (facts.failures ?? {}) as Facts;
-  // What is no time is reported where it stands, and once.
-  if (start.written === undefined || crash === undefined || !start.accepts(time, start.written)) return facts;
-  const timeOf = (place: Given): string =>
-    JSON.stringify(new Given(new Reading(true), place.path, place.value).read(time));
-  if (timeOf(start) === timeOf(given.as({}).with(facts).at("start"))) return facts;
-  const repair = fact(start.written as FactValue, "a reboot takes the host's `start` time");
-  return lay(facts, { failures: { crash: { repair } } });
+/**
+ * Returns `defaults` with the repair time of a crash set to the hosts' `start`, if the user changed that boot
+ * time.
+ */
+function withRebootTime(defaults: DefaultTree, node: ConfigNode): DefaultTree {
+  const start = node.at("start");
+  const { crash } = (defaults.failures ?? {}) as DefaultTree;
+  // An invalid `start` is ignored here, so that it is reported only once, at its own key.
+  if (start.written === undefined || crash === undefined || !start.accepts(time, start.written))
+    return defaults;
+  const timeOf = (startNode: ConfigNode): string =>
+    JSON.stringify(new ConfigNode(new ReadContext(true), startNode.path, startNode.value).read(time));
+  if (timeOf(start) === timeOf(node.withValue({}).withDefaults(defaults).at("start"))) return defaults;
+  const repair = sourced(start.written as DefaultValue, "a reboot takes the host's `start` time");
+  return mergeDefaults(defaults, { failures: { crash: { repair } } });
 }

@@ -1,12 +1,15 @@
-/** Instances of a cluster: groups alike, where they may be, and what can be said for all of them at the cluster. */
-import { type Facts, fact, lay } from "../../catalog/fact.ts";
+/**
+ * The schema of instance groups, each a named set of identical instances with their size and placement rules.
+ */
+
 import type { Choices, Platform } from "../../catalog/platforms/platform.ts";
+import { type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
 import type { DemandProfile } from "../../model/instances.ts";
 import { HOUR } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
 import { choiceOf, storageOn } from "./choices.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
-import { Wrong } from "./given.ts";
 import { instancePlaces } from "./places.ts";
 import { bandwidth, capacity, durationOrNever, parseQuantity, size } from "./quantities.ts";
 import { time } from "./time.ts";
@@ -28,12 +31,17 @@ import {
 
 export const PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as const;
 
-/** Early afternoon; load changes slowly from hour to hour, and less regularly than by the hour of the day. */
+/** The time of day at which CPU demand peaks, in seconds: early afternoon. */
 const PEAK = 14 * HOUR;
+/** The hour-to-hour autocorrelation of the noise in CPU demand. It is high because load changes slowly. */
 const CORRELATION = 0.9;
+/** The standard deviation of the noise in CPU demand, relative to the daily cycle's value. */
 const NOISE = 0.2;
 
-/** `20%..40%` of its vCPUs by night and by day, or `30%` always. */
+/**
+ * The type of `demand`, the utilization of an instance's vCPUs: `20%..40%` from night to day, or a constant
+ * `30%`.
+ */
 export const demand: Type<DemandProfile> = value(
   "a CPU utilization: 20%..40% from night to day, or a constant 30%",
   { type: "string", examples: ["20%..40%", "30%"] },
@@ -44,13 +52,15 @@ function profileOf(written: unknown): DemandProfile {
   const parts = String(written).split("..");
   if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
     const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
-    // Any other problem of the range is reported first.
+    // Report any other problem with the range before the missing unit.
     profileOf(withUnits);
-    throw new Wrong(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
+    throw new InvalidValueError(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
   }
   const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
   if (night > day)
-    throw new Wrong("the nighttime utilization comes first and must not exceed the daytime one: 20%..40%");
+    throw new InvalidValueError(
+      "the nighttime utilization comes first and must not exceed the daytime one: 20%..40%",
+    );
   const rounded = (number: number) => Number(number.toPrecision(12));
   const mean = rounded((night + day) / 2);
   const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
@@ -62,14 +72,14 @@ const place: Type<string> = value(
   { type: "string", examples: ["host", "rack", "room"] },
   (written) => {
     if (typeof written === "string") return written;
-    throw new Wrong(
+    throw new InvalidValueError(
       "expected one failure domain; use `apart: host` for required anti-affinity and `spread: room` for preferred anti-affinity",
     );
   },
 );
 
 const spread = either(
-  { ...text, read: (given) => ({ over: text.read(given), skew: undefined, strict: undefined }) },
+  { ...text, read: (node) => ({ over: text.read(node), skew: undefined, strict: undefined }) },
   map({
     over: required(text, "failure domain to spread across: `host`, `rack`, `room`, ..."),
     skew: optional(
@@ -81,7 +91,7 @@ const spread = either(
   (written) => !isMap(written),
 );
 
-/** What can be said for all instances at the cluster, and for one group. */
+/** The values of `eviction`, which can be set on a cluster or on an instance group. */
 export const EVICTIONS = ["migrate", "migrate-if-possible", "restart"] as const;
 
 const settingsOn = ({ storage, recovery }: Platform) =>
@@ -89,7 +99,7 @@ const settingsOn = ({ storage, recovery }: Platform) =>
     count: setting(
       count(),
       "number of identical instances, named worker-1, worker-2, ...",
-      fact(1, "a single instance"),
+      sourced(1, "a single instance"),
     ),
     cpu: setting(number(0.001, 100_000), "vCPUs per instance"),
     memory: setting(size, "memory per instance"),
@@ -107,19 +117,19 @@ const settingsOn = ({ storage, recovery }: Platform) =>
     priority: setting(
       word(...PRIORITIES),
       "restart priority, from `highest` to `lowest`",
-      fact("medium", "all instances have the same priority"),
+      sourced("medium", "all instances have the same priority"),
     ),
     start: setting(time, "startup time from power-on until ready"),
     failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
-    disk: setting(size, "volume size", fact("100GB", "system disk of a Kubernetes node")),
+    disk: setting(size, "volume size", sourced("100GB", "system disk of a Kubernetes node")),
     dirtyRate: setting(
       bandwidth,
       "memory dirty rate during live migration",
-      fact("50MB/s", "a light write load"),
+      sourced("50MB/s", "a light write load"),
     ),
     storage: optional(storageOn(storage), "overrides the cluster's `storage`"),
     recovery: optional(
-      choiceOf(withoutPlatform(recovery)),
+      choiceOf(manualChoices(recovery)),
       "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
     ),
     diskTimeout: optional(durationOrNever, "overrides the cluster's `diskTimeout`"),
@@ -127,31 +137,43 @@ const settingsOn = ({ storage, recovery }: Platform) =>
     migration: optional(word("none"), "`none` disables live migration"),
     demand: optional(demand, "overrides the cluster's `demand`"),
     pool: optional(text, "resource pool"),
-    pinned: setting(flag, "CPU pinning: dedicated cores in one NUMA node", fact(false, "vCPUs share cores")),
+    pinned: setting(
+      flag,
+      "CPU pinning: dedicated cores in one NUMA node",
+      sourced(false, "vCPUs share cores"),
+    ),
     hugePages: setting(
       flag,
       "backs memory with huge pages from one NUMA node",
-      fact(false, "memory uses regular pages"),
+      sourced(false, "memory uses regular pages"),
     ),
     generation: setting(
       count(1, 1000),
       "minimum CPU generation of the host",
-      fact(1, "runs on any CPU generation"),
+      sourced(1, "runs on any CPU generation"),
     ),
   });
 
-export type Instances = ValueOf<ReturnType<typeof settingsOn>>;
+export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
 
-/** A host is fenced for all or for none, so one group cannot have another product than its cluster. */
-function withoutPlatform({ none, people }: Choices): Choices {
+/**
+ * Returns the recovery choices for an instance group: only `none` and `people`. Fencing affects a whole host,
+ * so a group cannot use a different HA product than its cluster.
+ */
+function manualChoices({ none, people }: Choices): Choices {
   return { none, ...(people && { people }) };
 }
 
-export function instancesOn(platform: Platform): Type<Instances> {
+export function instancesOn(platform: Platform): Type<InstanceGroupSpec> {
   const settings = settingsOn(platform);
   return {
     ...settings,
-    read: (given) =>
-      settings.read(given.with(lay(platform.instances, (given.facts as Facts) ?? {}), "platform default")),
+    read: (node) =>
+      settings.read(
+        node.withDefaults(
+          mergeDefaults(platform.instances, (node.defaults as DefaultTree) ?? {}),
+          "platform default",
+        ),
+      ),
   };
 }

@@ -1,25 +1,32 @@
-/** Kinds of domains: what the loss of one does to what needs it, and how often that happens unless a scenario says so. */
-import { assumed, type Fact, type Facts, fact } from "../../catalog/fact.ts";
+/** The kinds of failure domains, each with its effect on dependents and its default failure modes. */
+import { assumed, type DefaultTree, type SourcedDefault, sourced } from "../../catalog/sourced-default.ts";
 import type { Effect } from "../../model/effects.ts";
 
 export interface Kind {
   readonly effect: Effect;
-  /** Something stands in it: what it needs, the hosts in it need. */
+  /** True for a location, such as a rack. The hosts in a location inherit its dependencies. */
   readonly isPlace?: true;
-  readonly failures: Facts;
-  /** What needs it goes on so long without it. */
-  readonly lasts?: Fact;
-  /** How many times as long as that was used it takes to come back, unless it is a battery. */
-  readonly recharge?: Fact;
-  /** From having its power back to working. */
-  readonly start?: Fact;
+  readonly failures: DefaultTree;
+  /** The default ride-through time, for which dependents survive the loss of the domain. */
+  readonly lasts?: SourcedDefault;
+  /**
+   * The default recharge time as a multiple of the ride-through time used. `rechargeOf` supplies it if
+   * absent.
+   */
+  readonly recharge?: SourcedDefault;
+  /** The default time from the return of power until the domain works. */
+  readonly start?: SourcedDefault;
 }
 
-/** What loses its power lives on a battery; what only loses a connection or its disks waits, each time anew. */
-export function rechargeOf({ effect, recharge }: Kind): Fact {
+/**
+ * Returns the default recharge factor of a kind. A power loss is assumed to drain a battery, whereas network
+ * and storage timeouts reset immediately.
+ */
+export function rechargeOf({ effect, recharge }: Kind): SourcedDefault {
   if (recharge !== undefined) return recharge;
-  if (effect !== "down") return fact(0, "not a battery: the full ride-through time applies to every outage");
-  return fact(10, "recharging takes about ten times the discharge time (Eaton, UPS batteries)");
+  if (effect !== "down")
+    return sourced(0, "not a battery: the full ride-through time applies to every outage");
+  return sourced(10, "recharging takes about ten times the discharge time (Eaton, UPS batteries)");
 }
 
 const SWITCH_START = assumed(
@@ -30,23 +37,26 @@ const SWITCH_START = assumed(
 const FIVE_NINES = "a dual-controller array at five nines, about five minutes of downtime per year";
 
 const REOPT = "NREL, REopt.jl, backup_reliability: defaults for commercial generators";
-const MECHANIC = assumed(
+const ON_SITE_REPAIR = assumed(
   { median: "4h", p95: "24h" },
   "a technician must come on site, sometimes with a spare part",
 );
 
-const SERIOUS = {
+const SITE_OUTAGES = {
   outage: {
     mtbf: assumed("40y", "about one in ten of the outages in uptime-survey-2024 is serious"),
     repair: assumed({ median: "2h", p95: "12h" }, "typically a few hours, occasionally a day"),
   },
 };
 
-/** So many of them fail in a year (network-2011). */
-function device(afr: string): Facts {
+/**
+ * Returns the default failure modes of a network device with the annualized failure rate `afr`, based on
+ * network-2011.
+ */
+function device(afr: string): DefaultTree {
   return {
     outage: {
-      afr: fact(afr, "network-2011"),
+      afr: sourced(afr, "network-2011"),
       repair: assumed(
         { median: "15m", p95: "6h" },
         "most outages last minutes, some last hours (network-2011)",
@@ -55,8 +65,8 @@ function device(afr: string): Facts {
   };
 }
 
-/** One of two in a host or an array, either of which is enough. */
-const SPARED: Kind = {
+/** The defaults for one of a redundant pair in a host or array, such as a power supply or controller. */
+const REDUNDANT_PART: Kind = {
   effect: "down",
   failures: {
     outage: {
@@ -67,9 +77,9 @@ const SPARED: Kind = {
 };
 
 export const KINDS: Readonly<Record<string, Kind>> = {
-  site: { effect: "down", isPlace: true, failures: SERIOUS },
-  zone: { effect: "down", isPlace: true, failures: SERIOUS },
-  room: { effect: "down", isPlace: true, failures: SERIOUS },
+  site: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
+  zone: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
+  room: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
   row: { effect: "down", isPlace: true, failures: {} },
   rack: {
     effect: "down",
@@ -90,20 +100,20 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       },
     },
   },
-  "power-supply": SPARED,
-  controller: SPARED,
+  "power-supply": REDUNDANT_PART,
+  controller: REDUNDANT_PART,
   battery: { effect: "down", failures: {}, lasts: assumed("10m", "a common UPS runtime") },
   generator: {
     effect: "down",
     failures: {
-      "no-start": { chance: fact("0.94%", REOPT), repair: MECHANIC },
+      "no-start": { chance: sourced("0.94%", REOPT), repair: ON_SITE_REPAIR },
       stops: {
-        chance: fact("100%", "every generator eventually fails if it runs long enough"),
-        after: fact({ exponential: "1100h" }, REOPT),
-        repair: MECHANIC,
+        chance: sourced("100%", "every generator eventually fails if it runs long enough"),
+        after: sourced({ exponential: "1100h" }, REOPT),
+        repair: ON_SITE_REPAIR,
       },
     },
-    start: fact("10s", "NFPA 110, type 10: power is restored within 10 s"),
+    start: sourced("10s", "NFPA 110, type 10: power is restored within 10 s"),
   },
   cooling: {
     effect: "down",
@@ -161,9 +171,9 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   batch: { effect: "down", failures: {} },
 };
 
-/** Words that can only mean one kind. */
-const CALLED: Readonly<Record<string, readonly string[]>> = {
-  // Of a place that only votes nothing matters but its vote.
+/** The words that unambiguously name each kind of domain, besides the name of the kind itself. */
+const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  // A witness counts as a site, because only its availability as a quorum member matters.
   site: ["datacenter", "datacentre", "dc", "office", "branch", "building", "witness", "arbiter", "qdevice"],
   zone: ["az"],
   room: ["hall"],
@@ -178,20 +188,26 @@ const CALLED: Readonly<Record<string, readonly string[]>> = {
   array: ["san"],
 };
 
-/** The kind of domain that a name tells: `fast-array`, `racks`, `ups-a`, `az1`. */
+/**
+ * Returns the kind of domain that a name implies, as in `fast-array`, `racks`, `ups-a` or `az1`, or
+ * undefined.
+ */
 export function kindOfName(name: string): string | undefined {
   const words = name
     .toLowerCase()
     .split(/[\s_-]+/)
     .map((word) => word.replace(/\d+$/, ""));
-  const kindFor = (word: string) => Object.keys(CALLED).find((kind) => CALLED[kind].includes(word));
+  const kindFor = (word: string) => Object.keys(SYNONYMS).find((kind) => SYNONYMS[kind].includes(word));
   const singular = words.map((word) => kindFor(word) ?? word.replace(/s$/, ""));
   const among = (kinds: readonly string[]) => kindInName(singular.join("-"), kinds);
-  // `feed-backup` is a feed.
+  // `backup` has the lowest precedence, so that `feed-backup` is a feed.
   return among(Object.keys(KINDS).filter((kind) => kind !== "backup")) ?? among(["backup"]);
 }
 
-/** The kind that a name tells, as its last word that is one: `fast-array`, `feed-a`. */
+/**
+ * Returns the last word of a hyphenated `name` that is one of `kinds`, such as "array" in `fast-array` or
+ * "feed" in `feed-a`.
+ */
 export function kindInName(name: string, kinds: readonly string[]): string | undefined {
   const words = `-${name.toLowerCase()}-`;
   const found = kinds.filter((kind) => words.includes(`-${kind}-`));

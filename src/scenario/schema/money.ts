@@ -1,19 +1,19 @@
 /**
- * Amounts of money, as a scenario writes them: `50 kUSD`, `180 kUSD/y`, `10 USD/h`. The currency is any code of three
- * capital letters; quorate knows no exchange rates. A month is a twelfth of a year of 8,760 h.
+ * The schema of amounts of money, such as `50 kUSD`, `180 kUSD/y` or `10 USD/h`. A currency is any code of
+ * three capital letters, and currencies are never converted. A month is a twelfth of a year of 8,760 h.
  */
 import { abbreviated } from "../../text/units.ts";
-import { Wrong } from "./given.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { parseQuantity } from "./quantities.ts";
-import { shown, type Type, value } from "./type.ts";
+import { describeValue, type Type, value } from "./type.ts";
 
 export interface Money {
   readonly currency: string;
-  /** In whole units of the currency. */
+  /** The amount in units of the currency, with any k or M prefix applied. */
   readonly amount: number;
-  /** The amount is for each so many seconds; absent when it is paid once. */
+  /** The period that the amount covers, in seconds. It is absent for a one-time cost. */
   readonly per?: number;
-  /** It can be saved: `0..24 kUSD/y`. */
+  /** True for a cost that can be avoided, written as `0..24 kUSD/y`. */
   readonly isOptional?: true;
 }
 
@@ -28,7 +28,10 @@ const AMOUNT = new RegExp(
   `^(0\\s*\\.\\.)?\\s*(${NUMBER})\\s*([A-Za-z]+)\\s*(?:/\\s*([0-9]*)\\s*([A-Za-z]+))?$`,
 );
 
-/** What an amount may be: paid once or for a time, or only one for a time. */
+/**
+ * The amounts that a key accepts: "any" allows one-time and recurring costs, and "per time" only recurring
+ * ones.
+ */
 export type MoneyKind = "any" | "per time";
 
 const EXAMPLES: Readonly<Record<MoneyKind, readonly string[]>> = {
@@ -36,19 +39,19 @@ const EXAMPLES: Readonly<Record<MoneyKind, readonly string[]>> = {
   "per time": ["10 kUSD/h", "250 EUR/min"],
 };
 
-/** An amount of money in a scenario. */
+/** Returns the type of an amount of money. */
 export function money(kind: MoneyKind = "any"): Type<Money> {
   const words = `an amount of money: ${EXAMPLES[kind].join(", ")}`;
   const schema = { type: "string", pattern: pattern(kind), examples: EXAMPLES[kind] };
   return {
     words,
     schema,
-    read: (given) =>
-      value(words, schema, (written) => parseMoney(written, kind, () => currencyIn(given.whole))).read(given),
+    read: (node) =>
+      value(words, schema, (written) => parseMoney(written, kind, () => currencyIn(node.root))).read(node),
   };
 }
 
-/** The currency of the first valid amount in a scenario, which all others must have too. */
+/** Returns the currency of the first valid amount in a scenario, which all other amounts must use too. */
 function currencyIn(written: unknown, isAmount = false): string | undefined {
   if (isAmount && typeof written === "string") return /\d\s*[kM]?([A-Z]{3})\b/.exec(written)?.[1];
   for (const [key, inner] of Object.entries(typeof written === "object" ? (written ?? {}) : {})) {
@@ -58,7 +61,7 @@ function currencyIn(written: unknown, isAmount = false): string | undefined {
   return undefined;
 }
 
-/** Reads an amount. Throws Wrong with what would be right. */
+/** Parses an amount of money. Throws an InvalidValueError with a suggestion if it is invalid. */
 export function parseMoney(
   written: unknown,
   kind: MoneyKind,
@@ -67,23 +70,25 @@ export function parseMoney(
   const wanted = `write a number, a currency and ${kind === "any" ? "optionally " : ""}a period: ${EXAMPLES[kind].join(", ")}`;
   const text = abbreviated(String(written));
   if (text !== "" && Number.isFinite(Number(text)))
-    throw new Wrong(bareNumber(Number(text), kind, usualCurrency?.()));
+    throw new InvalidValueError(missingCurrencyMessage(Number(text), kind, usualCurrency?.()));
   const match = AMOUNT.exec(text);
-  if (match === null) throw new Wrong(`${shown(written)} is not an amount of money; ${wanted}`);
+  if (match === null)
+    throw new InvalidValueError(`${describeValue(written)} is not an amount of money; ${wanted}`);
   const [, isOptional, number, unit, times, time] = match;
   const [, prefix, currency] = /^([kM]?)([A-Z]{3})$/.exec(unit) ?? [];
-  if (currency === undefined) throw new Wrong(wrongUnit(unit));
-  if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new Wrong(wrongTime(time));
-  // Nobody writes thousandths of a dollar.
+  if (currency === undefined) throw new InvalidValueError(badCurrencyMessage(unit));
+  if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new InvalidValueError(badPeriodMessage(time));
+  // Exactly three decimals are almost certainly a thousands separator and not thousandths of a unit.
   if (prefix === "" && /\.\d{3}$/.test(number))
-    throw new Wrong(
+    throw new InvalidValueError(
       Number(number) < 1
         ? `three decimals look like a thousands separator; write ${text.replace(number, `${number}0`)}`
         : `thousands separators are not allowed; write ${text.replace(number, number.replace(".", ""))}`,
     );
-  if (time === undefined && kind === "per time") throw new Wrong(`${written} has no period; ${wanted}`);
+  if (time === undefined && kind === "per time")
+    throw new InvalidValueError(`${written} has no period; ${wanted}`);
   const amount = Number(number) * PREFIXES[prefix];
-  if (!Number.isFinite(amount)) throw new Wrong(`${shown(written)} is too large`);
+  if (!Number.isFinite(amount)) throw new InvalidValueError(`${describeValue(written)} is too large`);
   return {
     currency,
     amount,
@@ -92,28 +97,28 @@ export function parseMoney(
   };
 }
 
-function bareNumber(value: number, kind: MoneyKind, currency = "USD"): string {
+function missingCurrencyMessage(value: number, kind: MoneyKind, currency = "USD"): string {
   if (value < 0) return `${value} must not be negative`;
-  // Three decimals would be rejected as a separator of thousands.
+  // Pad three decimals to four, or the suggestion would be rejected as having a thousands separator.
   const amount = `${String(value).replace(/\.\d{3}$/, "$&0")} ${currency}`;
   if (!AMOUNT.test(amount)) return `${value} has no currency`;
   const perTime = kind === "any" ? `${amount}/y, or ${amount} for a one-time cost` : `${amount}/h`;
   return `${value} has no currency; did you mean ${perTime}?`;
 }
 
-function wrongUnit(unit: string): string {
-  const right = /^([kKmM]?)([A-Za-z]{3})$/.exec(unit);
-  if (right === null) {
+function badCurrencyMessage(unit: string): string {
+  const match = /^([kKmM]?)([A-Za-z]{3})$/.exec(unit);
+  if (match === null) {
     return `${JSON.stringify(unit)} is not a currency; use three capital letters, optionally prefixed with k (thousands) or M (millions): USD, kEUR`;
   }
-  const prefix = right[1].toLowerCase() === "k" ? "k" : right[1].toUpperCase();
-  return `${JSON.stringify(unit)} is not a currency; did you mean "${prefix}${right[2].toUpperCase()}"?`;
+  const prefix = match[1].toLowerCase() === "k" ? "k" : match[1].toUpperCase();
+  return `${JSON.stringify(unit)} is not a currency; did you mean "${prefix}${match[2].toUpperCase()}"?`;
 }
 
-function wrongTime(time: string): string {
+function badPeriodMessage(time: string): string {
   const known = Object.keys(TIMES).map((name) => `/${name}`);
-  const meant = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month", y: "/y", h: "/h" };
-  const hint = Object.entries(meant).find(([wrong]) => wrong === time.toLowerCase())?.[1];
+  const corrections = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month", y: "/y", h: "/h" };
+  const hint = Object.entries(corrections).find(([wrong]) => wrong === time.toLowerCase())?.[1];
   return `${JSON.stringify(time)} is not a valid period; ${hint === undefined ? `expected one of: ${known.join(", ")}` : `did you mean ${hint}?`}`;
 }
 

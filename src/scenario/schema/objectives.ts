@@ -1,13 +1,16 @@
-/** What is promised of a service: its availability in the long run, and what so many years in a hundred keep to. */
+/**
+ * The schema of service level objectives (SLOs): a long-run availability, or targets that a percentage of
+ * years must meet.
+ */
 import type { YearObjective } from "../../model/services.ts";
 import { isMap } from "../paths.ts";
-import { Wrong } from "./given.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { quantity } from "./quantities.ts";
 import { either, list, map, optional, type Type } from "./type.ts";
 
 const share = quantity("percentage", { isPositive: true, most: 1, isChosen: true });
 
-const written = map({
+const objectiveMap = map({
   availability: optional(share, "availability target for each year; without `years`, for the long run"),
   longest: optional(
     quantity("duration", { isPositive: true, isChosen: true }),
@@ -16,38 +19,42 @@ const written = map({
   years: optional(share, "percentage of years that must meet `availability` and `longest`"),
 });
 
-/** A number is the availability in the long run. */
-const one: Type<number | YearObjective> = {
-  ...written,
-  read: (given) => {
-    const { availability, longest, years } = written.read(given);
-    if (!given.isRight) return Number.NaN;
+/**
+ * The type of one SLO written as a map. Without `years`, it is read as a number: the long-run availability.
+ */
+const singleObjective: Type<number | YearObjective> = {
+  ...objectiveMap,
+  read: (node) => {
+    const { availability, longest, years } = objectiveMap.read(node);
+    if (!node.hasNoErrors) return Number.NaN;
     if (availability === undefined && longest === undefined)
-      throw new Wrong(
+      throw new InvalidValueError(
         'the SLO has no target; specify "availability" or "longest": {availability: 99.9%, longest: 1h, years: 95%}',
       );
     if (years === 1)
-      throw new Wrong(
+      throw new InvalidValueError(
         "a simulation cannot show that every year meets the SLO; specify less than 100%, such as years: 99%",
       );
     if (years !== undefined) return { availability, longest, years };
     if (availability !== undefined && longest === undefined) return availability;
-    throw new Wrong(
+    throw new InvalidValueError(
       '"longest" requires the percentage of years that must meet it; specify, for example, years: 95%',
     );
   },
 };
 
-const several = list(either(one, share, isMap));
+const objectiveList = list(either(singleObjective, share, isMap));
 
 export const objectives: Type<readonly (number | YearObjective)[]> = {
-  ...several,
+  ...objectiveList,
   words: "an SLO: 99.95%, {availability: 99.9%, longest: 1h, years: 95%}, or a list of these",
-  settings: written.settings,
-  read: (given) => {
-    const all = several.read(given);
-    if (given.isRight && all.filter((objective) => typeof objective === "number").length > 1)
-      throw new Wrong('a service can have only one long-run availability SLO; add "years" to the others');
-    return all;
+  settings: objectiveMap.settings,
+  read: (node) => {
+    const parsed = objectiveList.read(node);
+    if (node.hasNoErrors && parsed.filter((objective) => typeof objective === "number").length > 1)
+      throw new InvalidValueError(
+        'a service can have only one long-run availability SLO; add "years" to the others',
+      );
+    return parsed;
   },
 };

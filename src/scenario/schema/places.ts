@@ -1,79 +1,95 @@
-/** Where things stand: dealt out evenly and in order over places, or told place by place. */
+/**
+ * The schema of `in`, which distributes the members of a group evenly over domains or assigns them to each
+ * domain explicitly.
+ */
 import { isMap } from "../paths.ts";
-import { type Given, Wrong } from "./given.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { type Name, name, names, namesBetween } from "./reference.ts";
-import { either, list, shortText, shown, type Type } from "./type.ts";
+import { describeValue, either, list, shortText, type Type } from "./type.ts";
 
 export interface Places {
-  /** Each member is in one of each of these. */
-  readonly dealt: readonly Name[];
-  /** What is in each place: so many, or things with names of their own. */
-  readonly told?: readonly { readonly place: Name; readonly members: number | readonly string[] }[];
+  /**
+   * The names of the domain groups that the members are evenly distributed over. Each member is in one domain
+   * of each group.
+   */
+  readonly distributed: readonly Name[];
+  /** The explicit members of each domain, as a count or as a list of names. */
+  readonly explicit?: readonly { readonly place: Name; readonly members: number | readonly string[] }[];
 }
 
-/** `rack`, `[row, feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01, esx02], a08: esx03..esx09}`. */
+/**
+ * The type of `in` for hosts and domains: `rack`, `[row, feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01,
+ * esx02], a08: esx03..esx09}`.
+ */
 export const places: Type<Places> = {
   words:
     "a location: a domain, a list of domains, or the members of each domain, as in {rack-1: 8, rack-2: 6} or {a07: [esx01, esx02], a08: esx03..esx09}",
   schema: { anyOf: [names.schema, { type: "object" }] },
-  read: (given) => {
-    if (!isMap(given.value)) return { dealt: names.read(given) };
-    given.tell(shown(given.value));
-    const told = Object.entries(given.value).map(([place, members]) => ({
-      place: { name: place, path: [...given.path, place] },
-      members: membersOf(members, given),
+  read: (node) => {
+    if (!isMap(node.value)) return { distributed: names.read(node) };
+    node.recordValue(describeValue(node.value));
+    const explicit = Object.entries(node.value).map(([place, members]) => ({
+      place: { name: place, path: [...node.path, place] },
+      members: membersOf(members, node),
     }));
-    return { dealt: [], told };
+    return { distributed: [], explicit };
   },
 };
 
-/** In place of a place: things that have names of their own, and of which it is not known where they are. */
+/** The key under `in` that lists named members whose location is unknown. */
 export const NO_PLACE = "none";
 
-/** So many instances are at a place when a history begins. */
-export interface Beginning {
+/** The number of instances that start on a host or in a domain when a replication begins. */
+export interface InitialPlacement {
   readonly place: Name;
   readonly count: number;
 }
 
-const beginnings: Type<readonly Beginning[]> = {
+const initialPlacements: Type<readonly InitialPlacement[]> = {
   words: "the initial number of instances per host or domain: {esx01: 2, esx02: 1}",
   schema: { type: "object", additionalProperties: { type: "integer", minimum: 1 } },
-  read: (given) => {
-    given.tell(shortText(given.value));
-    return Object.entries(given.value as object).map(([name, count]) => {
+  read: (node) => {
+    node.recordValue(shortText(node.value));
+    return Object.entries(node.value as object).map(([name, count]) => {
       if (!Number.isInteger(count) || count < 1)
-        throw new Wrong(`each count must be a whole number, 1 or more; specify ${beginnings.words}`);
-      return { place: { name, path: [...given.path, name] }, count };
+        throw new InvalidValueError(
+          `each count must be a whole number, 1 or more; specify ${initialPlacements.words}`,
+        );
+      return { place: { name, path: [...node.path, name] }, count };
     });
   },
 };
 
-const limitsAndBeginnings = list(either(name, beginnings, (written) => !isMap(written)));
+const affinityAndPlacement = list(either(name, initialPlacements, (written) => !isMap(written)));
 
-/** Where instances must be, `room-1`; where they begin, `{esx01: 2, esx02: 1}`; or both in a list. */
-export const instancePlaces: Type<{ readonly only: readonly Name[]; readonly begin: readonly Beginning[] }> =
-  {
-    words: limitsAndBeginnings.words,
-    schema: limitsAndBeginnings.schema,
-    read: (given) => {
-      const all = (limitsAndBeginnings.read(given) ?? []).flat();
-      return { only: all.filter((one) => "name" in one), begin: all.filter((one) => "place" in one) };
-    },
-  };
+/**
+ * The type of `in` for instances: an affinity (`room-1`), an initial placement (`{esx01: 2, esx02: 1}`), or a
+ * list of both.
+ */
+export const instancePlaces: Type<{
+  readonly only: readonly Name[];
+  readonly begin: readonly InitialPlacement[];
+}> = {
+  words: affinityAndPlacement.words,
+  schema: affinityAndPlacement.schema,
+  read: (node) => {
+    const items = (affinityAndPlacement.read(node) ?? []).flat();
+    return { only: items.filter((item) => "name" in item), begin: items.filter((item) => "place" in item) };
+  },
+};
 
-function membersOf(written: unknown, given: Given): number | string[] {
+function membersOf(written: unknown, node: ConfigNode): number | string[] {
   if (typeof written === "number" && Number.isInteger(written) && written >= 0) return written;
   const members = Array.isArray(written) ? written : [written];
   if (!members.every((member) => typeof member === "string"))
-    throw new Wrong(
+    throw new InvalidValueError(
       "each domain takes a number of members or their names; specify {rack-1: 8} or {a07: [esx01, esx02]}",
     );
-  return members.flatMap((member) => namesBetween(member, given));
+  return members.flatMap((member) => namesBetween(member, node));
 }
 
-/** So many `per` place are there, and nowhere else. */
-export function checkPer(given: Given): void {
-  if (isMap(given.written) && given.written.per !== undefined && given.written.in !== undefined)
-    given.report('"per" already determines the location; remove "in"', ["in"], true);
+/** Reports an entry that has both `per` and `in`, because `per` already determines the location. */
+export function checkPer(node: ConfigNode): void {
+  if (isMap(node.written) && node.written.per !== undefined && node.written.in !== undefined)
+    node.report('"per" already determines the location; remove "in"', ["in"], true);
 }

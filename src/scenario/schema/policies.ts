@@ -1,10 +1,16 @@
 /**
- * What the engine's policies can be. No scenario writes them: a platform states them as facts, and what a scenario chooses or
- * tunes changes some. Where neither says anything, nothing happens and takes no time. Their meanings are what `quorate explain`
- * and `quorate platforms` say.
+ * The schema of the engine's policy parameters. Scenarios cannot set them directly: each platform supplies
+ * defaults, and choices and options override some. A parameter that nothing sets is neutral, meaning no
+ * action and no delay. `quorate explain` and `quorate platforms` print the descriptions.
  */
-import { type Fact, type Facts, type FactValue, fact } from "../../catalog/fact.ts";
+
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
+import {
+  type DefaultTree,
+  type DefaultValue,
+  type SourcedDefault,
+  sourced,
+} from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
 import { duration, durationOrNever, percentage, quantity, size } from "./quantities.ts";
 import { time } from "./time.ts";
@@ -18,16 +24,19 @@ type PolicySettings = {
   };
 };
 
-/** `neutral` holds unless a platform says otherwise. It has no source: nobody needs to be told that nothing happens. */
-function policy<T>(type: Type<T>, neutral: FactValue, meaning: string): Setting<T> {
-  return setting(type, meaning, fact(neutral, ""));
+/**
+ * Returns a policy parameter whose default, `neutral`, applies unless a platform overrides it. The default
+ * has an empty source, which hides it from `quorate explain`.
+ */
+function policy<T>(type: Type<T>, neutral: DefaultValue, meaning: string): Setting<T> {
+  return setting(type, meaning, sourced(neutral, ""));
 }
 
 const takes = (meaning: string) => policy(time, "0s", meaning);
 const lasts = (meaning: string) => policy(duration, "0s", meaning);
 const does = (meaning: string) => policy(flag, false, meaning);
 const limit = (meaning: string) => policy(durationOrNever, "never", meaning);
-/** The first word is neutral. */
+/** Returns a policy parameter that takes one of `words`, of which the first is the neutral default. */
 const which = <const W extends string>(words: readonly W[], meaning: string) =>
   policy(word(...words), words[0], meaning);
 
@@ -262,17 +271,17 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
 };
 
-/** Each policy as a type. */
+/** The schema type of each policy, built from its settings. */
 export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(settings)) as unknown as {
   readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
 };
 
-/** Values of policies, each a fact with this source. */
+/** Converts plain policy `values` into sourced defaults that all have the source `from`. */
 export function withSource(
   values: Readonly<Record<string, object | undefined>>,
-  from: Omit<Fact, "value">,
-): Facts {
+  from: Omit<SourcedDefault, "value">,
+): DefaultTree {
   return mapValues(values, (fields = {}) =>
-    mapValues(fields as Readonly<Record<string, FactValue>>, (value) => ({ ...from, value })),
+    mapValues(fields as Readonly<Record<string, DefaultValue>>, (value) => ({ ...from, value })),
   );
 }

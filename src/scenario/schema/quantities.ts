@@ -1,4 +1,4 @@
-/** Numbers with units as types of the language: what is read is SI. */
+/** Schema types for numbers with units. All values are converted to SI units when they are read. */
 import {
   type Dimension,
   dimensionName,
@@ -7,24 +7,26 @@ import {
   unitPattern,
   YEAR,
 } from "../../text/units.ts";
-import { rangeOf } from "../uncertainty/range.ts";
-import { succeeds, Wrong } from "./given.ts";
+import { parseRange } from "../uncertainty/range.ts";
+import { InvalidValueError, succeeds } from "./config-node.ts";
 import { type JsonSchema, map, number, optional, type Type, value } from "./type.ts";
 
-interface Range {
-  /** Zero is refused. */
+interface QuantityOptions {
+  /** Rejects zero if set. */
   readonly isPositive?: true;
-  /** Largest value, SI. */
+  /** The largest allowed value, in SI units. */
   readonly most?: number;
-  /** A word that stands for infinity: "never", "unlimited". */
+  /** The word that stands for infinity, such as "never" or "unlimited". */
   readonly infinite?: string;
-  /** The unit a bare number was probably meant in. */
+  /** The unit to suggest when the user writes a bare number. */
   readonly usualUnit?: string;
-  /** The user decides it, so it cannot be `{unknown: ...}`. */
+  /** True for a value that the user decides, such as an SLO, which therefore cannot be `{unknown: ...}`. */
   readonly isChosen?: true;
 }
 
-/** For editors: a value of this type, or a range in its place (../unknowns/). */
+/**
+ * Returns the JSON Schema for a value of `type` that can also be an uncertain parameter, `{unknown: ...}`.
+ */
 export function orUnknown(type: "string" | "number"): JsonSchema {
   return { type: [type, "object"], $ref: "#/$defs/unknown" };
 }
@@ -42,8 +44,8 @@ export const UNKNOWN_SCHEMA: JsonSchema = {
   additionalProperties: false,
 };
 
-export function quantity(dimension: Dimension, range: Range = {}): Type<number> {
-  const { infinite } = range;
+export function quantity(dimension: Dimension, options: QuantityOptions = {}): Type<number> {
+  const { infinite } = options;
   const examples = [...unitExamples(dimension), ...(infinite === undefined ? [] : [infinite])];
   const pattern = `${unitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
   const words = `${dimensionName(dimension)}: ${examples.join(", ")}`;
@@ -53,50 +55,55 @@ export function quantity(dimension: Dimension, range: Range = {}): Type<number> 
     (written) =>
       written === infinite && infinite !== undefined
         ? Number.POSITIVE_INFINITY
-        : parseQuantity(written, dimension, range),
+        : parseQuantity(written, dimension, options),
   );
 }
 
-/** SI value of what was written. Throws Wrong with what would be right. */
-export function parseQuantity(written: unknown, dimension: Dimension, range: Range = {}): number {
+/**
+ * Parses a quantity and returns it in SI units. Throws an InvalidValueError with a suggestion if it is
+ * invalid.
+ */
+export function parseQuantity(written: unknown, dimension: Dimension, options: QuantityOptions = {}): number {
   if (typeof written !== "string" && typeof written !== "number") {
-    throw new Wrong(`expected ${dimensionName(dimension)}: ${unitExamples(dimension).join(", ")}`);
+    throw new InvalidValueError(
+      `expected ${dimensionName(dimension)}: ${unitExamples(dimension).join(", ")}`,
+    );
   }
   const text = String(written);
-  const parsed = parseUnit(text, dimension, range.usualUnit);
-  if ("value" in parsed) return inRange(text, parsed.value, dimension, range);
+  const parsed = parseUnit(text, dimension, options.usualUnit);
+  if ("value" in parsed) return inRange(text, parsed.value, dimension, options);
   if (text.includes("..")) {
-    const remedy = canBeUnknown(text, dimension, range)
+    const advice = canBeUnknown(text, dimension, options)
       ? `; for an uncertain parameter, write {unknown: ${text}}`
       : "";
-    throw new Wrong(`${text} is a range, but this key takes a single value${remedy}`);
+    throw new InvalidValueError(`${text} is a range, but this key takes a single value${advice}`);
   }
-  // A correction that is out of range is reported as such, not suggested.
+  // If the corrected value would be out of range, report that instead of suggesting it.
   const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
-  if ("value" in corrected) inRange(text, corrected.value, dimension, range);
-  throw new Wrong(parsed.problem);
+  if ("value" in corrected) inRange(text, corrected.value, dimension, options);
+  throw new InvalidValueError(parsed.problem);
 }
 
-function inRange(written: string, value: number, dimension: Dimension, range: Range): number {
-  if (value < 0) throw new Wrong(`${written} must not be negative`);
-  if (range.isPositive && value === 0) throw new Wrong(`${written} must be greater than zero`);
-  if (value > (range.most ?? Number.POSITIVE_INFINITY))
-    throw new Wrong(
-      `${written} is too large${dimension === "duration" ? `; the maximum is ${Number(range.most) / YEAR}y` : ""}`,
+function inRange(written: string, value: number, dimension: Dimension, options: QuantityOptions): number {
+  if (value < 0) throw new InvalidValueError(`${written} must not be negative`);
+  if (options.isPositive && value === 0) throw new InvalidValueError(`${written} must be greater than zero`);
+  if (value > (options.most ?? Number.POSITIVE_INFINITY))
+    throw new InvalidValueError(
+      `${written} is too large${dimension === "duration" ? `; the maximum is ${Number(options.most) / YEAR}y` : ""}`,
     );
   return value;
 }
 
-/** Whether `{unknown: text}` would be valid in place of a quantity. */
-function canBeUnknown(text: string, dimension: Dimension, { isChosen }: Range): boolean {
-  return !isChosen && succeeds(() => parseQuantity(`1${rangeOf(text, []).unit}`, dimension));
+/** Returns whether `{unknown: text}` would be valid in place of a quantity. */
+function canBeUnknown(text: string, dimension: Dimension, { isChosen }: QuantityOptions): boolean {
+  return !isChosen && succeeds(() => parseQuantity(`1${parseRange(text, []).unit}`, dimension));
 }
 
-/** s */
+/** The type of a duration, read in seconds. */
 export const duration = quantity("duration");
 export const positiveDuration = quantity("duration", { isPositive: true });
 
-/** Mean time between events, s; a rate says it as well: `4 per year`. */
+/** The type of a mean time between events, read in seconds. It also accepts a rate, such as `4 per year`. */
 export const interval: Type<number> = value(
   "a mean interval (5y, 6 months) or a rate (4 per year, once in 5 years)",
   {
@@ -108,41 +115,45 @@ export const interval: Type<number> = value(
 );
 
 export function parseInterval(written: unknown): number {
-  // A bare number is in years, in days, or as on data sheets in hours; in seconds it would be rejected as too frequent.
+  // Guess the unit of a bare number from its size: years, days, or hours as on data sheets. Suggesting
+  // seconds would only lead to an error about too many failures.
   const usualUnit = Number(written) >= 1000 ? "h" : Number(written) > 25 ? "d" : "y";
-  const range: Range = { isPositive: true, usualUnit };
-  if (typeof written !== "string") return parseQuantity(written, "duration", range);
+  const options: QuantityOptions = { isPositive: true, usualUnit };
+  if (typeof written !== "string") return parseQuantity(written, "duration", options);
   const rate = parseUnit(written, "eventRate");
   return "value" in rate && rate.value > 0
     ? 1 / rate.value
-    : parseQuantity(written.replace(/^(once in|every) /, ""), "duration", range);
+    : parseQuantity(written.replace(/^(once in|every) /, ""), "duration", options);
 }
 
 export const durationOrNever = quantity("duration", { infinite: "never" });
-/** Bytes. */
+/** The type of a memory or disk size, read in bytes. */
 export const size = quantity("size");
-/** Bytes per second. */
+/** The type of a bandwidth, read in bytes per second. */
 export const bandwidth = quantity("bandwidth");
-/** Of a machine. */
+/** The type of a reservation of CPU cores and memory. */
 export const capacity = map({
   cpu: optional(number(0), "reserved CPU cores"),
   memory: optional(size, "reserved memory"),
 });
-/** 0..1 */
+/** The type of a percentage up to 100%, read as a fraction from 0 to 1. */
 export const percentage = quantity("percentage", { most: 1 });
 
-/** Shares of a whole by what they are written as; `rest` is what is left: `{50%: 4m, rest: 5h}`. */
+/**
+ * Parses the keys of a mixture, such as `{50%: 4m, rest: 5h}`, into fractions that must sum to 1. `rest` gets
+ * the remainder.
+ */
 export function sharesOf(written: readonly string[]): number[] {
   const shares = written.map((key) => (key === "rest" ? 0 : parseQuantity(key, "percentage", { most: 1 })));
   const rest = 1 - shares.reduce((sum, share) => sum + share, 0);
   if (written.includes("rest") ? rest > 0 : Math.abs(rest) <= 1e-6)
     return shares.map((share, i) => (written[i] === "rest" ? rest : share));
-  throw new Wrong(
+  throw new InvalidValueError(
     `the percentages add up to ${Number((100 * (1 - rest)).toPrecision(6))}%, not 100%; the last one can be replaced with "rest"`,
   );
 }
 
-/** Whether keys are shares of a whole. */
+/** Returns whether `keys` are the keys of a mixture: percentages or `rest`. */
 export function areShares(keys: readonly string[]): boolean {
   return keys.length > 0 && keys.every((key) => key.endsWith("%") || key === "rest");
 }

@@ -1,10 +1,10 @@
-/** The scenario language, from its top: everything that can be written, with its meaning and its default. */
-import { fact } from "../../catalog/fact.ts";
+/** The top-level schema of a scenario, from which every key, description and default can be reached. */
+import { sourced } from "../../catalog/sourced-default.ts";
 import { YEAR } from "../../text/units.ts";
 import { change } from "./changes.ts";
 import { cluster, clusterSchema } from "./clusters.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { domain } from "./domains.ts";
-import { Wrong } from "./given.ts";
 import { hours } from "./hours.ts";
 import { money } from "./money.ts";
 import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
@@ -25,14 +25,17 @@ import {
   word,
 } from "./type.ts";
 
-/** s; a moment at its end is still told from one a millisecond later. */
+/**
+ * The maximum horizon, in seconds. Times up to this value still have a floating-point resolution finer than a
+ * millisecond.
+ */
 const HORIZON_MAX = 10_000 * YEAR;
 
 const people = map({
   count: setting(
     number(1, 100_000),
     "team size: the number of concurrent repairs",
-    fact(1, "one repair at a time"),
+    sourced(1, "one repair at a time"),
   ),
   hours: optional(hours, "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always"),
   response: optional(
@@ -49,9 +52,12 @@ const people = map({
 
 const anything = value("a map of paths to new values", { type: "object" }, (written) => written);
 
-/** The file is read before the scenario is: what is left of the key was set by a variant, or from outside. */
+/**
+ * The type of `include`, which always fails. The loader removes that key before the schema is read, so it can
+ * only remain if a variant or override set it.
+ */
 const included = value("a file name", { type: "string" }, (): undefined => {
-  throw new Wrong(
+  throw new InvalidValueError(
     '"include" cannot be changed by a variant or an override; compare two scenario files instead',
   );
 });
@@ -62,12 +68,12 @@ export const scenario = map({
   horizon: setting(
     quantity("duration", { isPositive: true, most: HORIZON_MAX, usualUnit: "y", isChosen: true }),
     "simulated time per replication",
-    fact("1y", "availability is usually stated per year"),
+    sourced("1y", "availability is usually stated per year"),
   ),
   warmUp: setting(
     quantity("duration", { isChosen: true }),
     "warm-up period that is excluded from the results",
-    fact("0s", "the whole horizon is measured"),
+    sourced("0s", "the whole horizon is measured"),
   ),
   only: optional(
     word("script", "infrastructure"),
@@ -100,12 +106,12 @@ export const scenario = map({
   ),
 });
 
-/** A scenario that was read: SI units, every default filled in. */
+/** A scenario that has been read, in SI units and with every default filled in. */
 export type Scenario = ValueOf<typeof scenario>;
 
 const CLUSTER_NEEDS = ["platform", "hosts"];
 
-/** The language as JSON Schema (draft 2020-12), for editors. */
+/** Returns the JSON Schema (draft 2020-12) of the scenario language, for editors. */
 export function jsonSchema(): Record<string, unknown> {
   const { properties, required, ...schema } = scenario.schema as {
     properties: Record<string, object>;
@@ -119,7 +125,7 @@ export function jsonSchema(): Record<string, unknown> {
       "Infrastructure, failure modes and services for quorate to simulate. Quantities need a unit.",
     ...schema,
     properties: { ...properties, clusters },
-    // What is needed may stand in the file that is included.
+    // With `include`, the required keys may be in the included file.
     if: { required: ["include"] },
     else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
     $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },

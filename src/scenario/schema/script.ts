@@ -1,21 +1,21 @@
-/** The script: what is made to happen at given times, or outages that were recorded and happen again. */
+/** The schema of `script`: faults to inject at fixed times, or an outage log to replay. */
 
 import { type IsoTime, parseIsoTime } from "../../text/iso-time.ts";
 import { DATE_ORDERS } from "../../text/logs/times.ts";
 import { ZONE_EXAMPLES, zoneCalled } from "../../text/logs/zones.ts";
 import { parseUnit } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { effect } from "./effects.ts";
-import { Wrong } from "./given.ts";
 import { duration, positiveDuration } from "./quantities.ts";
 import { names } from "./reference.ts";
 import {
+  describeValue,
   list,
   map,
   named,
   optional,
   required,
-  shown,
   type Type,
   text,
   type ValueOf,
@@ -23,7 +23,7 @@ import {
   word,
 } from "./type.ts";
 
-/** A line of the script. */
+/** The type of one scripted event. */
 export const line = map({
   at: required(duration, "time since the start of the simulation"),
   fail: optional(names, "domains, hosts, host groups, clusters, instances or services that fail"),
@@ -40,14 +40,17 @@ export const line = map({
 
 export type ScriptLine = ValueOf<typeof line>;
 
-/** Times without a zone are in that of the record; `36h` counts from its beginning. */
+/**
+ * Parses a timestamp or an offset. A timestamp without a zone uses the log's zone, and an offset such as
+ * `36h` counts from time zero of the log.
+ */
 function parseMoment(written: unknown): IsoTime {
   const date = parseIsoTime(String(written));
   const passed = parseUnit(String(written), "duration");
   if (date !== undefined) return date;
   if ("value" in passed) return { seconds: passed.value, hasZone: true };
-  throw new Wrong(
-    `${shown(written)} is not a valid time; use a timestamp (2026-03-01T12:00:00Z) or an offset from the start (36h)`,
+  throw new InvalidValueError(
+    `${describeValue(written)} is not a valid time; use a timestamp (2026-03-01T12:00:00Z) or an offset from the start (36h)`,
   );
 }
 
@@ -55,7 +58,9 @@ const moment = value("a date, or a date and time: 2026-03-01", { type: "string" 
 
 const zone = value(ZONE_EXAMPLES, { type: "string" }, (written) => {
   if (zoneCalled(String(written)) !== undefined) return String(written);
-  throw new Wrong(`${shown(written)} is not a time zone; use a value such as ${ZONE_EXAMPLES}`);
+  throw new InvalidValueError(
+    `${describeValue(written)} is not a time zone; use a value such as ${ZONE_EXAMPLES}`,
+  );
 });
 
 const record = map({
@@ -87,21 +92,21 @@ const record = map({
   ),
 });
 
-export type OutageRecord = ValueOf<typeof record>;
+export type OutageLogSpec = ValueOf<typeof record>;
 
-export type Script = { readonly lines: readonly ScriptLine[]; readonly record?: OutageRecord };
+export type ScriptSpec = { readonly lines: readonly ScriptLine[]; readonly record?: OutageLogSpec };
 
 const lines = list(line);
 
-export const script: Type<Script> = {
+export const script: Type<ScriptSpec> = {
   words: "a list of events such as [{at: 30d, fail: rack-2, for: 4h}], or the name of an outage log",
   schema: { anyOf: [{ type: "array", items: line.schema }, { type: "string" }, record.schema] },
-  read: (given) => {
-    if (typeof given.value === "string")
-      return { lines: [], record: given.as({ file: given.value }).read(record) };
-    if (isMap(given.value) && given.value.file !== undefined)
-      return { lines: [], record: given.read(record) };
-    if (!Array.isArray(given.value)) throw new Wrong(`this is not a valid script; write ${script.words}`);
-    return { lines: given.value.length === 0 ? [] : lines.read(given) };
+  read: (node) => {
+    if (typeof node.value === "string")
+      return { lines: [], record: node.withValue({ file: node.value }).read(record) };
+    if (isMap(node.value) && node.value.file !== undefined) return { lines: [], record: node.read(record) };
+    if (!Array.isArray(node.value))
+      throw new InvalidValueError(`this is not a valid script; write ${script.words}`);
+    return { lines: node.value.length === 0 ? [] : lines.read(node) };
   },
 };

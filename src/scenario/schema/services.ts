@@ -1,9 +1,9 @@
-/** Services: what is promised, what it needs, and the voters it hangs on. */
-import { assumed, type Facts, fact } from "../../catalog/fact.ts";
+/** The schema of services: their dependencies, quorums and SLOs. */
+import { assumed, type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import type { Quorum as ModelQuorum } from "../../model/quorums.ts";
 import { nearest } from "../../text/nearest.ts";
+import { InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
-import { Wrong } from "./given.ts";
 import { kindInName } from "./kinds.ts";
 import { money } from "./money.ts";
 import { objectives } from "./objectives.ts";
@@ -23,9 +23,12 @@ import {
   word,
 } from "./type.ts";
 
-type Times = Omit<ModelQuorum, "name" | "members">;
+type QuorumTimings = Omit<ModelQuorum, "name" | "members">;
 
-/** Nobody writes them: each kind of voters knows its elections and how it comes back. */
+/**
+ * The election and recovery parameters of a quorum. Scenarios cannot set them; the kind of quorum supplies
+ * the values.
+ */
 export const QUORUM_SETTINGS = {
   electionTimeout: setting(
     duration,
@@ -44,15 +47,15 @@ export const QUORUM_SETTINGS = {
     "condition for restarting after all members were down: a majority is back, all are back, or a manual bootstrap",
   ),
   restore: setting(time, "time to restore the quorum after most disks are lost or responders stop waiting"),
-} satisfies { [K in keyof Times]: Setting<Times[K]> };
+} satisfies { [K in keyof QuorumTimings]: Setting<QuorumTimings[K]> };
 
 const times = map(QUORUM_SETTINGS);
 
 const ETCD_CONFIG = "etcd server/embed/config.go";
 
-const ETCD: Facts = {
-  electionTimeout: fact("1s", ETCD_CONFIG),
-  heartbeat: fact("100ms", ETCD_CONFIG),
+const ETCD: DefaultTree = {
+  electionTimeout: sourced("1s", ETCD_CONFIG),
+  heartbeat: sourced("100ms", ETCD_CONFIG),
   settle: assumed(
     "100ms..500ms",
     "calibrated to the leader failover time of about 2.0 s measured on a three-member etcd",
@@ -63,7 +66,7 @@ const ETCD: Facts = {
     "etcd operations guide: an operator or controller removes the member and adds it again; the duration is assumed",
   ),
   patience: assumed("1h..4h", "responders first wait for the hosts to return; no published figure was found"),
-  coldStart: fact(
+  coldStart: sourced(
     "majority",
     "etcd elects a leader as soon as a majority is back (etcd documentation, failure modes)",
   ),
@@ -73,25 +76,27 @@ const ETCD: Facts = {
   ),
 };
 
-const GALERA: Facts = {
+const GALERA: DefaultTree = {
   ...ETCD,
-  electionTimeout: fact("5s", "gcomm evs.suspect_timeout: peers are suspected after 5 s"),
-  heartbeat: fact("1s", "gcomm evs.keepalive_period"),
-  coldStart: fact("all", "MariaDB, pc.recovery: all members of the last view must reconnect"),
+  electionTimeout: sourced("5s", "gcomm evs.suspect_timeout: peers are suspected after 5 s"),
+  heartbeat: sourced("1s", "gcomm evs.keepalive_period"),
+  coldStart: sourced("all", "MariaDB, pc.recovery: all members of the last view must reconnect"),
   restore: assumed(
     "10m..1h",
     "kolla-ansible mariadb-recovery takes 5 to 10 min, then the other members copy all data",
   ),
 };
 
-/** Packagings that do not let Galera begin again by itself. */
-const byHand = (source: string): Facts => ({ ...GALERA, coldStart: fact("people", source) });
+/**
+ * Returns the defaults for a Galera distribution that needs a manual bootstrap after all members were down.
+ */
+const manualGalera = (source: string): DefaultTree => ({ ...GALERA, coldStart: sourced("people", source) });
 
-/** Kinds of voters that are known to differ from etcd, which all others are taken to be like. */
-const QUORUMS: Readonly<Record<string, Facts>> = {
+/** The kinds of quorum that are known to differ from etcd. All other quorums use etcd's parameters. */
+const QUORUMS: Readonly<Record<string, DefaultTree>> = {
   galera: GALERA,
-  kolla: byHand("kolla-ansible, roles/mariadb, recover_cluster.yml: the playbook is run manually"),
-  bitnami: byHand(
+  kolla: manualGalera("kolla-ansible, roles/mariadb, recover_cluster.yml: the playbook is run manually"),
+  bitnami: manualGalera(
     "bitnami/charts issues 6029, 9893: safe_to_bootstrap is checked first and must be set manually",
   ),
   corosync: {
@@ -101,35 +106,38 @@ const QUORUMS: Readonly<Record<string, Facts>> = {
       '"pvecm expected 1" is run on the surviving node once the others are confirmed to be off',
     ),
   },
-  rabbitmq: { ...ETCD, settle: fact("1s..30s", "clients reconnect after 1 to 30 s (oslo.messaging)") },
+  rabbitmq: { ...ETCD, settle: sourced("1s..30s", "clients reconnect after 1 to 30 s (oslo.messaging)") },
   vcha: { ...ETCD, settle: assumed("120s..240s", "vCenter HA: the passive node takes over in 2 to 4 min") },
 };
 
-export interface Quorum {
+export interface QuorumSpec {
   readonly members: readonly Reference[];
-  readonly times: Times;
+  readonly times: QuorumTimings;
 }
 
-/** A word of its name tells the kind of voters: `galera`, `staging-etcd`. */
-const quorum: Type<Quorum> = {
+/** The type of a quorum. A word in its name selects its kind, as in `galera` or `staging-etcd`. */
+const quorum: Type<QuorumSpec> = {
   ...references,
-  read: (given) => {
-    const name = String(given.path.at(-1));
+  read: (node) => {
+    const name = String(node.path.at(-1));
     const kinds = Object.keys(QUORUMS);
     const kind = kindInName(name, kinds);
     if (/^(witness|arbiter|qdevice)$/i.test(name))
-      throw new Wrong(
+      throw new InvalidValueError(
         "a witness is a member of a quorum, not a separate quorum; list all members together: {corosync: [pve, small-site]}",
         true,
       );
-    const meant = nearest(name, kinds);
-    if (kind === undefined && meant !== undefined)
-      throw new Wrong(
-        `this name resembles a known kind of quorum; did you mean ${JSON.stringify(meant)}?`,
+    const similar = nearest(name, kinds);
+    if (kind === undefined && similar !== undefined)
+      throw new InvalidValueError(
+        `this name resembles a known kind of quorum; did you mean ${JSON.stringify(similar)}?`,
         true,
       );
-    const facts = kind === undefined ? ETCD : QUORUMS[kind];
-    return { members: given.read(references), times: given.as(undefined).with(facts).read(times) };
+    const defaults = kind === undefined ? ETCD : QUORUMS[kind];
+    return {
+      members: node.read(references),
+      times: node.withValue(undefined).withDefaults(defaults).read(times),
+    };
   },
 };
 
@@ -159,4 +167,4 @@ export const service = map({
   downtime: optional(money("per time"), "cost of downtime: `downtime: 10 kEUR/h`"),
 });
 
-export type Service = ValueOf<typeof service>;
+export type ServiceSpec = ValueOf<typeof service>;

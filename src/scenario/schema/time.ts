@@ -1,6 +1,7 @@
 /**
- * Times that differ: `4h` always, `10m..15m` anything between, `{median: 1h, p95: 8h}` mostly short and at times long; for
- * textbooks and for what was fitted the families by their names; `{80%: 5m..15m, 20%: 12h}` one or the other.
+ * The schema of random durations: fixed (`4h`), uniform (`10m..15m`), lognormal (`{median: 1h, p95: 8h}`), a
+ * mixture (`{80%: 5m..15m, 20%: 12h}`), or a named family such as `weibull` for textbook models and fitted
+ * data.
  */
 import {
   type Distribution,
@@ -18,7 +19,7 @@ import {
 } from "../../kernel/distributions.ts";
 import { unitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { succeeds, Wrong } from "./given.ts";
+import { InvalidValueError, succeeds } from "./config-node.ts";
 import { areShares, orUnknown, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
 import { type JsonSchema, keysOf, shortText, type Type, value } from "./type.ts";
 
@@ -26,42 +27,48 @@ const EXAMPLES = ["4h", "10m..15m", "never"];
 const FORMS = "4h, 10m..15m, {median: 1h, p95: 8h}, never";
 const WORDS = `a duration or distribution: ${FORMS}`;
 
-/** Of a lognormal distribution. */
+/** The keys that specify a lognormal distribution. */
 const QUANTILES = ["median", "mean", "p90", "p95"];
 
 const positive = (written: unknown) => parseQuantity(written, "duration", { isPositive: true });
 
-/** Parameters of each family: those people know, median and 95th percentile rather than mu and sigma. */
+/**
+ * The parser of each named distribution family. Families take familiar parameters, such as the mean, where
+ * possible.
+ */
 const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> = {
   exponential: (mean) => exponential(positive(mean)),
-  weibull: (given) => {
-    const { shape, scale, mean } = shapeOf("weibull", given);
+  weibull: (parameters) => {
+    const { shape, scale, mean } = shapeOf("weibull", parameters);
     return mean === undefined ? weibull(shape, positive(scale)) : weibullMean(shape, positive(mean));
   },
-  gamma: (given) => {
-    const { shape, scale, mean } = shapeOf("gamma", given);
+  gamma: (parameters) => {
+    const { shape, scale, mean } = shapeOf("gamma", parameters);
     return gamma(shape, mean === undefined ? positive(scale) : positive(mean) / shape);
   },
   empirical: (values) => {
     if (Array.isArray(values) && values.length > 0)
-      return empirical(values.map((one) => parseQuantity(one, "duration")));
-    throw new Wrong("expected a list of observed durations: {empirical: [30m, 2h, 5h]}");
+      return empirical(values.map((observed) => parseQuantity(observed, "duration")));
+    throw new InvalidValueError("expected a list of observed durations: {empirical: [30m, 2h, 5h]}");
   },
   hazard: (steps) => hazardOf(steps),
 };
 
-/** A distribution of times, s. */
+/** The type of a distribution of durations, read in seconds. */
 export const time: Type<Distribution> = value(WORDS, { $ref: "#/$defs/time" }, parseTime);
 
-/** A time until a failure, for which a bare number is not suggested in seconds. */
+/**
+ * The type of a time to failure. It differs from `time` only in not suggesting seconds as the unit of a bare
+ * number.
+ */
 export const lifetime: Type<Distribution> = value(WORDS, time.schema, (written) =>
   /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseInterval(written)) : parseTime(written),
 );
 
-/** Reads a time as it is written. Throws Wrong with what would be right. */
+/** Parses a duration or distribution. Throws an InvalidValueError with a suggestion if it is invalid. */
 function parseTime(written: unknown): Distribution {
   if (Array.isArray(written))
-    throw new Wrong(
+    throw new InvalidValueError(
       "a list is not a distribution; specify the probability of each duration: {50%: 4m, rest: up to 5h}",
     );
   if (written === "never") return fixed(Number.POSITIVE_INFINITY);
@@ -69,7 +76,7 @@ function parseTime(written: unknown): Distribution {
     const range = typeof written === "string" ? /^(.*?)(?:\.\.|up to)(.+)$/.exec(written) : null;
     return range === null
       ? fixed(parseQuantity(written, "duration"))
-      : rangeOf(range[1].trim() || "0s", range[2].trim());
+      : parseUniform(range[1].trim() || "0s", range[2].trim());
   }
   const keys = Object.keys(written);
   const named = keys.find((key) => Object.hasOwn(FAMILIES, String(written[key])));
@@ -78,38 +85,44 @@ function parseTime(written: unknown): Distribution {
     const forms = [parameters, ...Object.values(parameters)].map((inner) => ({ [String(name)]: inner }));
     const valid = forms.find((form) => succeeds(() => parseTime(form)));
     if (valid !== undefined)
-      throw new Wrong(`the distribution's name must be the key; write ${shortText(valid)}`);
-    throw noTime(written);
+      throw new InvalidValueError(`the distribution's name must be the key; write ${shortText(valid)}`);
+    throw invalidTimeError(written);
   }
   if (areShares(keys)) return mixture(sharesOf(keys), Object.values(written).map(parseTime));
   if (QUANTILES.some((key) => Object.hasOwn(written, key))) return lognormalOf(withoutRepetition(written));
   const [family] = keys;
   if (keys.length === 1 && Object.hasOwn(FAMILIES, family)) return FAMILIES[family](written[family]);
-  throw noTime(written);
+  throw invalidTimeError(written);
 }
 
-function noTime(written: RawMap): Wrong {
-  return new Wrong(
+function invalidTimeError(written: RawMap): InvalidValueError {
+  return new InvalidValueError(
     `a map with the keys ${Object.keys(written).join(", ")} is not a duration or distribution; write ${FORMS}, or use one of ${Object.keys(FAMILIES).join(", ")}`,
   );
 }
 
-/** `10m..15m`, `up to 5h`; the unit may stand at the end only: `10..15m`. */
-function rangeOf(from: string, to: string): Distribution {
+/**
+ * Parses the ends of a uniform distribution, such as `10m..15m` or `up to 5h`. The first unit can be omitted:
+ * `10..15m`.
+ */
+function parseUniform(from: string, to: string): Distribution {
   if (/^[\d.]+$/.test(to)) {
     const withUnit = `${to}${/[a-z]+$/.exec(from)?.[0] ?? "s"}`;
-    // Any other problem of the range is reported first.
-    rangeOf(from, withUnit);
-    throw new Wrong(`${to} has no unit; did you mean ${from}..${withUnit}?`);
+    // Report any other problem with the range before the missing unit.
+    parseUniform(from, withUnit);
+    throw new InvalidValueError(`${to} has no unit; did you mean ${from}..${withUnit}?`);
   }
   const unit = /^[\d.]+\s*(\D+)$/.exec(to)?.[1] ?? "";
-  const least = parseQuantity(/^[\d.]+$/.test(from) ? `${from}${unit}` : from, "duration");
-  const most = parseQuantity(to, "duration");
-  if (least > most) throw new Wrong(`${from} is longer than ${to}; put the shorter duration first`);
-  return uniform(least, most);
+  const min = parseQuantity(/^[\d.]+$/.test(from) ? `${from}${unit}` : from, "duration");
+  const max = parseQuantity(to, "duration");
+  if (min > max) throw new InvalidValueError(`${from} is longer than ${to}; put the shorter duration first`);
+  return uniform(min, max);
 }
 
-/** `fit --json` repeats the parameters under `lognormal` for scripts of 0.1.0. Its object is valid as it is printed. */
+/**
+ * Drops a `lognormal` key that only repeats the other parameters. `quorate fit --json` prints that key for
+ * scripts written for version 0.1.0, and its output must be valid in a scenario.
+ */
 function withoutRepetition(written: RawMap): RawMap {
   const { lognormal, ...parameters } = written;
   return JSON.stringify(lognormal) === JSON.stringify(parameters) ? parameters : written;
@@ -120,8 +133,8 @@ function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distributio
   const wanted =
     "a lognormal distribution takes the median or the mean, and either p90 or p95; write {median: 1h, p95: 8h} or {mean: 24h, p95: 3d}";
   if (Object.keys(others).length > 0 || (median === undefined) === (mean === undefined))
-    throw new Wrong(wanted);
-  if (quantile === undefined || (p90 !== undefined && p95 !== undefined)) throw new Wrong(wanted);
+    throw new InvalidValueError(wanted);
+  if (quantile === undefined || (p90 !== undefined && p95 !== undefined)) throw new InvalidValueError(wanted);
   const p = p90 === undefined ? 0.95 : 0.9;
   try {
     return median === undefined
@@ -129,7 +142,7 @@ function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distributio
       : lognormalQuantile(positive(median), p, positive(quantile));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    throw new Wrong(
+    throw new InvalidValueError(
       median === undefined
         ? "no lognormal distribution has this mean and percentile; p90 can be at most 2.27 times the mean, and p95 at most 3.86 times"
         : "the percentile must not be below the median",
@@ -137,38 +150,42 @@ function lognormalOf({ median, mean, p90, p95, ...others }: RawMap): Distributio
   }
 }
 
-function shapeOf(family: string, given: unknown): { shape: number; scale: unknown; mean: unknown } {
-  if (isMap(given)) {
-    const { shape, scale, mean } = given;
-    const isOne = (scale === undefined) !== (mean === undefined);
-    if (typeof shape === "number" && shape >= 0.05 && shape <= 1000 && isOne) return { shape, scale, mean };
+function shapeOf(family: string, parameters: unknown): { shape: number; scale: unknown; mean: unknown } {
+  if (isMap(parameters)) {
+    const { shape, scale, mean } = parameters;
+    const hasExactlyOne = (scale === undefined) !== (mean === undefined);
+    if (typeof shape === "number" && shape >= 0.05 && shape <= 1000 && hasExactlyOne)
+      return { shape, scale, mean };
   }
-  throw new Wrong(
+  throw new InvalidValueError(
     `expected a shape from 0.05 to 1000 and either a mean or a scale; write {${family}: {shape: 3, mean: 40d}} or {${family}: {shape: 3, scale: 45d}}`,
   );
 }
 
-/** `[{until: 90d, mtbf: 1y}, {mtbf: 10y}]`: the hazard by age, of which the last step goes on. */
+/**
+ * Parses a piecewise-constant hazard by age, such as `[{until: 90d, mtbf: 1y}, {mtbf: 10y}]`. The last step
+ * continues forever.
+ */
 function hazardOf(steps: unknown): Distribution {
-  const all = Array.isArray(steps) && steps.every(isMap) ? steps : [];
-  const ends = all.map(({ until }) => (until === undefined ? Number.POSITIVE_INFINITY : positive(until)));
+  const entries = Array.isArray(steps) && steps.every(isMap) ? steps : [];
+  const ends = entries.map(({ until }) => (until === undefined ? Number.POSITIVE_INFINITY : positive(until)));
   if (ends.some((end, i) => i > 0 && end <= ends[i - 1]) || ends.at(-1) !== Number.POSITIVE_INFINITY)
-    throw new Wrong(
+    throw new InvalidValueError(
       'expected steps in order of age, the last without "until": {hazard: [{until: 90d, mtbf: 1y}, {mtbf: 10y}]}',
     );
-  const hazards = all.map(({ mtbf }) => 1 / parseInterval(mtbf));
+  const hazards = entries.map(({ mtbf }) => 1 / parseInterval(mtbf));
   return piecewiseHazard(ends, hazards);
 }
 
 const DURATION = unitPattern("duration");
-const ONE = DURATION.slice(1, -1);
+const DURATION_BODY = DURATION.slice(1, -1);
 
-/** What an editor knows of times; the types refer to it by its name. */
+/** The JSON Schema of durations and distributions, which other schemas refer to as `#/$defs/time`. */
 export const TIME_SCHEMA: JsonSchema = {
   anyOf: [
     {
       ...orUnknown("string"),
-      pattern: `^(${ONE}|(${ONE}|[0-9.]+)?\\s*(\\.\\.|up to)\\s*${ONE}|never)$`,
+      pattern: `^(${DURATION_BODY}|(${DURATION_BODY}|[0-9.]+)?\\s*(\\.\\.|up to)\\s*${DURATION_BODY}|never)$`,
       examples: EXAMPLES,
     },
     keysOf(

@@ -1,75 +1,83 @@
 /**
- * What values of the language can be. A type says how a value is read, what an editor knows of it (JSON Schema) and what the
- * manual calls it; a setting is a key with its type, its meaning and its default. The whole language is made of these.
+ * The building blocks of the scenario schema. A `Type` defines how a value is read, its JSON Schema for
+ * editors, and its description for messages and the manual. A `Setting` adds the description and default of
+ * one key.
  */
 import { parseDocument } from "yaml";
-import type { Fact } from "../../catalog/fact.ts";
+import type { SourcedDefault } from "../../catalog/sourced-default.ts";
 import { insteadOf } from "../../compat/scenario/old-keys.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
-import { blankMissing, type Given, type Reader, Wrong } from "./given.ts";
-import { firstCluster, inMap, remedyFor, translated } from "./remedies.ts";
+import { type ConfigNode, InvalidValueError, missingSpaceMessage, type Reader } from "./config-node.ts";
+import { firstCluster, suggestKey, suggestMap, withCorrectKeys } from "./key-suggestions.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 export interface Type<T> extends Reader<T> {
-  /** What it can be: "a duration: 30s, 15m, 4h". */
+  /** A description of the accepted values, such as "a duration: 30s, 15m, 4h". */
   readonly words: string;
   readonly schema: JsonSchema;
-  /** Of a map: its keys; of things by name: what each is. */
+  /** The settings of a map with fixed keys. */
   readonly settings?: Settings;
+  /** The type of each entry in a map of named entries. */
   readonly each?: Type<unknown>;
-  /** What a map needs besides any one of its keys. */
+  /**
+   * Example values for the keys that a map always needs. They complete the maps that error messages suggest.
+   */
   readonly besides?: Readonly<Record<string, string>>;
 }
 
 export interface Setting<T> {
   readonly type: Type<T>;
+  /** The description of the key, for the manual, editors and `quorate explain`. */
   readonly meaning: string;
-  /** Holds unless a person, the platform or the kind of thing says otherwise. */
-  readonly otherwise?: Fact;
+  /** The default that applies unless the user, the platform or the kind of component supplies a value. */
+  readonly fallback?: SourcedDefault;
   readonly isOptional?: true;
-  /** Nothing can stand in for what a person says. */
+  /** True if the key has no default, so the user must set it. */
   readonly isRequired?: true;
 }
 
 export type Settings = Readonly<Record<string, Setting<unknown>>>;
 
-/** What the settings of a map become. */
+/** The values that result from reading a map with the settings `S`. */
 export type Values<S extends Settings> = {
   readonly [K in keyof S]: S[K] extends Setting<infer T> ? T : never;
 };
 
 export type ValueOf<T> = T extends Reader<infer V> ? V : never;
 
-/** A key that a person must write. */
+/** Returns the setting for a key that the user must set. */
 export function required<T>(type: Type<T>, meaning: string): Setting<T> {
   return { type, meaning, isRequired: true };
 }
 
-/** A key with a default: here, or among the facts of a platform or kind. */
-export function setting<T>(type: Type<T>, meaning: string, otherwise?: Fact): Setting<T> {
-  return { type, meaning, ...(otherwise && { otherwise }) };
+/**
+ * Returns the setting for a key with a default, which is `fallback` or comes from the platform or kind of
+ * component.
+ */
+export function setting<T>(type: Type<T>, meaning: string, fallback?: SourcedDefault): Setting<T> {
+  return { type, meaning, ...(fallback && { fallback }) };
 }
 
 export function optional<T>(type: Type<T>, meaning: string): Setting<T | undefined> {
   return { type, meaning, isOptional: true };
 }
 
-/** A single value. `parse` throws Wrong for what it cannot be. */
+/** Returns the type of a single value. `parse` must throw an InvalidValueError for invalid input. */
 export function value<T>(words: string, schema: JsonSchema, parse: (written: unknown) => T): Type<T> {
   return {
     words,
     schema,
-    read: (given) => {
-      const parsed = parse(given.value);
-      given.tell(shortText(given.value));
+    read: (node) => {
+      const parsed = parse(node.value);
+      node.recordValue(shortText(node.value));
       return parsed;
     },
   };
 }
 
-/** A map with these keys and no others. */
+/** Returns the type of a map that allows only the keys in `settings`. */
 export function map<S extends Settings>(settings: S, besides?: Type<unknown>["besides"]): Type<Values<S>> {
   const words = `a map with the keys ${Object.keys(settings).join(", ")}`;
   const type: Type<Values<S>> = {
@@ -77,17 +85,17 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
     schema: mapSchema(settings),
     settings,
     ...(besides && { besides }),
-    read: (given) => {
-      const isSingle = given.written !== undefined && !isMap(given.written);
-      const remedy = isSingle && given.wantsRemedy ? inMap(given, type) : undefined;
-      if (remedy !== undefined) throw new Wrong(remedy);
-      checkMap(given, words);
-      reportUnknown(given, settings);
-      const entries = Object.entries(settings).map(([key, { type, meaning, otherwise, isOptional }]) => {
-        const child = given.at(key, meaning, otherwise);
+    read: (node) => {
+      const isSingle = node.written !== undefined && !isMap(node.written);
+      const advice = isSingle && node.wantsSuggestion ? suggestMap(node, type) : undefined;
+      if (advice !== undefined) throw new InvalidValueError(advice);
+      checkMap(node, words);
+      reportUnknown(node, settings);
+      const entries = Object.entries(settings).map(([key, { type, meaning, fallback, isOptional }]) => {
+        const child = node.at(key, meaning, fallback);
         if (child.isAbsent && isOptional) return [key, undefined];
         if (!child.isAbsent) return [key, child.read(type)];
-        given.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
+        node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
         return [key, undefined];
       });
       return Object.fromEntries(entries) as Values<S>;
@@ -96,17 +104,17 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
   return type;
 }
 
-/** A map with a `count`, which alone is enough: `rack: 5`. */
+/** Extends the type of a map with a `count` to accept a bare number: `rack: 5` means `rack: {count: 5}`. */
 export function counted<T>(type: Type<T>): Type<T> {
   return {
     ...type,
     schema: { ...type.schema, type: ["object", "integer"] },
-    read: (given) =>
-      type.read(typeof given.written === "number" ? given.as({ count: given.written }) : given),
+    read: (node) =>
+      type.read(typeof node.written === "number" ? node.withValue({ count: node.written }) : node),
   };
 }
 
-/** So many of these keys, and no others. */
+/** Returns the JSON Schema of a map that has exactly `number` of the given `properties` and no other keys. */
 export function keysOf(number: number, properties: Readonly<Record<string, JsonSchema>>): JsonSchema {
   const size = { minProperties: number, maxProperties: number };
   return { type: "object", properties, additionalProperties: false, ...size };
@@ -116,121 +124,134 @@ function mapSchema(settings: Settings): JsonSchema {
   const needed = Object.entries(settings).flatMap(([key, { isRequired }]) => (isRequired ? [key] : []));
   return {
     type: "object",
-    properties: mapValues(settings, ({ type, meaning, otherwise }) => ({
+    properties: mapValues(settings, ({ type, meaning, fallback }) => ({
       ...type.schema,
-      description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
+      description: fallback === undefined ? meaning : `${meaning} (default: ${shortText(fallback.value)})`,
     })),
     additionalProperties: false,
     ...(needed.length > 0 && { required: needed }),
   };
 }
 
-/** Things of one kind by their names. Those there are by default can be taken away: `none`. */
+/**
+ * Returns the type of a map from names to entries of `type`. The value `none` removes a default entry, or all
+ * entries.
+ */
 export function named<T>(type: Type<T>, words = "a map of named entries"): Type<Readonly<Record<string, T>>> {
-  const all: Type<Readonly<Record<string, T>>> = {
+  const namedType: Type<Readonly<Record<string, T>>> = {
     words,
     schema: { type: "object", additionalProperties: type.schema },
     each: type,
-    read: (given) => {
-      if (given.value === "none") return {};
-      checkNames(given, all);
-      checkMap(given, words);
-      const names = new Set([given.written, given.facts].flatMap((things) => Object.keys(things ?? {})));
-      const things: [string, T][] = [];
+    read: (node) => {
+      if (node.value === "none") return {};
+      checkNames(node, namedType);
+      checkMap(node, words);
+      const names = new Set([node.written, node.defaults].flatMap((source) => Object.keys(source ?? {})));
+      const entries: [string, T][] = [];
       for (const name of names) {
-        const thing = given.at(name);
+        const entry = node.at(name);
         const problem = nameProblem(name);
-        if (problem !== undefined) given.report(problem, [name], true);
-        else if (thing.written !== "none")
-          things.push([name, (isBare(thing, type) ? thing.as({}) : thing).read(type)]);
+        if (problem !== undefined) node.report(problem, [name], true);
+        else if (entry.written !== "none")
+          entries.push([name, (isBare(entry, type) ? entry.withValue({}) : entry).read(type)]);
       }
-      return Object.fromEntries(things);
+      return Object.fromEntries(entries);
     },
   };
-  return all;
+  return namedType;
 }
 
-/** `5` or `{count: 5, cpu: 8}` where `{esx: {count: 5, cpu: 8}}` is meant. */
-function checkNames(given: Given, type: Type<unknown>): void {
-  const { written, isTrial } = given;
-  const named = isTrial || written === undefined ? undefined : translated(given, type, written);
-  if (named !== undefined && !given.accepts(type, written) && given.accepts(type, named))
-    throw new Wrong(`a name is missing; write ${flowText(named)}`);
+/**
+ * Throws an InvalidValueError if an entry's name is missing, as in `5` or `{count: 5}` instead of `{esx:
+ * {count: 5}}`.
+ */
+function checkNames(node: ConfigNode, type: Type<unknown>): void {
+  const { written, isTrial } = node;
+  const named = isTrial || written === undefined ? undefined : withCorrectKeys(node, type, written);
+  if (named !== undefined && !node.accepts(type, written) && node.accepts(type, named))
+    throw new InvalidValueError(`a name is missing; write ${flowText(named)}`);
   if (isMap(written) && typeof written.count === "number")
-    throw new Wrong(`a name is missing; expected ${type.words}`);
+    throw new InvalidValueError(`a name is missing; expected ${type.words}`);
 }
 
-/** `room-a:` and nothing more is one with its defaults. */
-function isBare({ written, path }: Given, { settings }: Type<unknown>): boolean {
-  return written === null && settings !== undefined && blankMissing(path) === undefined;
+/**
+ * Returns whether an entry is a name without a value, such as `room-a:`, which stands for an entry with all
+ * defaults.
+ */
+function isBare({ written, path }: ConfigNode, { settings }: Type<unknown>): boolean {
+  return written === null && settings !== undefined && missingSpaceMessage(path) === undefined;
 }
 
-/** One, or several in a list. */
+/** Returns the type of a list of `type`. A single value counts as a list of one. */
 export function list<T>(type: Type<T>): Type<readonly T[]> {
   return {
     words: `${type.words}; or a list of these`,
     schema: { anyOf: [type.schema, { type: "array", items: type.schema, minItems: 1 }] },
-    read: (given) => {
-      if (!Array.isArray(given.value)) return [type.read(given)];
-      if (given.written !== undefined && given.value.length === 0)
-        throw new Wrong("the list is empty; add at least one item");
-      const all = given.value.map((_, i) => given.at(i).read(type));
-      // One that is wrong is reported; nobody can reckon with the others.
-      return all.includes(undefined as T) ? (undefined as never) : all;
+    read: (node) => {
+      if (!Array.isArray(node.value)) return [type.read(node)];
+      if (node.written !== undefined && node.value.length === 0)
+        throw new InvalidValueError("the list is empty; add at least one item");
+      const items = node.value.map((_, i) => node.at(i).read(type));
+      // An invalid item has already been reported, and it makes the whole list unusable.
+      return items.includes(undefined as T) ? (undefined as never) : items;
     },
   };
 }
 
-/** One of some words. */
+/** Returns the type that accepts one of `words`. */
 export function word<const W extends string>(...words: readonly W[]): Type<W> {
   return value(words.join(", "), { enum: words }, (written) => {
     if (words.includes(written as W)) return written as W;
-    throw new Wrong(`${shown(written)} is not valid here; ${suggestion(String(written), words)}`);
+    throw new InvalidValueError(
+      `${describeValue(written)} is not valid here; ${suggestion(String(written), words)}`,
+    );
   });
 }
 
 export const flag: Type<boolean> = value("true or false", { type: "boolean" }, (written) => {
   if (typeof written === "boolean") return written;
-  throw new Wrong(`${shown(written)} is not true or false`);
+  throw new InvalidValueError(`${describeValue(written)} is not true or false`);
 });
 
-/** A number without a unit. */
-export function number(least: number, most = 1_000_000): Type<number> {
-  const schema = { type: "number", minimum: least, maximum: most };
-  return value(`a number, ${least} or more`, schema, (written) => checked(written, least, most, false));
+/** Returns the type of a number without a unit, from `min` to `max`. */
+export function number(min: number, max = 1_000_000): Type<number> {
+  const schema = { type: "number", minimum: min, maximum: max };
+  return value(`a number, ${min} or more`, schema, (written) => checked(written, min, max, false));
 }
 
-/** A whole number. */
-export function count(least = 1, most = 1_000_000): Type<number> {
-  const words = `a whole number, ${least} or more`;
-  return value(words, { type: "integer", minimum: least, maximum: most }, (written) =>
-    checked(written, least, most, true),
+/** Returns the type of an integer from `min` to `max`. */
+export function count(min = 1, max = 1_000_000): Type<number> {
+  const words = `a whole number, ${min} or more`;
+  return value(words, { type: "integer", minimum: min, maximum: max }, (written) =>
+    checked(written, min, max, true),
   );
 }
 
-function checked(written: unknown, least: number, most: number, isWhole: boolean): number {
+function checked(written: unknown, min: number, max: number, isWhole: boolean): number {
   if (typeof written === "string" && Number(written) > 0)
-    throw new Wrong(
-      `expected a number, not a string; write ${checked(Number(written), least, most, isWhole)} without quotes`,
+    throw new InvalidValueError(
+      `expected a number, not a string; write ${checked(Number(written), min, max, isWhole)} without quotes`,
     );
   if (typeof written !== "number" || Number.isNaN(written))
-    throw new Wrong(`${shown(written)} is not ${isWhole ? "a whole number" : "a number"}`);
-  if (written < least) throw new Wrong(`${written} is too small; the minimum is ${least}`);
-  if (written > most)
-    throw new Wrong(`${written} is too large; the maximum is ${most.toLocaleString("en-US")}`);
-  if (isWhole && !Number.isInteger(written)) throw new Wrong(`${written} is not a whole number`);
+    throw new InvalidValueError(
+      `${describeValue(written)} is not ${isWhole ? "a whole number" : "a number"}`,
+    );
+  if (written < min) throw new InvalidValueError(`${written} is too small; the minimum is ${min}`);
+  if (written > max)
+    throw new InvalidValueError(`${written} is too large; the maximum is ${max.toLocaleString("en-US")}`);
+  if (isWhole && !Number.isInteger(written)) throw new InvalidValueError(`${written} is not a whole number`);
   return written;
 }
 
-/** A text on one line. */
+/** The type of a single-line string of at most 500 characters. */
 export const text: Type<string> = value("a string", { type: "string" }, (written) => {
-  if (typeof written !== "string") throw new Wrong(`${shown(written)} is not a string`);
+  if (typeof written !== "string") throw new InvalidValueError(`${describeValue(written)} is not a string`);
   if (/\p{Cc}/u.test(written) || written.length > 500)
-    throw new Wrong("expected a single line of at most 500 characters");
+    throw new InvalidValueError("expected a single line of at most 500 characters");
   return written;
 });
 
-/** Either of two types; `isFirst` tells by what is written which one is meant. */
+/** Returns the union of two types. `isFirst` decides from the value which type reads it. */
 export function either<A, B>(
   first: Type<A>,
   second: Type<B>,
@@ -240,44 +261,50 @@ export function either<A, B>(
     words: `${first.words}; or ${second.words}`,
     ...(first.settings && { settings: first.settings }),
     schema: { anyOf: [first.schema, second.schema] },
-    read: (given) => (isFirst(given.value) ? first.read(given) : second.read(given)),
+    read: (node) => (isFirst(node.value) ? first.read(node) : second.read(node)),
   };
 }
 
-function checkMap({ written }: Given, words: string): void {
+function checkMap({ written }: ConfigNode, words: string): void {
   if (written === undefined || isMap(written)) return;
-  throw new Wrong(`${shown(written)} is not ${words}`);
+  throw new InvalidValueError(`${describeValue(written)} is not ${words}`);
 }
 
-function reportUnknown(given: Given, settings: Settings): void {
-  for (const [key, value] of Object.entries((given.written as object | undefined) ?? {})) {
+function reportUnknown(node: ConfigNode, settings: Settings): void {
+  for (const [key, value] of Object.entries((node.written as object | undefined) ?? {})) {
     if (Object.hasOwn(settings, key)) continue;
-    const old = oldKey(given, key, value, settings);
-    const remedy = () => (given.wantsRemedy ? `; ${remedyFor(given, key, settings)}` : "");
-    const blank = Object.hasOwn(settings, key.split(":")[0]) ? blankMissing([key]) : undefined;
-    given.report(old ?? blank ?? `unknown key${remedy()}`, [key], true, old !== undefined);
+    const old = oldKey(node, key, value, settings);
+    const advice = () => (node.wantsSuggestion ? `; ${suggestKey(node, key, settings)}` : "");
+    const blank = Object.hasOwn(settings, key.split(":")[0]) ? missingSpaceMessage([key]) : undefined;
+    node.report(old ?? blank ?? `unknown key${advice()}`, [key], true, old !== undefined);
   }
 }
 
 const OLD_KEY = "this key is from version 0.1.0";
 
-/** What a key of 0.1.0 is called now, where that can be written. */
-function oldKey(given: Given, key: string, value: unknown, settings: Settings): string | undefined {
-  const remedy = insteadOf(key, value, firstCluster(given));
-  if (remedy === undefined) return undefined;
-  const message = `${OLD_KEY}; ${remedy}`;
-  const [, word, text] = /^write `(\w+)(?:: (.*?))?`/.exec(remedy) ?? [];
+/**
+ * Returns an error message that gives the current form of a key from version 0.1.0, or undefined if `key` is
+ * not an old key or its replacement is not allowed here.
+ */
+function oldKey(node: ConfigNode, key: string, value: unknown, settings: Settings): string | undefined {
+  const advice = insteadOf(key, value, firstCluster(node));
+  if (advice === undefined) return undefined;
+  const message = `${OLD_KEY}; ${advice}`;
+  const [, word, text] = /^write `(\w+)(?:: (.*?))?`/.exec(advice) ?? [];
   if (word === undefined) return message;
   if (!Object.hasOwn(settings, word)) return undefined;
   const { type } = settings[word];
-  if (!given.wantsRemedy) return message;
+  if (!node.wantsSuggestion) return message;
   const line = text === undefined ? undefined : parseDocument(text);
   const isValid =
-    !line?.errors.length && given.at(word).accepts(type, line === undefined ? value : line.toJS());
+    !line?.errors.length && node.at(word).accepts(type, line === undefined ? value : line.toJS());
   return isValid ? message : `${OLD_KEY}; it is now \`${word}\`, which takes ${type.words}`;
 }
 
-/** Why a text cannot be a name, or undefined. '/' and '|' separate names in the keys of random streams and tables. */
+/**
+ * Returns why `name` is not a valid name, or undefined if it is valid. "/" and "|" are reserved as separators
+ * in the keys of random streams and tables.
+ */
 export function nameProblem(name: string): string | undefined {
   if (name.trim() === "") return "a name must not be empty";
   if (/\p{Cc}/u.test(name))
@@ -288,15 +315,15 @@ export function nameProblem(name: string): string | undefined {
   return name.length > 200 ? "a name must not exceed 200 characters" : undefined;
 }
 
-/** What was written, for a message. */
-export function shown(written: unknown): string {
+/** Returns a short description of a user's value for an error message. */
+export function describeValue(written: unknown): string {
   if (Array.isArray(written)) return "a list";
   if (isMap(written)) return "a map";
   const text = typeof written === "string" ? JSON.stringify(written) : String(written);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
 
-/** A value on one line that YAML reads back as the same value, for a suggestion. */
+/** Formats a value as one line of YAML that parses back to the same value, for a suggestion. */
 export function flowText(written: unknown): string {
   if (Array.isArray(written)) return `[${written.map(flowText).join(", ")}]`;
   if (isMap(written)) {
@@ -308,7 +335,7 @@ export function flowText(written: unknown): string {
   return isPlain ? written : JSON.stringify(written);
 }
 
-/** A value on one line, as it is written in a scenario. */
+/** Formats a value on one line in scenario syntax, for display. A long list is replaced by its length. */
 export function shortText(written: unknown): string {
   if (Array.isArray(written)) {
     return written.length > 20 ? `[${written.length} values]` : `[${written.map(shortText).join(", ")}]`;

@@ -1,16 +1,20 @@
-/** A scenario has to be right in every world, which is told before any is played. */
-import { LEVEL_LEAST } from "../../model/unknowns.ts";
+/**
+ * Checks, before any simulation, that a scenario stays valid at the extreme values of its uncertain
+ * parameters.
+ */
+import { MIN_QUANTILE_LEVEL } from "../../model/uncertain-parameters.ts";
 import { type Resolved, readScenario } from "../load/load.ts";
 import { ScenarioError } from "../load/problems.ts";
-import { type LevelOf, valueIn } from "./ranges.ts";
+import { type LevelOf, valueAtQuantile } from "./ranges.ts";
 
-const ENDS = [LEVEL_LEAST, 1 - LEVEL_LEAST];
+const ENDS = [MIN_QUANTILE_LEVEL, 1 - MIN_QUANTILE_LEVEL];
 
 /**
- * Tries the ends of the ranges, so that any two meet in all four ways: by the bits of their numbers. ScenarioError with the first that
- * cannot be read, or that `check` throws one for.
+ * Reads the scenario with extreme parameter samples and passes each result to `check`. Parameters are set low
+ * or high by the bits of their indices, so every pair occurs in all four combinations (pairwise testing).
+ * Throws a ScenarioError for the first sample that cannot be read or that `check` rejects.
  */
-export function checkExtremes({ ranges, asWritten }: Resolved, check: (world: Resolved) => void): void {
+export function checkExtremes({ ranges, asWritten }: Resolved, check: (sample: Resolved) => void): void {
   const inputs = [...new Set(ranges.map(({ input }) => input))];
   const bits = 32 - Math.clz32(inputs.length - 1);
   for (let bit = bits; bit >= 0; bit--) {
@@ -25,7 +29,7 @@ export function checkExtremes({ ranges, asWritten }: Resolved, check: (world: Re
           const end =
             near === undefined || problem.included
               ? "an uncertain parameter can be sampled outside its 90 % range"
-              : `${near.text} can be sampled as ${valueIn(near, levelOf(near.input), 3)}`;
+              : `${near.text} can be sampled as ${valueAtQuantile(near, levelOf(near.input), 3)}`;
           return {
             ...problem,
             message: `${end}, in which case ${problem.message}; narrow the range, or make the other value uncertain too`,

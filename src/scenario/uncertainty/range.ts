@@ -1,87 +1,99 @@
 /**
- * What `5y..20y` says of a number that is not known: nine times in ten it is between. A rate of failures is gamma distributed, as it is
- * after counting some; the odds of a probability, and all else, lognormally.
+ * Turns a 90% range such as `5y..20y` into the distribution of an uncertain parameter. A failure rate gets a
+ * gamma distribution, like the posterior after counting failures. The odds of a probability and all other
+ * values get a lognormal distribution.
  */
 
 import { chiSquareQuantile, normalQuantile } from "../../statistics/distributions.ts";
 import { exp, expm1, log, log1p } from "../../statistics/numerics/elementary.ts";
 import { type Dimension, parseUnit } from "../../text/units.ts";
-import type { Path } from "../paths.ts";
-import { Wrong } from "../schema/given.ts";
+import type { KeyPath } from "../paths.ts";
+import { InvalidValueError } from "../schema/config-node.ts";
 
-/** The chance that it is in its range. */
+/** The probability that an uncertain parameter lies within its stated range. */
 export const WITHIN_RANGE = 0.9;
-const BELOW = (1 - WITHIN_RANGE) / 2;
+const TAIL = (1 - WITHIN_RANGE) / 2;
 
-export interface Range {
-  /** As it is written after the number; empty if there is none. */
+/** The distribution of an uncertain parameter. */
+export interface UncertainRange {
+  /** The unit as written after the number, or an empty string if there is none. */
   readonly unit: string;
-  /** The number, in that unit, that it is below with this chance. */
+  /**
+   * The quantile function: returns the value, in `unit`, that the parameter is below with probability
+   * `level`.
+   */
   readonly at: (level: number) => number;
 }
 
-/** Of ends further apart nothing is known, and a world would decide all. */
+/**
+ * The maximum ratio between the bounds of a range. With a wider range, a single parameter sample would
+ * dominate the results.
+ */
 export const RATIO_MAX = 1000;
 
 const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate", "bandwidth", "timePerSize"];
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
 
-/** Reads the range written at a path. Throws Wrong with what would be right. */
-export function rangeOf(written: unknown, path: Path): Range {
+/**
+ * Parses the range `written`, whose key at `path` selects the distribution. Throws an InvalidValueError with
+ * a suggestion if it is invalid.
+ */
+export function parseRange(written: unknown, path: KeyPath): UncertainRange {
   const [, from, number, rest] = RANGE.exec(String(written)) ?? [];
   if (from === undefined)
-    throw new Wrong(
+    throw new InvalidValueError(
       "expected the range that contains the true value with 90 % probability: {unknown: 5y..20y}",
     );
   const { least, most, unit, dimension } = endsOf(from, number, rest, path);
   if (!(least < most))
-    throw new Wrong(`${from} is not less than ${number}${rest}; put the lower bound first`);
+    throw new InvalidValueError(`${from} is not less than ${number}${rest}; put the lower bound first`);
   if (most > RATIO_MAX * least)
-    throw new Wrong(
+    throw new InvalidValueError(
       `the bounds can differ by a factor of at most ${RATIO_MAX}; narrow the range, for example to ${digits(most / RATIO_MAX)}${unit}..${digits(most)}${unit}`,
     );
   if (dimension === "percentage" && most >= 100)
-    throw new Wrong(
+    throw new InvalidValueError(
       "the upper bound must be below 100%, because the true value exceeds it with 5 % probability",
     );
-  const at = lawOf(dimension, path)(least, most);
+  const at = fitterFor(dimension, path)(least, most);
   return { unit, at: (level) => digits(at(level)) };
 }
 
-/** In one unit, which may stand at the end only. */
-function endsOf(from: string, number: string, rest: string, path: Path) {
+/** Returns both bounds of a range in a common unit. The lower bound may omit its unit. */
+function endsOf(from: string, number: string, rest: string, path: KeyPath) {
   const isPlain = rest === "" && ["fit", "shape"].includes(String(path.at(-1)));
   if (isPlain || /^\s*x\b/.test(rest))
     return { least: Number(from.replace(/\s*x$/, "")), most: Number(number), unit: rest };
-  const dimension = DIMENSIONS.find((one) => "value" in parseUnit(`${number}${rest}`, one));
+  const dimension = DIMENSIONS.find((candidate) => "value" in parseUnit(`${number}${rest}`, candidate));
   if (dimension === undefined)
-    throw new Wrong(
+    throw new InvalidValueError(
       "an uncertain parameter must be a rate, duration or probability with a unit; vary counts, sizes and prices with quorate sweep",
     );
   const inSI = (text: string) => {
     const parsed = parseUnit(text, dimension);
-    if ("problem" in parsed) throw new Wrong(parsed.problem);
+    if ("problem" in parsed) throw new InvalidValueError(parsed.problem);
     return parsed.value;
   };
-  // Of `1h30m` the hours, of `1 in 20` percent.
+  // The common unit is the leading one, such as hours for `1h30m`. Probabilities such as `1 in 20` use
+  // percent.
   const unit = dimension === "percentage" ? "%" : rest.replace(/\s*\d.*/, "");
-  const one = inSI(`1${unit}`);
-  const least = inSI(Number.isNaN(Number(from)) ? from : `${from}${unit}`) / one;
-  return { least, most: inSI(`${number}${rest}`) / one, unit, dimension };
+  const unitInSI = inSI(`1${unit}`);
+  const least = inSI(Number.isNaN(Number(from)) ? from : `${from}${unit}`) / unitInSI;
+  return { least, most: inSI(`${number}${rest}`) / unitInSI, unit, dimension };
 }
 
-type Law = (least: number, most: number) => (level: number) => number;
+type QuantileFitter = (least: number, most: number) => (level: number) => number;
 
-function lawOf(dimension: Dimension | undefined, path: Path): Law {
-  const key = path.findLast((one) => typeof one === "string");
+function fitterFor(dimension: Dimension | undefined, path: KeyPath): QuantileFitter {
+  const key = path.findLast((step) => typeof step === "string");
   if (key === "afr")
-    return of(
+    return transformed(
       gamma,
       (percent) => -log1p(-percent / 100),
       (rate) => -100 * expm1(-rate),
     );
   if (dimension === "percentage")
-    return of(
+    return transformed(
       lognormal,
       (percent) => percent / (100 - percent),
       (odds) => (100 * odds) / (1 + odds),
@@ -91,30 +103,39 @@ function lawOf(dimension: Dimension | undefined, path: Path): Law {
   return isMeanTime ? inverseGamma : lognormal;
 }
 
-/** The law of something that grows with the number. */
-function of(law: Law, there: (value: number) => number, back: (value: number) => number): Law {
+/**
+ * Returns a fitter that applies `fitter` on another scale. `forward` is an increasing transformation, and
+ * `back` is its inverse.
+ */
+function transformed(
+  fitter: QuantileFitter,
+  forward: (value: number) => number,
+  back: (value: number) => number,
+): QuantileFitter {
   return (least, most) => {
-    const at = law(there(least), there(most));
+    const at = fitter(forward(least), forward(most));
     return (level) => back(at(level));
   };
 }
 
-const lognormal: Law = (least, most) => (level) =>
-  Math.sqrt(least * most) * exp((log(least / most) / 2 / normalQuantile(BELOW)) * normalQuantile(level));
+const lognormal: QuantileFitter = (least, most) => (level) =>
+  Math.sqrt(least * most) * exp((log(least / most) / 2 / normalQuantile(TAIL)) * normalQuantile(level));
 
-/** Its shape is found by bisection: the larger, the narrower. */
-const gamma: Law = (least, most) => {
-  let [few, many] = [0.5, 1e12];
-  while (many / few > 1 + 1e-7) {
-    const freedom = Math.sqrt(few * many);
-    if (chiSquareQuantile(1 - BELOW, freedom) / chiSquareQuantile(BELOW, freedom) > most / least)
-      few = freedom;
-    else many = freedom;
+/**
+ * Fits a gamma distribution to a 90% range. Its shape is found by bisection, since a larger shape gives a
+ * narrower range.
+ */
+const gamma: QuantileFitter = (least, most) => {
+  let [low, high] = [0.5, 1e12];
+  while (high / low > 1 + 1e-7) {
+    const freedom = Math.sqrt(low * high);
+    if (chiSquareQuantile(1 - TAIL, freedom) / chiSquareQuantile(TAIL, freedom) > most / least) low = freedom;
+    else high = freedom;
   }
-  return (level) => (least * chiSquareQuantile(level, few)) / chiSquareQuantile(BELOW, few);
+  return (level) => (least * chiSquareQuantile(level, low)) / chiSquareQuantile(TAIL, low);
 };
 
-const inverseGamma: Law = (least, most) => {
+const inverseGamma: QuantileFitter = (least, most) => {
   const rate = gamma(1 / most, 1 / least);
   return (level) => 1 / rate(1 - level);
 };

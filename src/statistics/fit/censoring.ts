@@ -1,14 +1,19 @@
+/** Estimates and samples the censoring distribution by the reverse Kaplan-Meier method, for the bootstrap. */
 import type { Lifetimes } from "./lifetimes.ts";
 
-/** When observation would have ended, for lifetimes like the observed ones. */
+/** The estimated distribution of the time at which observation of a lifetime stops. */
 export interface CensoringTimes {
-  /** distinct times at which something was cut off, ascending */
+  /** The distinct times at which an observation was censored, in ascending order. */
   readonly times: Float64Array;
-  /** share of observations that would be cut off later than each (Kaplan and Meier's curve with the parts exchanged) */
+  /**
+   * The share of observations that would be censored after each of `times` (the reverse Kaplan-Meier curve).
+   */
   readonly later: Float64Array;
 }
 
-/** The distribution of the time of censoring; a failure at the same time counts as before it. */
+/**
+ * Returns the distribution of censoring times. A failure that ties with a censoring time counts as earlier.
+ */
 export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
   const times: number[] = [];
   const later: number[] = [];
@@ -29,18 +34,21 @@ export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
 }
 
 /**
- * A time of censoring, given that it is not before `after`, from a uniform number in (0, 1). Infinity: none, where what was
- * observed longest was a failure.
+ * Draws a censoring time that is not before `after`, from the variate `uniform` in (0, 1). Returns Infinity
+ * for no censoring, which is possible if the longest observation was a failure.
  */
 export function drawCensoring({ times, later }: CensoringTimes, after: number, uniform: number): number {
-  const first = countBelow(times, (time) => time < after);
+  const first = prefixLength(times, (time) => time < after);
   const level = uniform * (first === 0 ? 1 : later[first - 1]);
-  const drawn = countBelow(later, (share) => share >= level);
+  const drawn = prefixLength(later, (share) => share >= level);
   return drawn < times.length ? times[drawn] : Infinity;
 }
 
-/** How many values at the start of an array meet a condition that no later one meets. */
-function countBelow(values: Float64Array, condition: (value: number) => boolean): number {
+/**
+ * Returns the length of the prefix of `values` that satisfies `condition`, by binary search. No later value
+ * may satisfy it.
+ */
+function prefixLength(values: Float64Array, condition: (value: number) => boolean): number {
   let low = 0;
   let high = values.length;
   while (low < high) {

@@ -1,13 +1,16 @@
 import type { Family } from "./family.ts";
 import { totalTime } from "./lifetimes.ts";
 
-/** P(T > t) = exp(-t / mean). The estimate is the time under observation per failure. */
+/**
+ * The exponential distribution, P(T > t) = exp(-t / mean). The maximum likelihood estimate of the mean is the
+ * total observed time divided by the number of failures.
+ */
 export const exponential: Family = {
   name: "exponential",
   parameters: 1,
   logLikelihood: (data, { location }) =>
     -data.ended.length * location - totalTime(data) * Math.exp(-location),
-  maximise: (data) => ({ spread: 0, location: Math.log(totalTime(data) / data.ended.length) }),
+  maximize: (data) => ({ spread: 0, location: Math.log(totalTime(data) / data.ended.length) }),
   logSurvival: (logTimes, { location }) => logTimes.map((time) => -Math.exp(time - location)),
   logMean: ({ location }) => location,
 };

@@ -3,8 +3,9 @@ import type { Lifetimes } from "./lifetimes.ts";
 export type FamilyName = "exponential" | "weibull" | "lognormal" | "gamma";
 
 /**
- * A member of a family, in coordinates that take any real value: so neither the maximisation nor the intervals meet an
- * edge, and an interval found on them is that of the parameter itself.
+ * The parameters of one distribution in a family, in unconstrained logarithmic coordinates. The optimizer and
+ * the intervals therefore never hit a boundary, and an interval in these coordinates maps directly to the
+ * parameter.
  *
  * | family | spread | location |
  * |---|---|---|
@@ -18,20 +19,20 @@ export interface Point {
   readonly location: number;
 }
 
-/** What the fit needs to know of a family; every function is pure. */
+/** A family of lifetime distributions, as the pure functions needed for maximum likelihood fitting. */
 export interface Family {
   readonly name: FamilyName;
-  /** number of parameters: with 1 the spread is not used */
+  /** The number of free parameters. A one-parameter family does not use `spread`. */
   readonly parameters: 1 | 2;
-  /** log-likelihood of right-censored lifetimes; densities are per unit of the lifetimes */
+  /** Returns the log-likelihood of right-censored lifetimes. Densities are per unit of the lifetimes. */
   logLikelihood(data: Lifetimes, point: Point): number;
   /**
-   * The point of the greatest likelihood; undefined when there is none that can be found. `start` is a point near it, if
-   * one is known. The caller has made sure that the likelihood is bounded: see isBounded in fit.ts.
+   * Returns the maximum likelihood estimate, or undefined if none is found. `start` is an optional nearby
+   * point. The caller must ensure that the likelihood is bounded; see `isBounded` in fit.ts.
    */
-  maximise(data: Lifetimes, start?: Point): Point | undefined;
-  /** log P(T > t) for each time, given the times' logarithms */
+  maximize(data: Lifetimes, start?: Point): Point | undefined;
+  /** Returns log P(T > t) for each time t, given the logarithms of the times. */
   logSurvival(logTimes: Float64Array, point: Point): Float64Array;
-  /** log of the mean */
+  /** Returns the logarithm of the distribution's mean. */
   logMean(point: Point): number;
 }

@@ -1,4 +1,7 @@
-/** Maximum likelihood fits of right-censored lifetimes by several families, ranked. */
+/**
+ * Fits distributions to right-censored lifetimes by maximum likelihood, and ranks them by Akaike's
+ * information criterion (AIC).
+ */
 import { checkConfidence, type Interval } from "../interval.ts";
 import { exponential } from "./exponential.ts";
 import type { Family, FamilyName, Point } from "./family.ts";
@@ -13,33 +16,45 @@ export const FAMILIES: readonly Family[] = [exponential, weibull, lognormal, gam
 export interface Fit {
   readonly family: Family;
   readonly point: Point;
-  /** shape, or sigma of a lognormal; the exponential has none */
+  /** The shape parameter, or sigma for a lognormal distribution. It is undefined for the exponential. */
   readonly spread: Interval | undefined;
-  /** scale, or median of a lognormal, or mean of an exponential; in the unit of the lifetimes */
+  /**
+   * The scale parameter in the unit of the lifetimes: the median for a lognormal, and the mean for an
+   * exponential.
+   */
   readonly location: Interval;
-  /** in the unit of the lifetimes */
+  /** The mean of the fitted distribution, in the unit of the lifetimes. */
   readonly mean: Interval;
-  /** densities per unit of the lifetimes */
+  /** The maximized log-likelihood, with densities per unit of the lifetimes. */
   readonly logLikelihood: number;
-  /** 2 (parameters - log-likelihood), H. Akaike, IEEE Trans. Automat. Contr. 19 (1974) 716-723 */
+  /**
+   * Akaike's information criterion, 2 (parameters - log-likelihood). Source: H. Akaike, IEEE Trans. Automat.
+   * Contr. 19 (1974) 716-723.
+   */
   readonly aic: number;
-  /** exp(-(aic - least aic) / 2) as a share of all: K. P. Burnham, D. R. Anderson (2002), section 2.9 */
+  /**
+   * The Akaike weight: exp(-(aic - lowest aic) / 2), normalized over all fits. Source: K. P. Burnham, D. R.
+   * Anderson (2002), section 2.9.
+   */
   readonly weight: number;
 }
 
 export interface Fits {
-  /** the least AIC first */
+  /** The successful fits, in ascending order of AIC. */
   readonly fits: readonly Fit[];
-  /** families of which the data have no estimate */
+  /** The distribution families that have no maximum likelihood estimate for the data. */
   readonly failed: readonly FamilyName[];
 }
 
 const METHOD = "profile likelihood";
 
-/** Times that differ by less than this, relative to the largest, are taken as equal. */
+/** The relative difference below which two lifetimes are treated as equal. */
 const EQUAL = 1e-6;
 
-/** Fits every family that the data have an estimate of; none when nothing was seen to its end. */
+/**
+ * Fits every distribution family that has an estimate for `data`. There are no fits if all lifetimes are
+ * censored.
+ */
 export function fitFamilies(data: Lifetimes, confidence: number): Fits {
   checkConfidence(confidence);
   const unweighted = FAMILIES.flatMap((family) => fitFamily(family, data, confidence) ?? []);
@@ -54,21 +69,25 @@ export function fitFamilies(data: Lifetimes, confidence: number): Fits {
 }
 
 /**
- * Whether the likelihood of families with two parameters has a maximum: not when all that ended lasted equally long and
- * nothing is known to last longer, as then the narrower the distribution, the likelier the data.
+ * Returns whether the likelihood of the two-parameter families has a maximum. It has none if all uncensored
+ * lifetimes are equal and no censored one is longer, because narrowing the distribution then raises the
+ * likelihood without limit.
  */
 export function isBounded(data: Lifetimes): boolean {
   const { ended } = data;
   return ended.length > 0 && ended[0] < longestOf(data) * (1 - EQUAL);
 }
 
-/** The point of the greatest likelihood; undefined when the family has none for these data. */
+/** Returns the maximum likelihood estimate of the family's parameters, or undefined if `data` has none. */
 export function maximumLikelihood(family: Family, data: Lifetimes, start?: Point): Point | undefined {
   if (data.ended.length === 0 || (family.parameters === 2 && !isBounded(data))) return undefined;
-  return family.maximise(data, start);
+  return family.maximize(data, start);
 }
 
-/** One family by itself; undefined when the data have no estimate. */
+/**
+ * Fits one distribution family with profile likelihood intervals. Returns undefined if `data` has no
+ * estimate.
+ */
 export function fitFamily(
   family: Family,
   data: Lifetimes,
@@ -118,7 +137,7 @@ function intervals(
   return {
     spread: interval(spread, location, (value, other) => ({ spread: value, location: other })),
     location: interval(location, spread, (value, other) => ({ spread: other, location: value })),
-    // A scale factor shifts location and log mean alike, so what is left of the log mean depends on the spread only.
+    // Rescaling shifts the location and the log mean equally, so their difference depends only on the spread.
     mean: interval(family.logMean(point), spread, (value, other) => ({
       spread: other,
       location: value - family.logMean({ spread: other, location: 0 }),

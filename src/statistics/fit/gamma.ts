@@ -1,19 +1,27 @@
+/** Maximum likelihood fitting of the gamma distribution to right-censored lifetimes, by Newton's method. */
 import { logUpperGamma } from "../numerics/incomplete-gamma.ts";
 import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import type { Family, Point } from "./family.ts";
 import { countOf, type Lifetimes, sum, totalTime } from "./lifetimes.ts";
-import { type Derivatives, maximiseNewton } from "./newton.ts";
+import { type Derivatives, maximizeNewton } from "./newton.ts";
 
-/** How much more log-likelihood a last Newton step may promise. */
+/** Newton's method stops when its next step would improve the log-likelihood by less than this. */
 const PRECISION = 1e-13;
-/** Relative step for differences in the shape: errors of 1e-8 in slopes and 1e-7 in curvatures. */
-const DIFFERENCE = 1e-4;
-/** Beyond these the functions of the shape lose their digits; no lifetime looks like that. */
+/**
+ * The relative step for finite differences in the shape. It gives errors of 1e-8 in first derivatives and
+ * 1e-7 in second derivatives.
+ */
+const FINITE_DIFFERENCE_STEP = 1e-4;
+/**
+ * The limit on the absolute log shape. Beyond it the gamma functions lose precision, and no real lifetimes
+ * have such shapes.
+ */
 const LOG_SHAPE_MAX = Math.log(1e5);
 
 /**
- * Density t^(shape - 1) exp(-t / scale) / (gamma(shape) scale^shape). Maximised in log shape and log mean, which hardly
- * depend on each other: without censoring not at all.
+ * The gamma distribution, with density t^(shape - 1) exp(-t / scale) / (gamma(shape) scale^shape). Its
+ * likelihood is maximized over log shape and log mean, which are orthogonal without censoring and nearly so
+ * with it.
  */
 export const gamma: Family = {
   name: "gamma",
@@ -31,10 +39,10 @@ export const gamma: Family = {
       total += logUpperGamma(shape, logCensored[i] - location, logGammaShape);
     return total;
   },
-  maximise: (data, start) => {
+  maximize: (data, start) => {
     const first = start ?? firstGuess(data);
     const sums = { times: sum(data.ended), logs: sum(data.logEnded) };
-    const found = maximiseNewton(
+    const found = maximizeNewton(
       (logShape, logMean) => derivatives(data, sums, logShape, logMean),
       { x: first.spread, y: first.location + first.spread },
       PRECISION,
@@ -50,8 +58,8 @@ export const gamma: Family = {
 };
 
 /**
- * Without censoring the approximation of T. Minka, "Estimating a Gamma distribution" (2002), good to 1.5 %; with
- * censoring the exponential.
+ * Returns the starting point for Newton's method. Without censoring, it is the approximation of T. Minka,
+ * "Estimating a Gamma distribution" (2002), accurate to 1.5 %. With censoring, it is the exponential fit.
  */
 function firstGuess(data: Lifetimes): Point {
   const { ended, logEnded, censored } = data;
@@ -63,7 +71,10 @@ function firstGuess(data: Lifetimes): Point {
   return { spread, location: logMean - spread };
 }
 
-/** Of the log-likelihood, in log shape (x) and log mean (y). Value -Infinity for shapes that are out of reach. */
+/**
+ * Returns the log-likelihood and its derivatives with respect to log shape (x) and log mean (y). The value is
+ * -Infinity if the shape is outside the supported range.
+ */
 function derivatives(
   { ended, logCensored }: Lifetimes,
   sums: { readonly times: number; readonly logs: number },
@@ -83,7 +94,7 @@ function derivatives(
   let xy = y;
   let yy = -k * inMeans;
 
-  const delta = DIFFERENCE * k;
+  const delta = FINITE_DIFFERENCE_STEP * k;
   const logGammas = [logGamma(k - delta), logGamma(k), logGamma(k + delta)];
   for (let i = 0; i < logCensored.length; i++) {
     const logX = logCensored[i] + logShape - logMean;
@@ -91,14 +102,14 @@ function derivatives(
     const here = logUpperGamma(k, logX, logGammas[1]);
     const above = logUpperGamma(k + delta, logX, logGammas[2]);
     const scaled = Math.exp(logX);
-    // Hazard per unit of log x: minus the slope of log Q in log x.
+    // This is the hazard per unit of log x, which is minus the derivative of log Q with respect to log x.
     const hazard = Math.exp(k * logX - scaled - logGammas[1] - here);
     const byShape = (above - below) / (2 * delta);
     const byShapeTwice = (above - 2 * here + below) / (delta * delta);
     const byX = -hazard;
     const byXTwice = -hazard * (k - scaled + hazard);
     const byBoth = -hazard * (logX - psi - byShape);
-    // log x = log t + log shape - log mean.
+    // Apply the chain rule, with log x = log t + log shape - log mean.
     value += here;
     x += k * byShape + byX;
     y -= byX;

@@ -1,36 +1,37 @@
+/** The Anderson-Darling goodness-of-fit test, with p-values from a parametric bootstrap. */
 import { type Discrepancy, discrepancy } from "./anderson-darling.ts";
 import { type CensoringTimes, censoringTimes, drawCensoring } from "./censoring.ts";
 import type { Family, Point } from "./family.ts";
 import { maximumLikelihood } from "./fit.ts";
 import { countOf, type Lifetimes, lifetimes } from "./lifetimes.ts";
 
-/** Where the random numbers of one simulation come from. */
+/** The source of random numbers for one bootstrap sample. */
 export interface SimulationDraws {
-  /** a lifetime of the fitted distribution */
+  /** Draws a lifetime from the fitted distribution. */
   lifetime(): number;
-  /** 0 < u < 1 */
+  /** Draws a uniform variate strictly between 0 and 1. */
   uniform(): number;
 }
 
 export interface GoodnessOfFit extends Discrepancy {
   /**
-   * Chance of so large an A^2, or a larger one, if the family were right: (larger ones + 1) / (simulations + 1). NaN when
-   * most simulated samples have no estimate.
+   * The bootstrap p-value of the Anderson-Darling statistic: (samples at least as large + 1) / (samples + 1).
+   * It is NaN if most bootstrap samples could not be fitted.
    */
   readonly p: number;
-  /** simulated samples behind p */
+  /** The number of bootstrap samples on which `p` is based. */
   readonly simulations: number;
 }
 
 /**
- * Tests a fitted family by a parametric bootstrap: samples like the data are drawn from the fitted distribution, each is
- * fitted anew and compared with its own fit, so that it counts that the parameters were estimated (W. Stute, W. Gonzales
- * Manteiga, M. Presedo Quindimil, Metrika 40 (1993) 243-256). Observation ends as it did in the data: a lifetime that was
- * cut off keeps its time of censoring; one that was not gets a time drawn from Kaplan and Meier's estimate of the censoring
- * distribution, beyond the time it failed (the conditional bootstrap of A. C. Davison, D. V. Hinkley, "Bootstrap Methods
- * and their Application", 1997, algorithm 3.1).
+ * Tests a fitted distribution by a parametric bootstrap. Each sample is drawn from the fitted distribution,
+ * refitted, and compared with its own fit, which accounts for the parameters having been estimated (W. Stute,
+ * W. Gonzales Manteiga, M. Presedo Quindimil, Metrika 40 (1993) 243-256).
  *
- * Simulations whose sample has no estimate (no failure, or all at one time) are left out.
+ * Censoring follows the data. A censored lifetime keeps its censoring time, and an uncensored one gets a time
+ * beyond its failure, drawn from the Kaplan-Meier estimate of the censoring distribution. This is the
+ * conditional bootstrap of A. C. Davison and D. V. Hinkley, "Bootstrap Methods and their Application" (1997),
+ * algorithm 3.1. Samples without an estimate (no failure, or all failures at one time) are skipped.
  */
 export function goodnessOfFit(
   data: Lifetimes,
@@ -54,7 +55,9 @@ export function goodnessOfFit(
   return { ...observed, p, simulations: done };
 }
 
-/** Extreme shapes draw lifetimes that are 0 or infinite as a double. */
+/**
+ * The lower clamp on simulated lifetimes, because extreme shapes draw values that underflow to 0 or overflow.
+ */
 const LIFETIME_MIN = 1e-300;
 const LIFETIME_MAX = 1e300;
 
@@ -67,12 +70,13 @@ function simulate(data: Lifetimes, censoring: CensoringTimes, draws: SimulationD
   for (let i = 0; i < n; i++) {
     const isCensored = i < data.censored.length;
     const lifetime = draws.lifetime();
-    let cut = Infinity;
-    if (isCensored) cut = data.censored[i];
+    let censoringTime = Infinity;
+    if (isCensored) censoringTime = data.censored[i];
     else if (censoring.times.length > 0)
-      cut = drawCensoring(censoring, data.ended[i - data.censored.length], draws.uniform());
-    if (lifetime <= cut) ended[endedCount++] = Math.min(Math.max(lifetime, LIFETIME_MIN), LIFETIME_MAX);
-    else censored[censoredCount++] = cut;
+      censoringTime = drawCensoring(censoring, data.ended[i - data.censored.length], draws.uniform());
+    if (lifetime <= censoringTime)
+      ended[endedCount++] = Math.min(Math.max(lifetime, LIFETIME_MIN), LIFETIME_MAX);
+    else censored[censoredCount++] = censoringTime;
   }
   return lifetimes(ended.slice(0, endedCount), censored.slice(0, censoredCount));
 }

@@ -1,17 +1,22 @@
-/** Observed lifetimes (or repair times), some of them cut off before their end. */
+/** A sample of observed lifetimes or repair times, some of which may be right-censored. */
 export interface Lifetimes {
-  /** those seen to their end, ascending, all above 0, in any one unit */
+  /** The uncensored durations, positive and in ascending order. Any consistent unit may be used. */
   readonly ended: Float64Array;
-  /** those cut off: they lasted longer than this; ascending, all above 0 */
+  /**
+   * The censored durations, which are lower bounds on the true ones. They are positive and in ascending
+   * order.
+   */
   readonly censored: Float64Array;
-  /** natural logarithms of both */
+  /** The natural logarithms of `ended`. */
   readonly logEnded: Float64Array;
+  /** The natural logarithms of `censored`. */
   readonly logCensored: Float64Array;
 }
 
 /**
- * Takes over both arrays and sorts them. RangeError for what is not a finite number above 0: a fitted density of a
- * lifetime of 0 is 0 or infinite, so the caller must say what a 0 stands for.
+ * Creates a sample of lifetimes, taking ownership of both arrays and sorting them in place. Throws a
+ * RangeError unless every value is finite and positive. A fitted density at 0 is 0 or infinite, so the caller
+ * must decide what a recorded 0 means.
  */
 export function lifetimes(ended: Float64Array, censored: Float64Array): Lifetimes {
   for (const times of [ended, censored]) {
@@ -25,17 +30,17 @@ export function lifetimes(ended: Float64Array, censored: Float64Array): Lifetime
   return { ended, censored, logEnded: ended.map(Math.log), logCensored: censored.map(Math.log) };
 }
 
-/** How many there are, ended or not. */
+/** Returns the number of lifetimes, including censored ones. */
 export function countOf({ ended, censored }: Lifetimes): number {
   return ended.length + censored.length;
 }
 
-/** The longest time observed, ended or not. */
+/** Returns the longest observed time, whether censored or not. */
 export function longestOf({ ended, censored }: Lifetimes): number {
   return Math.max(ended.at(-1) ?? 0, censored.at(-1) ?? 0);
 }
 
-/** Sum of all times under observation. */
+/** Returns the total time under observation, including censored lifetimes. */
 export function totalTime({ ended, censored }: Lifetimes): number {
   return sum(ended) + sum(censored);
 }

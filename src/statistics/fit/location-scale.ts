@@ -1,36 +1,39 @@
 /**
- * Maximum likelihood for lifetimes whose logarithm has a location and a scale (Weibull, lognormal), with right censoring.
+ * Maximum likelihood estimation for log-location-scale distributions (Weibull and lognormal) with right
+ * censoring.
  *
  * With z = a + b log t, where b = 1 / scale and a = -location / scale, the log-likelihood is
- *     sum over ended of (log f(z) + log b) + sum over censored of log S(z),
- * which is concave in (a, b) when log f and log S are (J. W. Pratt, "Concavity of the log likelihood", J. Am. Stat. Assoc. 76
- * (1981) 103-106): there is one maximum, and Newton's method finds it from anywhere.
+ *     sum over uncensored of (log f(z) + log b) + sum over censored of log S(z).
+ * It is concave in (a, b) if log f and log S are concave (J. W. Pratt, "Concavity of the log likelihood", J.
+ * Am. Stat. Assoc. 76 (1981) 103-106). The maximum is therefore unique, and Newton's method finds it from any
+ * start.
  */
 import { type Lifetimes, sum } from "./lifetimes.ts";
-import { type Derivatives, maximiseNewton } from "./newton.ts";
+import { type Derivatives, maximizeNewton } from "./newton.ts";
 
-/** A logarithm with its first and second derivative. */
+/** The value of a log density or log survival function, with its first and second derivatives. */
 export type Slopes = readonly [value: number, first: number, second: number];
 
-/** The standard distribution (location 0, scale 1) of the logarithm. */
+/** The standardized distribution (location 0, scale 1) of the logarithm of a lifetime. */
 export interface StandardDistribution {
   logDensity(z: number): number;
   logSurvival(z: number): number;
-  /** the same with their derivatives */
+  /** Returns the log density at `z` with its first and second derivatives. */
   densitySlopes(z: number): Slopes;
+  /** Returns the log survival function at `z` with its first and second derivatives. */
   survivalSlopes(z: number): Slopes;
 }
 
-/** Location and logarithm of the scale, both of the logarithm of the lifetimes. */
+/** The location and the log scale of the distribution of log lifetimes. */
 export interface LocationScale {
   readonly location: number;
   readonly logScale: number;
 }
 
-/** How much more log-likelihood a last Newton step may promise. */
+/** Newton's method stops when its next step would improve the log-likelihood by less than this. */
 const PRECISION = 1e-14;
 
-/** Log-likelihood of the lifetimes themselves (not of their logarithms). */
+/** Returns the log-likelihood of the lifetimes on their original scale, not that of their logarithms. */
 export function locationScaleLikelihood(
   standard: StandardDistribution,
   { logEnded, logCensored }: Lifetimes,
@@ -43,28 +46,31 @@ export function locationScaleLikelihood(
   return total;
 }
 
-export function maximiseLocationScale(
+export function maximizeLocationScale(
   standard: StandardDistribution,
   { logEnded, logCensored }: Lifetimes,
   start?: LocationScale,
 ): LocationScale | undefined {
-  const centre = sum(logEnded) / logEnded.length;
-  const first = start ?? { location: centre, logScale: Math.log(deviation(logEnded, logCensored, centre)) };
-  const found = maximiseNewton(
-    (a, b) => derivatives(standard, logEnded, logCensored, centre, a, b),
-    { x: (centre - first.location) * Math.exp(-first.logScale), y: Math.exp(-first.logScale) },
+  const center = sum(logEnded) / logEnded.length;
+  const first = start ?? { location: center, logScale: Math.log(deviation(logEnded, logCensored, center)) };
+  const found = maximizeNewton(
+    (a, b) => derivatives(standard, logEnded, logCensored, center, a, b),
+    { x: (center - first.location) * Math.exp(-first.logScale), y: Math.exp(-first.logScale) },
     PRECISION,
   );
   if (found === undefined || !(found.y > 0)) return undefined;
-  return { location: centre - found.x / found.y, logScale: -Math.log(found.y) };
+  return { location: center - found.x / found.y, logScale: -Math.log(found.y) };
 }
 
-/** In (a, b), with log times counted from `centre`. Value -Infinity where b is not above 0. */
+/**
+ * Returns the log-likelihood and its derivatives with respect to `a` and `b`, where z = a + b (log t -
+ * `center`). The value is -Infinity unless `b` is positive.
+ */
 function derivatives(
   standard: StandardDistribution,
   logEnded: Float64Array,
   logCensored: Float64Array,
-  centre: number,
+  center: number,
   a: number,
   b: number,
 ): Derivatives {
@@ -77,7 +83,7 @@ function derivatives(
   let yy = -y / b;
   for (let i = 0; i < logEnded.length + logCensored.length; i++) {
     const isEnded = i < logEnded.length;
-    const time = (isEnded ? logEnded[i] : logCensored[i - logEnded.length]) - centre;
+    const time = (isEnded ? logEnded[i] : logCensored[i - logEnded.length]) - center;
     const z = a + b * time;
     const [log, slope, curvature] = isEnded ? standard.densitySlopes(z) : standard.survivalSlopes(z);
     value += log;
@@ -90,11 +96,14 @@ function derivatives(
   return { value, x, y, xx, xy, yy };
 }
 
-/** Root of the mean square distance of all log times from `centre`; above 0, as not all are equal. */
-function deviation(logEnded: Float64Array, logCensored: Float64Array, centre: number): number {
+/**
+ * Returns the root mean square distance of all log times from `center`. It is positive, because the caller
+ * has excluded samples whose times are all equal.
+ */
+function deviation(logEnded: Float64Array, logCensored: Float64Array, center: number): number {
   let total = 0;
   for (const times of [logEnded, logCensored]) {
-    for (let i = 0; i < times.length; i++) total += (times[i] - centre) * (times[i] - centre);
+    for (let i = 0; i < times.length; i++) total += (times[i] - center) * (times[i] - center);
   }
   return Math.sqrt(total / (logEnded.length + logCensored.length));
 }

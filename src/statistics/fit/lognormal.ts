@@ -3,13 +3,16 @@ import type { Family, Point } from "./family.ts";
 import {
   type LocationScale,
   locationScaleLikelihood,
-  maximiseLocationScale,
+  maximizeLocationScale,
   type StandardDistribution,
 } from "./location-scale.ts";
 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
 
-/** From here on the normal survival is near the smallest double; its asymptotic series is exact to 1e-10 by then. */
+/**
+ * The z from which the normal survival function uses its asymptotic series. The direct value approaches
+ * underflow there, and the series is accurate to 1e-10.
+ */
 const FAR_TAIL = 25;
 
 const normal: StandardDistribution = {
@@ -23,13 +26,15 @@ const normal: StandardDistribution = {
   },
 };
 
-/** log T is normal with mean log(median) and standard deviation sigma. */
+/**
+ * The lognormal distribution, in which log T is normal with mean log(median) and standard deviation sigma.
+ */
 export const lognormal: Family = {
   name: "lognormal",
   parameters: 2,
   logLikelihood: (data, point) => locationScaleLikelihood(normal, data, ofPoint(point)),
-  maximise: (data, start) => {
-    const found = maximiseLocationScale(normal, data, start && ofPoint(start));
+  maximize: (data, start) => {
+    const found = maximizeLocationScale(normal, data, start && ofPoint(start));
     return found && { spread: found.logScale, location: found.location };
   },
   logSurvival: (logTimes, { spread, location }) => {
@@ -43,7 +48,9 @@ function ofPoint({ spread, location }: Point): LocationScale {
   return { location, logScale: spread };
 }
 
-/** log P(Z > z); far out by the series of Abramowitz and Stegun 26.2.12. */
+/**
+ * Returns log P(Z > z) for a standard normal Z. The far tail uses series 26.2.12 of Abramowitz and Stegun.
+ */
 function logNormalSurvival(z: number): number {
   if (z < FAR_TAIL) return Math.log(normalCdf(-z));
   const s = 1 / (z * z);

@@ -1,4 +1,4 @@
-/** Value, gradient and second derivatives of a function of two variables. */
+/** The value, gradient and Hessian of a function of two variables, as needed by Newton's method. */
 export interface Derivatives {
   readonly value: number;
   readonly x: number;
@@ -12,11 +12,11 @@ const STEPS_MAX = 200;
 const HALVINGS_MAX = 60;
 
 /**
- * The maximum of a smooth function of two variables: Newton's method, with steps halved until the function rises, and
- * along the gradient where the function is not concave. Stops when a Newton step promises less than `precision` more of
- * the function (its decrement). Undefined when there is no convergence, or when it runs away from the start.
+ * Returns the maximum of a smooth function of two variables by the damped Newton method. Each step is halved
+ * until the function increases, and follows the gradient where the function is not concave. It stops when the
+ * Newton decrement is below `precision`. Returns undefined if the iteration diverges or does not converge.
  */
-export function maximiseNewton(
+export function maximizeNewton(
   derivatives: (x: number, y: number) => Derivatives,
   start: { x: number; y: number },
   precision: number,
@@ -27,13 +27,13 @@ export function maximiseNewton(
   for (let step = 0; step < STEPS_MAX; step++) {
     const move = ascent(at);
     const decrement = move.x * at.x + move.y * at.y;
-    // A gradient that is no number: a place where the function cannot be computed.
+    // A NaN gradient means that the function cannot be evaluated at this point.
     if (!(decrement >= 0)) return undefined;
     if (decrement < precision) return { x: x + move.x, y: y + move.y };
     let length = 1;
     let next = derivatives(x + move.x, y + move.y);
     for (let halving = 0; !(next.value > at.value); halving++) {
-      // Where rounding hides any rise the place is as good as it gets.
+      // If rounding hides any further increase, accept the current point as the maximum.
       if (halving === HALVINGS_MAX) return decrement < Math.abs(at.value) * 1e-9 ? { x, y } : undefined;
       length /= 2;
       next = derivatives(x + length * move.x, y + length * move.y);
@@ -45,7 +45,7 @@ export function maximiseNewton(
   return undefined;
 }
 
-/** The Newton step where the function is concave, else a step of moderate length up the gradient. */
+/** Returns the Newton step if the function is concave here, and otherwise a unit step along the gradient. */
 function ascent({ x, y, xx, xy, yy }: Derivatives): { x: number; y: number } {
   const determinant = xx * yy - xy * xy;
   if (xx < 0 && determinant > 0) {

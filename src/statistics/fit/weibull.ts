@@ -3,11 +3,14 @@ import type { Family, Point } from "./family.ts";
 import {
   type LocationScale,
   locationScaleLikelihood,
-  maximiseLocationScale,
+  maximizeLocationScale,
   type StandardDistribution,
 } from "./location-scale.ts";
 
-/** The logarithm of an exponential lifetime of mean 1: the smallest extreme value distribution. */
+/**
+ * The smallest extreme value (Gumbel) distribution, which is that of the logarithm of an exponential lifetime
+ * with mean 1.
+ */
 const smallestExtremeValue: StandardDistribution = {
   logDensity: (z) => z - Math.exp(z),
   logSurvival: (z) => -Math.exp(z),
@@ -21,13 +24,16 @@ const smallestExtremeValue: StandardDistribution = {
   },
 };
 
-/** P(T > t) = exp(-(t / scale)^shape). log T has location log(scale) and scale 1 / shape. */
+/**
+ * The Weibull distribution, P(T > t) = exp(-(t / scale)^shape). Its log T has location log(scale) and scale 1
+ * / shape.
+ */
 export const weibull: Family = {
   name: "weibull",
   parameters: 2,
   logLikelihood: (data, point) => locationScaleLikelihood(smallestExtremeValue, data, ofPoint(point)),
-  maximise: (data, start) => {
-    const found = maximiseLocationScale(smallestExtremeValue, data, start && ofPoint(start));
+  maximize: (data, start) => {
+    const found = maximizeLocationScale(smallestExtremeValue, data, start && ofPoint(start));
     return found && { spread: -found.logScale, location: found.location };
   },
   logSurvival: (logTimes, { spread, location }) => {

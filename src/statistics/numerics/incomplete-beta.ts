@@ -1,11 +1,17 @@
-/** The regularised incomplete beta function: W. H. Press et al., "Numerical Recipes", 3rd ed., section 6.4. */
+/**
+ * The regularized incomplete beta function, following W. H. Press et al., "Numerical Recipes", 3rd ed.,
+ * section 6.4.
+ */
 import { exp, log, log1p } from "./elementary.ts";
 import { logBeta } from "./special-functions.ts";
 
-/** Logarithms of the share of a distribution that lies below u, and of its density there. */
+/** Returns the logarithms of a distribution's cumulative probability and of its density at `u`. */
 export type Tail = (u: number) => { readonly logShare: number; readonly logDensity: number };
 
-/** Of a beta(a, b) variable x, a and b above 0, over u = log(x / (1 - x)): so neither end loses digits. */
+/**
+ * Returns the lower tail of a beta(a, b) variable x, for positive `a` and `b`, as a function of u = log(x /
+ * (1 - x)). The log-odds scale keeps full precision at both ends.
+ */
 export function betaTail(a: number, b: number): Tail {
   const whole = logBeta(a, b);
   return (u) => {
@@ -15,18 +21,18 @@ export function betaTail(a: number, b: number): Tail {
     const x = exp(logX);
     const logShare =
       x < (a + 1) / (a + b + 2)
-        ? logDensity + log(fraction(a, b, x) / a)
-        : log1p((-exp(logDensity) * fraction(b, a, exp(logRest))) / b);
+        ? logDensity + log(continuedFraction(a, b, x) / a)
+        : log1p((-exp(logDensity) * continuedFraction(b, a, exp(logRest))) / b);
     return { logShare, logDensity };
   };
 }
 
 const TINY = 1e-300;
-/** Their number grows as the square root of the parameters. */
+/** The limit on continued-fraction terms. The number needed grows as the square root of the parameters. */
 const TERMS_MAX = 200_000;
 
-/** The continued fraction, by Lentz's method. */
-function fraction(a: number, b: number, x: number): number {
+/** Evaluates the continued fraction of the incomplete beta function by Lentz's method. */
+function continuedFraction(a: number, b: number, x: number): number {
   let c = 1 / TINY;
   let d = 1;
   let value = 1;

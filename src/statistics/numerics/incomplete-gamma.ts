@@ -1,13 +1,16 @@
+/** The regularized incomplete gamma function, and the normal survival function derived from it. */
 import { exp, log, log1p } from "./elementary.ts";
 
 /**
- * log Q(shape, x), the logarithm of the regularised upper incomplete gamma function: the log survival of a gamma
- * lifetime of scale 1. It does not underflow far out, where Q itself does. `logX` is log(x), `logGammaShape` is
- * log(gamma(shape)), which the caller has once for many x. Shape > 0; x >= 0, may be Infinity.
+ * Returns log Q(shape, x), the logarithm of the regularized upper incomplete gamma function. This is the log
+ * survival function of a gamma distribution with scale 1, and unlike Q it does not underflow in the far tail.
+ * `logX` is log(x) for x from 0 to Infinity, `shape` is positive, and `logGammaShape` is log(gamma(shape)),
+ * which the caller computes once for many x.
  *
- * Series of the lower function below shape + 1, continued fraction (modified Lentz) from there on: W. H. Press et al.,
- * "Numerical Recipes", 3rd ed., section 6.2; A. R. DiDonato, A. H. Morris, ACM TOMS 12 (1986) 377-393. Relative error of Q
- * below 1e-12 for shapes from 0.05 to 1,000 (test against SciPy). Cost: some 10 to 50 terms, 0.1 to 0.3 us.
+ * It uses the series of the lower function for x below shape + 1, and otherwise a continued fraction
+ * (modified Lentz). Sources: W. H. Press et al., "Numerical Recipes", 3rd ed., section 6.2; A. R. DiDonato,
+ * A. H. Morris, ACM TOMS 12 (1986) 377-393. Compared with SciPy, the relative error of Q is below 1e-12 for
+ * shapes from 0.05 to 1,000. A call takes about 10 to 50 terms, or 0.1 to 0.3 microseconds.
  */
 export function logUpperGamma(shape: number, logX: number, logGammaShape: number): number {
   const x = exp(logX);
@@ -21,10 +24,13 @@ export function logUpperGamma(shape: number, logX: number, logGammaShape: number
 
 const PRECISION = 1e-16;
 const TINY = 1e-300;
-/** Enough for shapes of many thousands: the number of terms grows as the square root of the shape. */
+/**
+ * The limit on series terms. It suffices for shapes of many thousands, because the number needed grows as the
+ * square root of the shape.
+ */
 const TERMS_MAX = 100_000;
 
-/** Sum of x^n / (shape (shape + 1) ... (shape + n)). */
+/** Returns the sum over n of x^n / (shape (shape + 1) ... (shape + n)). */
 function lowerSeries(shape: number, x: number): number {
   let term = 1 / shape;
   let total = term;
@@ -36,7 +42,10 @@ function lowerSeries(shape: number, x: number): number {
   return total;
 }
 
-/** 1 / (x + 1 - s - 1 (1 - s) / (x + 3 - s - 2 (2 - s) / (x + 5 - s - ...))) for shape s. */
+/**
+ * Returns the continued fraction 1 / (x + 1 - s - 1 (1 - s) / (x + 3 - s - 2 (2 - s) / (x + 5 - s - ...))),
+ * where s is `shape`.
+ */
 function upperFraction(shape: number, x: number): number {
   let b = x + 1 - shape;
   let c = 1 / TINY;
@@ -59,7 +68,10 @@ function upperFraction(shape: number, x: number): number {
 
 const LOG_ROOT_PI = 0.5723649429247001;
 
-/** log P(Z > z) of a standard normal Z: P(Z^2 > z^2) is an incomplete gamma function. */
+/**
+ * Returns log P(Z > z) for a standard normal Z, using the fact that P(Z^2 > z^2) is an incomplete gamma
+ * function.
+ */
 export function logNormalSurvival(z: number): number {
   if (z === 0) return -Math.LN2;
   const outside = logUpperGamma(0.5, log(0.5 * z * z), LOG_ROOT_PI);

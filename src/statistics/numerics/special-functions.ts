@@ -1,19 +1,27 @@
-/** The gamma function with its relatives, and the normal quantile. Formulas with numbers are of Abramowitz and Stegun. */
+/**
+ * The gamma, beta, digamma and trigamma functions, and the normal quantile (Wichura's algorithm AS 241).
+ * Formula numbers refer to Abramowitz and Stegun.
+ */
 import { exp, log, log1p } from "./elementary.ts";
 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
 
-/** From here on the asymptotic series are as exact as doubles; what is less is shifted by gamma(x + 1) = x gamma(x). */
-const LARGE = 12;
+/**
+ * The argument from which the asymptotic series reach double precision. Smaller arguments are first shifted
+ * up by gamma(x + 1) = x gamma(x).
+ */
+const ASYMPTOTIC_MIN = 12;
 
-/** Gamma function for x > 0; relative error below 1e-14, Infinity above 171.62. */
+/** Returns the gamma function for x > 0, with a relative error below 1e-14. It overflows above 171.62. */
 export function gammaFunction(x: number): number {
-  return x < LARGE ? gammaFunction(x + 1) / x : exp(logGamma(x));
+  return x < ASYMPTOTIC_MIN ? gammaFunction(x + 1) / x : exp(logGamma(x));
 }
 
-/** log(gamma(x)) for x > 0, by Stirling's series (6.1.41). */
+/** Returns log(gamma(x)) for x > 0, by Stirling's series (Abramowitz and Stegun 6.1.41). */
 export function logGamma(x: number): number {
-  return x < LARGE ? log(gammaFunction(x)) : (x - 0.5) * log(x) - x + HALF_LOG_TWO_PI + stirlingRest(x);
+  return x < ASYMPTOTIC_MIN
+    ? log(gammaFunction(x))
+    : (x - 0.5) * log(x) - x + HALF_LOG_TWO_PI + stirlingRest(x);
 }
 
 function stirlingRest(x: number): number {
@@ -25,16 +33,19 @@ function stirlingRest(x: number): number {
   );
 }
 
-/** log(beta(a, b)) for a, b > 0; the large terms of gamma(b) and gamma(a + b) are cancelled before they are rounded. */
+/**
+ * Returns log(beta(a, b)) for a, b > 0. The large terms of gamma(b) and gamma(a + b) are canceled
+ * analytically to avoid rounding errors.
+ */
 export function logBeta(a: number, b: number): number {
   if (a > b) return logBeta(b, a);
-  if (b < LARGE) return logGamma(a) + logGamma(b) - logGamma(a + b);
+  if (b < ASYMPTOTIC_MIN) return logGamma(a) + logGamma(b) - logGamma(a + b);
   return logGamma(a) + a - a * log(a + b) - (b - 0.5) * log1p(a / b) + stirlingRest(b) - stirlingRest(a + b);
 }
 
-/** First derivative of log(gamma(x)) for x > 0 (6.3.18). */
+/** Returns the first derivative of log(gamma(x)) for x > 0 (Abramowitz and Stegun 6.3.18). */
 export function digamma(x: number): number {
-  if (x < LARGE) return digamma(x + 1) - 1 / x;
+  if (x < ASYMPTOTIC_MIN) return digamma(x + 1) - 1 / x;
   const s = 1 / (x * x);
   return (
     log(x) -
@@ -43,10 +54,10 @@ export function digamma(x: number): number {
   );
 }
 
-/** Second derivative of log(gamma(x)) for x > 0 (6.4.12). */
+/** Returns the second derivative of log(gamma(x)) for x > 0 (Abramowitz and Stegun 6.4.12). */
 export function trigamma(x: number): number {
   const s = 1 / (x * x);
-  if (x < LARGE) return trigamma(x + 1) + s;
+  if (x < ASYMPTOTIC_MIN) return trigamma(x + 1) + s;
   return (
     (1 +
       0.5 / x +
@@ -56,18 +67,19 @@ export function trigamma(x: number): number {
 }
 
 /**
- * Quantile of the standard normal distribution for 0 < p < 1; relative error below 1e-15.
- * Wichura (1988), "Algorithm AS 241: the percentage points of the normal distribution", Applied Statistics 37,
- * routine PPND16. One division in the middle 85 %, a logarithm and a square root outside.
+ * Returns the standard normal quantile for 0 < p < 1, with a relative error below 1e-15. It needs one
+ * division in the central 85 %, plus a logarithm and a square root in the tails. Source: Wichura (1988),
+ * "Algorithm AS 241: the percentage points of the normal distribution", Applied Statistics 37, routine
+ * PPND16.
  */
 export function normalQuantile(p: number): number {
   const q = p - 0.5;
-  if (q <= 0.425 && q >= -0.425) return normalCentre(q);
+  if (q <= 0.425 && q >= -0.425) return normalCenter(q);
   const tail = normalTail(Math.sqrt(-log(q < 0 ? p : 1 - p)));
   return q < 0 ? -tail : tail;
 }
 
-function normalCentre(q: number): number {
+function normalCenter(q: number): number {
   const r = 0.180625 - q * q;
   let n = 2509.0809287301227;
   n = n * r + 33430.57558358813;
@@ -88,7 +100,7 @@ function normalCentre(q: number): number {
   return (q * n) / d;
 }
 
-/** Upper-tail quantile from r = sqrt(-log(tail probability)). */
+/** Returns the upper-tail normal quantile, given r = sqrt(-log(tail probability)). */
 function normalTail(r: number): number {
   return r <= 5 ? normalNearTail(r - 1.6) : normalFarTail(r - 5);
 }

@@ -1,13 +1,15 @@
 /**
- * Which parameter matters on a full grid: the share of the variance between its points that goes back to the parameter
- * alone (first-order analysis of variance, all values being equally likely). The rest is interactions.
+ * First-order analysis of variance (ANOVA) on a full factorial grid. A parameter's main effect is the share
+ * of the variance between grid points that it explains alone, with all its values equally likely. The
+ * remainder is due to interactions.
  */
 import type { Interval } from "../interval.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
 
 /**
- * By parameter. `levels[point][parameter]` is the number of the value it has there, every combination being there once;
- * the interval is for noise alone, as no points were sampled. NaN when all points are alike.
+ * Returns each parameter's share of the variance between grid points, or NaN if all points have the same
+ * output. `levels[point][parameter]` is the index of the parameter's value at that point, and every
+ * combination must occur once. The intervals cover only simulation noise, because the points are not sampled.
  */
 export function mainEffects(
   levels: readonly (readonly number[])[],
@@ -16,13 +18,14 @@ export function mainEffects(
   confidence: number,
   uniform: () => number,
 ): Interval[] {
-  const centre = meanOf(outputs);
+  const center = meanOf(outputs);
   const parameters = levels[0].map((_, parameter) => meansByLevel(levels, outputs, parameter));
   const shares = (_: Float64Array, groups: Float64Array) => {
     const spread = (means: readonly GroupMeans[]) =>
-      means.reduce((sum, one) => sum + crossProduct(one, centre, one, centre, groups), 0) / means.length;
-    const all = spread(outputs);
-    return parameters.map((means) => [all > 0 ? spread(means) / all : Number.NaN]);
+      means.reduce((sum, output) => sum + crossProduct(output, center, output, center, groups), 0) /
+      means.length;
+    const totalVariance = spread(outputs);
+    return parameters.map((means) => [totalVariance > 0 ? spread(means) / totalVariance : Number.NaN]);
   };
   return bootstrapIntervals(1, counts, shares, [Number.NEGATIVE_INFINITY], confidence, uniform).map(
     ([interval]) => ({

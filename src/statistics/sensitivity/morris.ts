@@ -1,23 +1,29 @@
 /**
- * Morris screening: which of many parameters matter, for few simulations. Trajectories through a grid of four levels
- * change one parameter at a time, each once; a change divided by its step is an elementary effect, in units of the
- * output per whole range of the parameter (M. D. Morris, Technometrics 33 (1991) 161-174; mu* after F. Campolongo,
- * J. Cariboni and A. Saltelli, Environ. Model. Softw. 22 (2007) 1509-1518).
+ * Morris screening (the elementary effects method), which finds the influential parameters among many with
+ * few simulations. Each trajectory through a four-level grid changes every parameter once, one at a time. An
+ * elementary effect is the change in output divided by the step, in output units per full range of the
+ * parameter. Sources: M. D. Morris, Technometrics 33 (1991) 161-174; for mu*, F. Campolongo, J. Cariboni and
+ * A. Saltelli, Environ. Model. Softw. 22 (2007) 1509-1518.
  */
 import type { Interval } from "../interval.ts";
 import { shuffled } from "./latin-hypercube.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans, overallMean } from "./noisy-output.ts";
 
-/** Levels 0, 1/3, 2/3, 1 and a step of half of them, so that every level is as likely as any other. */
+/**
+ * The number of grid levels (0, 1/3, 2/3 and 1). A step spans half of them, so all levels are equally likely.
+ */
 const LEVELS = 4;
 const STEP = LEVELS / 2 / (LEVELS - 1);
 
-/** Rows of a trajectory: its beginning, and one more for each parameter. */
+/** Returns the number of points in a Morris trajectory: the start, plus one for each parameter. */
 export function morrisRows(parameters: number): number {
   return parameters + 1;
 }
 
-/** Points of [0, 1]^parameters, trajectory by trajectory. `uniform` gives numbers in [0, 1). */
+/**
+ * Returns the points of a Morris design in [0, 1]^parameters, one trajectory after another. `uniform` must
+ * return numbers in [0, 1).
+ */
 export function morrisDesign(
   trajectories: number,
   parameters: number,
@@ -41,18 +47,19 @@ function trajectory(parameters: number, uniform: () => number): Float64Array[] {
 }
 
 export interface MorrisMeasures {
-  /** Mean of the elementary effects. */
+  /** The mean of the parameter's elementary effects. */
   readonly mu: Interval;
-  /** Mean of their absolute values: how much it matters. */
+  /** The mean absolute elementary effect (mu*), which measures the parameter's overall influence. */
   readonly muStar: Interval;
-  /** Their standard deviation: how much the effect depends on where the others stand, or is not linear. */
+  /** The standard deviation of the elementary effects, which indicates interactions or nonlinearity. */
   readonly sigma: Interval;
 }
 
 /**
- * Measures by parameter from `design` (of morrisDesign) and the outputs at its points. The sign for an absolute value
- * is that of the other groups of replications, and sigma is from products of different groups, so that noise adds to
- * neither. At least two trajectories.
+ * Returns the Morris measures of each parameter, from a `design` made by `morrisDesign` and the `outputs` at
+ * its points. It needs at least two trajectories. To keep simulation noise from inflating the measures,
+ * absolute values take their sign from the other groups of replications, and sigma uses products of different
+ * groups.
  */
 export function morrisMeasures(
   design: readonly Float64Array[],
@@ -68,14 +75,18 @@ export function morrisMeasures(
     trajectories,
     counts,
     (samples, groups) =>
-      effects.map((of) => [mu(of, samples, groups), muStar(of, samples, groups), sigma(of, samples, groups)]),
+      effects.map((parameterEffects) => [
+        mu(parameterEffects, samples, groups),
+        muStar(parameterEffects, samples, groups),
+        sigma(parameterEffects, samples, groups),
+      ]),
     [Number.NEGATIVE_INFINITY, 0, 0],
     confidence,
     uniform,
   ).map(([mu, muStar, sigma]) => ({ mu, muStar, sigma }));
 }
 
-/** By parameter and trajectory. */
+/** Returns the elementary effects, indexed by parameter and then trajectory. */
 function elementaryEffects(design: readonly Float64Array[], outputs: readonly GroupMeans[]): GroupMeans[][] {
   const parameters = design[0].length;
   const effects: GroupMeans[][] = Array.from({ length: parameters }, () => []);
@@ -100,7 +111,10 @@ function muStar(effects: readonly GroupMeans[], samples: Float64Array, groups: F
   );
 }
 
-/** The mean of |E[effect]|: each group with the sign that all the others have together. */
+/**
+ * Returns an estimate of |E[effect]| that noise does not inflate: each group of replications is multiplied by
+ * the sign of the sum of all other groups.
+ */
 function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
   let total = 0;
   let sum = 0;
@@ -110,17 +124,17 @@ function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
   }
   let absolute = 0;
   for (let group = 0; group < groups.length; group++) {
-    const own = groups[group] * effect[group];
-    absolute += Math.sign(sum - own) * own;
+    const groupSum = groups[group] * effect[group];
+    absolute += Math.sign(sum - groupSum) * groupSum;
   }
   return absolute / total;
 }
 
 function sigma(effects: readonly GroupMeans[], samples: Float64Array, groups: Float64Array): number {
   const count = effects.length;
-  const centre = groups.map((_, group) => weightedMean(effects, samples, (effect) => effect[group]));
+  const center = groups.map((_, group) => weightedMean(effects, samples, (effect) => effect[group]));
   const spread = weightedMean(effects, samples, (effect) =>
-    crossProduct(effect, centre, effect, centre, groups),
+    crossProduct(effect, center, effect, center, groups),
   );
   return Math.sqrt(Math.max(0, (spread * count) / (count - 1)));
 }

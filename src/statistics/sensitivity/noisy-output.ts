@@ -1,20 +1,22 @@
 /**
- * What a simulation gives at one point of a design: not f(x) but f(x) with noise. Each output is kept as the means over
- * groups of replications, the same groups at all points (common random numbers), which is enough to tell noise from
- * effect: the mean of the products of *different* groups is free of the noise that squaring one mean would add.
+ * Noise-corrected estimators and Owen's pigeonhole bootstrap for the sensitivity analysis of simulation
+ * output. The output at each design point is stored as means over groups of replications, with the same
+ * groups at all points (common random numbers). That suffices to separate noise from effects, because
+ * products of different groups lack the noise bias that squaring a single mean would add.
  */
 import { studentQuantile } from "../distributions.ts";
 import { checkConfidence, type Interval } from "../interval.ts";
 
-/** Means of an output by group of replications. */
+/** The mean of one simulation output in each group of replications. */
 export type GroupMeans = Float64Array;
 
-/** Resamplings behind a standard error, which they give to about 3 %. */
+/** The number of bootstrap resamples per standard error, which gives an accuracy of about 3 %. */
 export const RESAMPLINGS = 500;
 
 /**
- * Unbiased estimate of E[a - a0] E[b - b0] from group means of all four: the mean over all pairs of different groups g
- * and h of (a - a0)_g (b - b0)_h, weighted by the weights of both groups. NaN unless at least two groups have weight.
+ * Returns an unbiased estimate of E[a - a0] E[b - b0] from the group means of all four outputs. It averages
+ * (a - a0)_g (b - b0)_h over all pairs of different groups g and h, weighted by the product of their
+ * `weights`. Returns NaN unless at least two groups have a positive weight.
  */
 export function crossProduct(
   a: GroupMeans,
@@ -41,7 +43,7 @@ export function crossProduct(
   return (sumA * sumB - same) / (total * total - squares);
 }
 
-/** The mean over all replications. */
+/** Returns the weighted average of the group means, which is the mean over all replications. */
 export function overallMean(means: GroupMeans, weights: Float64Array): number {
   let sum = 0;
   let total = 0;
@@ -52,16 +54,22 @@ export function overallMean(means: GroupMeans, weights: Float64Array): number {
   return sum / total;
 }
 
-/** Measures of each parameter from weighted samples and groups: `[parameter][measure]`. */
+/**
+ * Computes sensitivity measures, indexed as `[parameter][measure]`, from the bootstrap weights of the design
+ * samples and of the replication groups.
+ */
 export type Measures = (samples: Float64Array, groups: Float64Array) => number[][];
 
 /**
- * Intervals of measures which depend on sampled points and on noise: samples and groups of replications are both drawn
- * anew (the pigeonhole bootstrap of A. B. Owen, Ann. Appl. Stat. 1 (2007) 386-411; its variance is never too small in
- * the mean), and Student's t with the degrees of freedom of the fewer of both is put around the estimate. With one
- * sample, as a design that has all combinations is, only groups are drawn. `counts` are the replications by group (two
- * groups at least), `lowest` is what each measure cannot be below. A measure that some drawing has no value for, as a
- * share of a variance that may be all noise, has no bounds.
+ * Returns confidence intervals for sensitivity measures that depend on both sampled design points and
+ * simulation noise. It resamples both design samples and replication groups: the pigeonhole bootstrap of A.
+ * B. Owen, Ann. Appl. Stat. 1 (2007) 386-411, whose variance is conservative on average. The interval uses
+ * Student's t, with degrees of freedom from the smaller of the two counts. If `samples` is 1, as for a full
+ * grid, only groups are resampled.
+ *
+ * `counts` holds the replications in each of at least two groups, and `lowest` holds each measure's lower
+ * limit. A measure is unbounded if any resample leaves it undefined, as happens to a share of a variance that
+ * may be pure noise.
  */
 export function bootstrapIntervals(
   samples: number,
@@ -89,11 +97,11 @@ export function bootstrapIntervals(
     }
   }
   const fewest = samples === 1 ? counts.length : Math.min(samples, counts.length);
-  const reach =
+  const marginFactor =
     studentQuantile((1 + confidence) / 2, fewest - 1) * Math.sqrt(fewest / (fewest - 1) / RESAMPLINGS);
   return estimates.map((values, p) =>
     values.map((estimate, m) => {
-      const margin = reach * Math.sqrt(squares[p][m]);
+      const margin = marginFactor * Math.sqrt(squares[p][m]);
       const isKnown = Number.isFinite(margin);
       return {
         estimate,
@@ -107,7 +115,10 @@ export function bootstrapIntervals(
   );
 }
 
-/** How often each of `count` is drawn in `count` draws with replacement; of several at least two different ones. */
+/**
+ * Returns how often each of `count` items is picked in `count` draws with replacement. If `count` exceeds 1,
+ * it redraws until at least two different items are picked.
+ */
 function drawWeights(count: number, uniform: () => number): Float64Array {
   const weights = new Float64Array(count);
   for (;;) {

@@ -3,8 +3,9 @@ import { checkConfidence, type Interval } from "../interval.ts";
 import { type GroupMeans, overallMean } from "./noisy-output.ts";
 
 /**
- * How much an output changes from one point to another: Student's t on the differences of paired group means, weighted
- * by the replications in each group (batch means of common random numbers). Two groups at least.
+ * Returns the change in an output between two design points, with a paired t interval on batch means under
+ * common random numbers. Each batch is weighted by its number of replications in `counts`, and there must be
+ * at least two batches.
  */
 export function pairedChange(
   from: GroupMeans,

@@ -1,21 +1,24 @@
 /**
- * Sobol indices: the share of the variance of an output, the parameters being uniform and independent on their ranges,
- * that goes back to a parameter alone (first order, S1) or to it and all its interactions (total, ST). Sampling after
- * A. Saltelli et al., Comput. Phys. Commun. 181 (2010) 259-270: two samples A and B, and for each parameter A with that
- * column of B.
+ * Sobol sensitivity indices, with the Saltelli and Jansen estimators. For independent uniform parameters, the
+ * first-order index S1 is the share of output variance that a parameter explains alone, and the total index
+ * ST includes all its interactions. The design follows A. Saltelli et al., Comput. Phys. Commun. 181 (2010)
+ * 259-270: two sample matrices A and B and, for each parameter, A with that column taken from B.
  */
 import type { Interval } from "../interval.ts";
 import { latinHypercube } from "./latin-hypercube.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
 
-/** Rows of a base sample: its points of A and B, and one for each parameter. */
+/**
+ * Returns the number of design points per base sample: one from A, one from B, and one for each parameter.
+ */
 export function sobolRows(parameters: number): number {
   return parameters + 2;
 }
 
 /**
- * Points of [0, 1)^parameters, base sample by base sample: of A, of B, and of A with each column of B in turn. A and B
- * are a Latin hypercube together. `uniform` gives numbers in [0, 1).
+ * Returns the points of a Saltelli design in [0, 1)^parameters. Each base sample contributes its row of
+ * matrix A, its row of matrix B, and the row of A with each column in turn taken from B. A and B together
+ * form a Latin hypercube. `uniform` must return numbers in [0, 1).
  */
 export function sobolDesign(samples: number, parameters: number, uniform: () => number): Float64Array[] {
   return latinHypercube(samples, 2 * parameters, uniform).flatMap((both) => {
@@ -32,9 +35,11 @@ export interface SobolIndices {
 }
 
 /**
- * Indices by parameter from the outputs at the points of sobolDesign: Saltelli's estimator of 2010 for S1 and Jansen's
- * for ST, with products of different groups of replications in place of squares, so that noise neither adds to the
- * variance nor to an index. Chance may take an estimate below 0 or above 1. All NaN when the output does not vary. Intervals hold for sampling and noise together.
+ * Returns each parameter's Sobol indices from the `outputs` at the points of `sobolDesign`, using Saltelli's
+ * 2010 estimator for S1 and Jansen's for ST. Products of different groups of replications replace squares, so
+ * that simulation noise inflates neither the variance nor the indices. Estimates can fall outside [0, 1] by
+ * chance, and are NaN if the output does not vary. The intervals cover both design sampling and simulation
+ * noise.
  */
 export function sobolIndices(
   parameters: number,
@@ -64,7 +69,7 @@ function indices(
   groups: Float64Array,
 ): number[][] {
   const rows = sobolRows(parameters);
-  const centre = meanOfBoth(rows, outputs, samples, groups);
+  const center = meanOfBoth(rows, outputs, samples, groups);
   let variance = 0;
   const first = new Float64Array(parameters);
   const total = new Float64Array(parameters);
@@ -72,11 +77,11 @@ function indices(
     if (weight === 0) continue;
     const a = outputs[sample * rows];
     const b = outputs[sample * rows + 1];
-    const spread = crossProduct(a, centre, a, centre, groups) + crossProduct(b, centre, b, centre, groups);
+    const spread = crossProduct(a, center, a, center, groups) + crossProduct(b, center, b, center, groups);
     variance += (weight * spread) / 2;
     for (let parameter = 0; parameter < parameters; parameter++) {
       const mixed = outputs[sample * rows + 2 + parameter];
-      first[parameter] += weight * crossProduct(b, centre, mixed, a, groups);
+      first[parameter] += weight * crossProduct(b, center, mixed, a, groups);
       total[parameter] += (weight * crossProduct(mixed, a, mixed, a, groups)) / 2;
     }
   }
@@ -84,7 +89,7 @@ function indices(
   return Array.from(first, (part, parameter) => [divided(part), divided(total[parameter])]);
 }
 
-/** By group, over A and B. */
+/** Returns the mean output over the points of matrices A and B, for each group of replications. */
 function meanOfBoth(
   rows: number,
   outputs: readonly GroupMeans[],

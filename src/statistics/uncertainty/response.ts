@@ -1,56 +1,75 @@
-/** How a figure follows its inputs from world to world: a parabola in the normal score of each, by forward selection. */
+/**
+ * Fits a response surface by forward selection: a statistic is regressed, across parameter samples, on a
+ * quadratic in the normal score of each uncertain parameter.
+ */
 import { momentsOf } from "../moments.ts";
 
-export interface Response {
-  /** By input, then world: what it adds to the figure, against its middle value. */
+export interface ResponseSurface {
+  /**
+   * Each parameter's fitted effect on the statistic, relative to the parameter's median. It is indexed by
+   * parameter and then parameter sample.
+   */
   readonly effects: readonly Float64Array[];
-  /** By world: what no input explains; and its variance. */
+  /** The regression residual of each parameter sample. */
   readonly residuals: Float64Array;
+  /** The variance of the residuals. */
   readonly unexplained: number;
 }
 
-/** A term is taken if it explains more than so many times the variance left (Akaike), and there are so many worlds for each. */
-const WORTH = 2;
-const WORLDS_A_TERM = 4;
+/**
+ * A regression term is selected if it explains more than this multiple of the residual variance (Akaike's
+ * criterion).
+ */
+const AIC_THRESHOLD = 2;
+/** The minimum number of parameter samples per selected regression term. */
+const SAMPLES_PER_TERM = 4;
 
-/** Terms hardly correlate in a Latin hypercube, so that fitting them in turn soon settles. */
+/**
+ * The number of backfitting passes. Terms are nearly uncorrelated in a Latin hypercube, so a few passes
+ * suffice.
+ */
 const SWEEPS = 4;
 
-/** `scores` are by input, then world; `figures` by world, two at least. */
-export function responseOf(scores: readonly Float64Array[], figures: Float64Array): Response {
-  const worlds = figures.length;
-  const residuals = centred(figures);
-  const terms = scores.flatMap((all, input) => {
-    const own = all.subarray(0, worlds);
-    return [own, own.map((z) => z * z)].map((raw) => ({ input, raw, x: centred(raw), slope: 0 }));
+/**
+ * Fits the response surface. `scores` holds normal scores, indexed by parameter and then parameter sample,
+ * and `values` holds the statistic for each of at least two samples.
+ */
+export function fitResponseSurface(scores: readonly Float64Array[], values: Float64Array): ResponseSurface {
+  const samples = values.length;
+  const residuals = centered(values);
+  const terms = scores.flatMap((allScores, input) => {
+    const linear = allScores.subarray(0, samples);
+    return [linear, linear.map((z) => z * z)].map((raw) => ({ input, raw, x: centered(raw), slope: 0 }));
   });
   const taken: typeof terms = [];
-  const unexplained = () => dot(residuals, residuals) / (worlds - 1 - taken.length);
-  while ((taken.length + 1) * WORLDS_A_TERM <= worlds) {
+  const unexplained = () => dot(residuals, residuals) / (samples - 1 - taken.length);
+  while ((taken.length + 1) * SAMPLES_PER_TERM <= samples) {
     const gains = terms.map((term) =>
       taken.includes(term) ? 0 : dot(term.x, residuals) ** 2 / dot(term.x, term.x),
     );
     const most = Math.max(...gains);
-    if (!(most > WORTH * unexplained())) break;
+    if (!(most > AIC_THRESHOLD * unexplained())) break;
     taken.unshift(terms[gains.indexOf(most)]);
     for (let sweep = 0; sweep < SWEEPS; sweep++)
-      for (const term of taken) term.slope += takeOut(term.x, residuals);
+      for (const term of taken) term.slope += projectOut(term.x, residuals);
   }
   const effects = scores.map((_, input) => {
-    const own = taken.filter((term) => term.input === input);
-    return figures.map((_, world) => own.reduce((sum, { raw, slope }) => sum + slope * raw[world], 0));
+    const inputTerms = taken.filter((term) => term.input === input);
+    return values.map((_, sample) =>
+      inputTerms.reduce((sum, { raw, slope }) => sum + slope * raw[sample], 0),
+    );
   });
   return { effects, residuals, unexplained: unexplained() };
 }
 
-/** Takes from the residuals what goes with x; returns the slope. */
-function takeOut(x: Float64Array, residuals: Float64Array): number {
+/** Subtracts the least-squares projection onto `x` from `residuals`, in place, and returns its slope. */
+function projectOut(x: Float64Array, residuals: Float64Array): number {
   const slope = dot(x, residuals) / dot(x, x);
   for (let i = 0; i < x.length; i++) residuals[i] -= slope * x[i];
   return slope;
 }
 
-function centred(values: Float64Array): Float64Array {
+function centered(values: Float64Array): Float64Array {
   const { mean } = momentsOf(values);
   return values.map((value) => value - mean);
 }

@@ -2,27 +2,32 @@ import type { Data, RecordBatch, Vector } from "apache-arrow";
 import { ResultsError } from "../results-error.ts";
 import type { FileColumn, TableSource } from "../table-source.ts";
 
-/** How a format says single values. A RangeError says that it cannot. */
-export interface Wording<T> {
+/**
+ * Encodes single values for an export format. A method throws a RangeError if the format cannot represent a
+ * value.
+ */
+export interface ValueEncoder<T> {
   readonly missing: T;
   float(value: number): T;
   integer(value: number): T;
   boolean(value: boolean): T;
-  /** Called once per distinct name. */
+  /** Encodes an entry of a dictionary. It is called once per distinct name. */
   name(value: string): T;
 }
 
-/** Turns the record batches of a table into columns of values as a format says them. */
+/** Converts the record batches of a table into columns of values that are encoded for an export format. */
 export class BatchDecoder<T> {
   readonly #path: string;
   readonly #columns: readonly ColumnDecoder<T>[];
 
-  constructor({ path, columns }: Pick<TableSource, "path" | "columns">, wording: Wording<T>) {
+  constructor({ path, columns }: Pick<TableSource, "path" | "columns">, encoder: ValueEncoder<T>) {
     this.#path = path;
-    this.#columns = columns.map((column) => new ColumnDecoder(column, wording));
+    this.#columns = columns.map((column) => new ColumnDecoder(column, encoder));
   }
 
-  /** One array per column with one value per row. Throws a ResultsError for values that make no sense. */
+  /**
+   * Returns one array per column, with one encoded value per row. Throws a ResultsError for an invalid value.
+   */
   columns({ data }: RecordBatch): T[][] {
     return this.#columns.map((decoder, index) => {
       try {
@@ -38,14 +43,14 @@ export class BatchDecoder<T> {
 class ColumnDecoder<T> {
   readonly name: string;
   readonly #type: FileColumn["type"];
-  readonly #wording: Wording<T>;
+  readonly #encoder: ValueEncoder<T>;
   #dictionary: Vector | undefined;
   #names: readonly T[] = [];
 
-  constructor({ name, type }: FileColumn, wording: Wording<T>) {
+  constructor({ name, type }: FileColumn, encoder: ValueEncoder<T>) {
     this.name = name;
     this.#type = type;
-    this.#wording = wording;
+    this.#encoder = encoder;
   }
 
   values(data: Data): T[] {
@@ -54,24 +59,24 @@ class ColumnDecoder<T> {
     const result = new Array<T>(length);
     for (let row = 0; row < length; row++) {
       const isMissing = nullCount > 0 && !data.getValid(row);
-      result[row] = isMissing ? this.#wording.missing : valueAt(row);
+      result[row] = isMissing ? this.#encoder.missing : valueAt(row);
     }
     return result;
   }
 
   #valueAt(data: Data): (row: number) => T {
     const { values } = data;
-    const wording = this.#wording;
+    const encoder = this.#encoder;
     switch (this.#type) {
       case "bool":
-        return (row) => wording.boolean(((values[row >> 3] >> (row & 7)) & 1) === 1);
+        return (row) => encoder.boolean(((values[row >> 3] >> (row & 7)) & 1) === 1);
       case "name":
         return this.#nameAt(data);
       case "float64":
-        return (row) => wording.float(values[row]);
+        return (row) => encoder.float(values[row]);
       case "int32":
       case "uint32":
-        return (row) => wording.integer(values[row]);
+        return (row) => encoder.integer(values[row]);
     }
   }
 
@@ -85,11 +90,14 @@ class ColumnDecoder<T> {
     };
   }
 
-  /** All batches of a file share their names, which are worded once. */
+  /**
+   * Returns the encoded entries of `dictionary`. They are cached, because all batches of a file share their
+   * dictionaries.
+   */
   #namesOf(dictionary: Vector | undefined): readonly T[] {
     if (dictionary !== this.#dictionary) {
       this.#dictionary = dictionary;
-      this.#names = Array.from(dictionary ?? [], (name) => this.#wording.name(String(name)));
+      this.#names = Array.from(dictionary ?? [], (name) => this.#encoder.name(String(name)));
     }
     return this.#names;
   }

@@ -1,25 +1,25 @@
 import type { RecordBatch } from "apache-arrow";
+import type { AtomicFile } from "../atomic-file.ts";
 import type { TableSource } from "../table-source.ts";
-import type { WholeFile } from "../whole-file.ts";
-import { BatchDecoder, type Wording } from "./batch-decoder.ts";
+import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
 import type { TableExport } from "./table-export.ts";
 
-/** RFC 4180 ends lines, the last one too, like this. */
+/** RFC 4180 ends lines with CRLF. The last line is terminated too. */
 const LINE_END = "\r\n";
 
 /**
- * Writes a table as RFC 4180 has it, in UTF-8: a line of column names, then a line per row. Null is an empty field, and an
- * empty name is a quoted one. Numbers read back exactly. Names stay as they are, also those a spreadsheet would take for
- * formulas: the file is data, and an apostrophe put before them would be another name.
+ * Writes a table as RFC 4180 CSV in UTF-8, with a header line and one line per row. Null is an empty field,
+ * and an empty name is a quoted empty field. Numbers round-trip exactly. Names that a spreadsheet would treat
+ * as formulas are not escaped, because a leading apostrophe would change the data.
  */
 export class CsvExport implements TableExport {
-  readonly #file: WholeFile;
+  readonly #file: AtomicFile;
   readonly #decoder: BatchDecoder<string>;
 
-  constructor(table: TableSource, file: WholeFile) {
+  constructor(table: TableSource, file: AtomicFile) {
     this.#file = file;
-    this.#decoder = new BatchDecoder(table, WORDING);
+    this.#decoder = new BatchDecoder(table, ENCODER);
     this.#writeLine(table.columns.map(({ name }) => csvText(name)));
   }
 
@@ -37,7 +37,7 @@ export class CsvExport implements TableExport {
   }
 }
 
-const WORDING: Wording<string> = {
+const ENCODER: ValueEncoder<string> = {
   missing: "",
   float: floatText,
   integer: String,
@@ -45,7 +45,7 @@ const WORDING: Wording<string> = {
   name: csvText,
 };
 
-/** A field, in quotes where it has to be. */
+/** Returns `text` as a CSV field, quoted if necessary. */
 function csvText(text: string): string {
   return text === "" || /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { stillTheSame } from "../folder/checksums.ts";
-import { isFolder, isThere, makeFolders, removeIfEmpty } from "../folder/entries.ts";
+import { AtomicFile } from "../atomic-file.ts";
+import { watchForReplacement } from "../folder/checksums.ts";
+import { entryExists, isFolder, makeFolders, removeIfEmpty } from "../folder/entries.ts";
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { openTable } from "../table-migrations.ts";
 import type { TableSource } from "../table-source.ts";
-import { WholeFile } from "../whole-file.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
 import { JsonExport } from "./json.ts";
@@ -13,7 +13,7 @@ import { ParquetExport } from "./parquet.ts";
 import type { TableExport } from "./table-export.ts";
 import type { RunTable } from "./tables-of-run.ts";
 
-const EXPORTS: Readonly<Record<ExportFormat, new (table: TableSource, file: WholeFile) => TableExport>> = {
+const EXPORTS: Readonly<Record<ExportFormat, new (table: TableSource, file: AtomicFile) => TableExport>> = {
   csv: CsvExport,
   parquet: ParquetExport,
   json: JsonExport,
@@ -27,52 +27,55 @@ export interface ExportedTable {
 
 export interface ExportOptions {
   readonly format: ExportFormat;
-  /** Made if it is not there. */
+  /** The output folder, which is created if necessary. */
   readonly folder: string;
-  /** Aborting ends it with the signal's reason; nothing is left behind. */
+  /** Aborts the export, which then rejects with the signal's reason and leaves no files behind. */
   readonly signal?: AbortSignal;
-  /** Told after each record batch: the table, and the rows of it that are written. */
+  /** Called after each record batch with the current table and the number of its rows written so far. */
   readonly onProgress?: (table: RunTable, rows: number) => void;
 }
 
 /**
- * Writes tables as `FOLDER/[VARIANT/]NAME.FORMAT`, replacing files of that name, in memory bounded by a record batch. The
- * files get their names when all of them are complete; otherwise nothing is left behind. Rejects with a ResultsError for
- * a damaged table and for what cannot be written.
+ * Exports tables as `FOLDER/[VARIANT/]NAME.FORMAT`, replacing existing files and holding one record batch in
+ * memory at a time. The files get their final names only when all are complete, and a failure leaves nothing
+ * behind. Rejects with a ResultsError if a table is damaged or a file cannot be written.
  */
 export async function exportTables(
   tables: readonly RunTable[],
   { format, folder, signal, onProgress }: ExportOptions,
 ): Promise<ExportedTable[]> {
-  const checks = tables.map(({ path }) => stillTheSame(dirname(path)));
-  const made: string[] = [];
-  const files: WholeFile[] = [];
+  const checks = tables.map(({ path }) => watchForReplacement(dirname(path)));
+  const createdFolders: string[] = [];
+  const files: AtomicFile[] = [];
   const exported: ExportedTable[] = [];
   try {
     for (const table of tables) {
       const target = join(folder, table.variant);
       if (table.variant !== "") checkNoLink(target);
-      made.push(...makeFolders(target));
-      const file = new WholeFile(join(target, `${table.name}.${format}`));
+      createdFolders.push(...makeFolders(target));
+      const file = new AtomicFile(join(target, `${table.name}.${format}`));
       files.push(file);
       const rows = await exportTable(table, file, { format, folder, signal, onProgress });
       exported.push({ path: file.path, rows, bytes: file.bytes });
     }
     for (const check of checks) check();
-    // So that those of an earlier export are never beside new ones.
+    // All old files are removed first, so that files from two exports are never mixed.
     for (const { path } of files) onDisk(path, "written", () => rmSync(path, { force: true }));
     for (const file of files) file.rename();
     return exported;
   } catch (error) {
     for (const file of files) file.abort();
-    removeIfEmpty(...made.toReversed());
+    removeIfEmpty(...createdFolders.toReversed());
     throw error;
   }
 }
 
-/** Of a folder that no person named: it may have come with the run. */
+/**
+ * Throws a ResultsError if `folder` is a symbolic link or a file. This guards paths that the user did not
+ * choose, since a results folder from someone else may contain links.
+ */
 export function checkNoLink(folder: string): void {
-  if (isThere(folder) && !isFolder(folder))
+  if (entryExists(folder) && !isFolder(folder))
     throw new ResultsError(
       `${folder} must be a folder, but is a symbolic link or a file; specify another folder with --out`,
     );
@@ -80,7 +83,7 @@ export function checkNoLink(folder: string): void {
 
 async function exportTable(
   table: RunTable,
-  file: WholeFile,
+  file: AtomicFile,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
   const source = await openTable(table.path, table.run);

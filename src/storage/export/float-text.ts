@@ -1,6 +1,6 @@
 /**
- * The shortest text that is read back as the same number, whatever the locale. Whole numbers have a point as well
- * (`12.0`), as readers guess the type of a column from its first rows, which may all be whole.
+ * Returns the shortest locale-independent text that parses back to `value`. Whole numbers get a decimal point
+ * (`12.0`), because readers infer a column's type from its first rows, which may all be whole.
  */
 export function floatText(value: number): string {
   const text = Object.is(value, -0) ? "-0" : String(value);

@@ -1,4 +1,6 @@
-/** What tables are exported as; also the ending of the files, and of the folder in the run's that they are written to. */
+/**
+ * The export formats. Each name is also the file extension and the default subfolder of the exported files.
+ */
 export const EXPORT_FORMATS = ["csv", "parquet", "json"] as const;
 
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];

@@ -1,25 +1,25 @@
 import type { RecordBatch } from "apache-arrow";
+import type { AtomicFile } from "../atomic-file.ts";
 import type { TableSource } from "../table-source.ts";
-import type { WholeFile } from "../whole-file.ts";
-import { BatchDecoder, type Wording } from "./batch-decoder.ts";
+import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
 import type { TableExport } from "./table-export.ts";
 
 /**
- * Writes a table as one JSON array with an object per row, each on a line of its own. An array rather than lines of JSON,
- * since a file called .json is read as one value: `JSON.parse`, `pandas.read_json`, `jq '.[]'`. Tables too large for that
- * are for Parquet.
+ * Writes a table as one JSON array with one object per row and line. It is not JSON Lines, because tools such
+ * as `JSON.parse`, `pandas.read_json` and `jq '.[]'` read a .json file as a single value. Tables too large
+ * for that should be exported as Parquet.
  */
 export class JsonExport implements TableExport {
-  readonly #file: WholeFile;
+  readonly #file: AtomicFile;
   readonly #decoder: BatchDecoder<string>;
-  /** What stands before the value of each column. */
+  /** The quoted key and colon that precede the value of each column. */
   readonly #keys: readonly string[];
   #isFirst = true;
 
-  constructor(table: TableSource, file: WholeFile) {
+  constructor(table: TableSource, file: AtomicFile) {
     this.#file = file;
-    this.#decoder = new BatchDecoder(table, WORDING);
+    this.#decoder = new BatchDecoder(table, ENCODER);
     this.#keys = table.columns.map(({ name }) => `${JSON.stringify(name)}:`);
     file.write("[");
   }
@@ -39,7 +39,7 @@ export class JsonExport implements TableExport {
   }
 }
 
-const WORDING: Wording<string> = {
+const ENCODER: ValueEncoder<string> = {
   missing: "null",
   float: jsonFloat,
   integer: String,

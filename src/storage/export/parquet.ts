@@ -1,26 +1,27 @@
 import { Message, type RecordBatch, type Schema } from "apache-arrow";
 import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
 import type { ColumnType } from "../../tables/table.ts";
+import type { AtomicFile } from "../atomic-file.ts";
 import type { FileColumn, TableSource } from "../table-source.ts";
-import type { WholeFile } from "../whole-file.ts";
-import { BatchDecoder, type Wording } from "./batch-decoder.ts";
+import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
 import type { TableExport } from "./table-export.ts";
 
-type Value = number | boolean | string | null;
+type ParquetValue = number | boolean | string | null;
 
 /**
- * Writes a table as Parquet: a row group per record batch, pages compressed with Snappy, names and repeated numbers
- * dictionary-encoded where that makes them smaller. The file has the metadata of the Arrow file as key-value pairs.
+ * Writes a table as Parquet, with one row group per record batch and Snappy-compressed pages. Names and
+ * repeated numbers are dictionary-encoded where that saves space. The Arrow file's metadata is copied as
+ * key-value pairs.
  */
 export class ParquetExport implements TableExport {
   readonly #columns: readonly FileColumn[];
-  readonly #decoder: BatchDecoder<Value>;
+  readonly #decoder: BatchDecoder<ParquetValue>;
   readonly #writer: ParquetWriter;
 
-  constructor(table: TableSource, file: WholeFile) {
+  constructor(table: TableSource, file: AtomicFile) {
     const { columns, schema } = table;
     this.#columns = columns;
-    this.#decoder = new BatchDecoder(table, WORDING);
+    this.#decoder = new BatchDecoder(table, ENCODER);
     this.#writer = new ParquetWriter({
       writer: new FileByteWriter(file),
       schema: [{ name: "schema", num_children: columns.length }, ...columns.map(schemaElement)],
@@ -41,7 +42,7 @@ export class ParquetExport implements TableExport {
   }
 }
 
-const WORDING: Wording<Value> = {
+const ENCODER: ValueEncoder<ParquetValue> = {
   missing: null,
   float: (value) => value,
   integer: (value) => value,
@@ -49,11 +50,11 @@ const WORDING: Wording<Value> = {
   name: (text) => text,
 };
 
-/** Hands the bytes on at the end of each row group. */
+/** A Parquet byte writer that passes its buffer to the output file at the end of each row group. */
 class FileByteWriter extends ByteWriter {
-  readonly #file: WholeFile;
+  readonly #file: AtomicFile;
 
-  constructor(file: WholeFile) {
+  constructor(file: AtomicFile) {
     super();
     this.#file = file;
   }
@@ -69,7 +70,10 @@ class FileByteWriter extends ByteWriter {
   }
 }
 
-/** No logical type INTEGER beside UINT_32: hyparquet-writer 0.17.0 writes its width as an i32, which pyarrow refuses. */
+/**
+ * The Parquet type of each column type. UINT_32 has no logical type INTEGER, because hyparquet-writer 0.17.0
+ * writes its width as an i32, which pyarrow rejects.
+ */
 const PARQUET_TYPES: Readonly<Record<ColumnType, Omit<SchemaElement, "name">>> = {
   float64: { type: "DOUBLE" },
   int32: { type: "INT32" },
@@ -83,12 +87,13 @@ function schemaElement({ name, type, nullable }: FileColumn): SchemaElement {
 }
 
 /**
- * What the Arrow file says about itself; `units` and `descriptions` of columns as JSON objects; and `ARROW:schema`, from
- * which pyarrow and R restore the metadata of the fields (https://arrow.apache.org/docs/cpp/parquet.html).
+ * Returns the metadata of a Parquet file: the Arrow file's metadata, the `units` and `descriptions` of the
+ * columns as JSON objects, and `ARROW:schema`, from which pyarrow and R restore field metadata
+ * (https://arrow.apache.org/docs/cpp/parquet.html).
  */
 function keyValueMetadata(columns: readonly FileColumn[], schema: Schema): { key: string; value: string }[] {
-  const ofColumns = (what: "unit" | "description") =>
-    JSON.stringify(Object.fromEntries(columns.flatMap((column) => entry(column.name, column[what]))));
+  const ofColumns = (property: "unit" | "description") =>
+    JSON.stringify(Object.fromEntries(columns.flatMap((column) => entry(column.name, column[property]))));
   const pairs = new Map([
     ["units", ofColumns("unit")],
     ["descriptions", ofColumns("description")],
@@ -102,7 +107,10 @@ function entry(name: string, text: string | undefined): [string, string][] {
   return text === undefined ? [] : [[name, text]];
 }
 
-/** The schema as an encapsulated IPC message in base64: a continuation mark, the length, the message up to 8 bytes. */
+/**
+ * Returns `schema` as an encapsulated IPC message in base64: a continuation marker, the length, and the
+ * message padded to a multiple of 8 bytes.
+ */
 function encodedSchema(schema: Schema): string {
   const message = Message.encode(Message.from(schema));
   const length = Math.ceil(message.byteLength / 8) * 8;

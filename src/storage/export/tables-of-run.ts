@@ -1,22 +1,30 @@
 import { join } from "node:path";
 import { z } from "zod";
-import { checked, checkedVariant, checksumsIn, readJson, variantsAmong } from "../folder/checksums.ts";
-import { runsBesideEachOther } from "../folder/runs.ts";
+import {
+  checksumsIn,
+  readJson,
+  variantsAmong,
+  verifiedPath,
+  verifiedVariantFolder,
+} from "../folder/checksums.ts";
+import { runSubfolders } from "../folder/runs.ts";
 import { PROVENANCE, readableProvenance } from "../provenance.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
 import type { RunSize } from "../table-migrations.ts";
 
-/** A table in the folder of a run. */
+/** A table file in a results folder. */
 export interface RunTable {
-  /** As in `--tables`, without ending. */
+  /** The name of the table as in `--tables`, without the file extension. */
   readonly name: string;
-  /** Folder it is in, relative to the run's: empty, or that of one variant. */
+  /** The subfolder of the variant that the table belongs to, or an empty string at the top level. */
   readonly variant: string;
   readonly path: string;
-  /** As its run says. */
+  /** The row count according to run.json. */
   readonly rows?: number;
-  /** Undefined for the tables of a comparison, a sweep or a contingency analysis. */
+  /**
+   * The size of the table's run. Undefined for the tables of a comparison, a sweep or a contingency analysis.
+   */
   readonly run?: RunSize;
 }
 
@@ -34,41 +42,45 @@ const RUN_SIZE = z
   })
   .transform((run): RunSize => ({ observed: run.replications.finished * (run.horizon_s - run.warm_up_s) }));
 
-const ENDING = ".arrow";
+const EXTENSION = ".arrow";
 
 /**
- * The tables in a run's folder, and in those of the runs in it: variants of a comparison, or scenarios side by side. All, or those with one
- * of the names. Throws a ResultsError if it holds no whole result, if one of them is not as it was written, and for a name that none has.
+ * Lists the tables in a results folder and in its nested runs (variants of a comparison, or separate
+ * scenarios), restricted to `names` if given. Throws a ResultsError if the folder has no complete result, a
+ * selected table was modified, or a name matches no table.
  */
 export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
-  const all = runsIn(folder).flatMap(([variant, own]) => {
-    const path = checked(own, RUN_FILE);
+  const available = runsIn(folder).flatMap(([variant, runFolder]) => {
+    const path = verifiedPath(runFolder, RUN_FILE);
     const { tables, quorate = "", format, ...manifest } = readJson(path, COUNTS);
     readableProvenance({ quorate, format }, path);
     const run = RUN_SIZE.safeParse(manifest).data;
-    return [...checksumsIn(own).keys()]
-      .filter((file) => file.endsWith(ENDING) && !file.includes("/"))
+    return [...checksumsIn(runFolder).keys()]
+      .filter((file) => file.endsWith(EXTENSION) && !file.includes("/"))
       .map((file) => ({
-        name: file.slice(0, -ENDING.length),
+        name: file.slice(0, -EXTENSION.length),
         variant,
-        own,
+        runFolder,
         file,
         rows: tables?.[file],
         run,
       }));
   });
-  const known = [...new Set(all.map(({ name }) => name))].sort();
+  const known = [...new Set(available.map(({ name }) => name))].sort();
   const unknown = names?.find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new ResultsError(`unknown table ${JSON.stringify(unknown)}; available tables: ${known.join(", ")}`);
-  return all
+  return available
     .filter(({ name }) => names?.includes(name) ?? true)
-    .map(({ own, file, ...table }) => ({ ...table, path: checked(own, file) }));
+    .map(({ runFolder, file, ...table }) => ({ ...table, path: verifiedPath(runFolder, file) }));
 }
 
 function runsIn(folder: string): [variant: string, folder: string][] {
-  const beside = runsBesideEachOther(folder);
-  if (beside !== undefined) return beside.map((name) => [name, join(folder, name)]);
+  const siblings = runSubfolders(folder);
+  if (siblings !== undefined) return siblings.map((name) => [name, join(folder, name)]);
   const variants = variantsAmong(checksumsIn(folder).keys());
-  return [["", folder], ...variants.map((name): [string, string] => [name, checkedVariant(folder, name)])];
+  return [
+    ["", folder],
+    ...variants.map((name): [string, string] => [name, verifiedVariantFolder(folder, name)]),
+  ];
 }

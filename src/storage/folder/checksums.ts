@@ -1,18 +1,26 @@
-/** Which files belong to a result, and that each is as it was written. Those of a comparison include the lists of its variants. */
+/**
+ * Writes and verifies SHA256SUMS, which lists the files of a result with their checksums. A comparison's list
+ * includes the SHA256SUMS of each variant.
+ */
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { z } from "zod";
 import { filesOfFormat1 } from "../../compat/storage/format-1-folder.ts";
+import { writeAtomically } from "../atomic-file.ts";
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES, writeJson } from "../run-folder.ts";
-import { writeWhole } from "../whole-file.ts";
-import { isFolder, isThere, sizeOfFile, textOfFile } from "./entries.ts";
+import { entryExists, isFolder, sizeOfFile, textOfFile } from "./entries.ts";
 
-/** A file, perhaps in a folder; no name leads elsewhere. */
+/**
+ * Matches a line of SHA256SUMS. The path may include one subfolder, and cannot lead outside the results
+ * folder.
+ */
 const LINE = /^([0-9a-f]{64}) {2}((?:[^./\\][^/\\]*\/)?[\w-][\w.-]*)$/;
 
-/** Writes run.json, and the checksums of all that is then in a new folder. */
+/**
+ * Writes `manifest` as run.json, and then the checksums of all result files in the newly written `folder`.
+ */
 export function completeFolder(folder: string, manifest: unknown): void {
   writeJson(folder, RUN_FILE, manifest);
   const names = readdirSync(folder)
@@ -22,13 +30,16 @@ export function completeFolder(folder: string, manifest: unknown): void {
       return RUN_FILES.includes(entry) && entry !== CHECKSUMS_FILE ? entry : [];
     });
   const lines = names.map((name) => `${checksumOf(join(folder, name))}  ${name}\n`);
-  writeWhole(join(folder, CHECKSUMS_FILE), lines);
+  writeAtomically(join(folder, CHECKSUMS_FILE), lines);
 }
 
-/** Returns the checksums by file name; they are null in format 1, which has none. Throws a ResultsError if they cannot be read. */
+/**
+ * Returns the checksums of a result by file name. They are null in stored format 1, which has none. Throws a
+ * ResultsError if they cannot be read.
+ */
 export function checksumsIn(folder: string): Map<string, string | null> {
   const path = join(folder, CHECKSUMS_FILE);
-  if (!isThere(path)) {
+  if (!entryExists(path)) {
     const names = filesOfFormat1(folder);
     if (names === undefined)
       throw new ResultsError(
@@ -46,13 +57,16 @@ export function checksumsIn(folder: string): Map<string, string | null> {
   );
 }
 
-/** Folders of variants among the files of a result. */
+/** Returns the names of the variant subfolders among `names`, the files listed in a result's SHA256SUMS. */
 export function variantsAmong(names: Iterable<string>): string[] {
   return [...names].filter((name) => name.endsWith(`/${CHECKSUMS_FILE}`)).map(dirname);
 }
 
-/** The path of a file of a result, after all of it was compared with its checksum. ResultsError if it is not as it was written. */
-export function checked(folder: string, name: string): string {
+/**
+ * Verifies the checksum of the result file `name` and returns its path. Throws a ResultsError if the file is
+ * missing, unlisted or modified.
+ */
+export function verifiedPath(folder: string, name: string): string {
   const path = join(folder, name);
   const checksum = checksumsIn(folder).get(name);
   if (checksum === undefined) throw damaged(join(folder, CHECKSUMS_FILE), `it does not list ${name}`);
@@ -67,15 +81,20 @@ export function checked(folder: string, name: string): string {
   return path;
 }
 
-/** The folder of a variant, if it is the one that the comparison was made with. */
-export function checkedVariant(folder: string, variant: string): string {
-  return dirname(checked(folder, `${variant}/${CHECKSUMS_FILE}`));
+/**
+ * Returns the folder of a variant, after verifying that it holds the run with which the comparison was made.
+ */
+export function verifiedVariantFolder(folder: string, variant: string): string {
+  return dirname(verifiedPath(folder, `${variant}/${CHECKSUMS_FILE}`));
 }
 
-/** For what is made from a result and put beside it. Returns a check, which throws a ResultsError if the folder has another result by then. */
-export function stillTheSame(folder: string): () => void {
+/**
+ * Returns a check that throws a ResultsError if the result in `folder` has been replaced since this call. Use
+ * it before writing derived files, such as a report, next to the result.
+ */
+export function watchForReplacement(folder: string): () => void {
   const path = join(folder, CHECKSUMS_FILE);
-  const now = () => isThere(path) && textOfFile(path);
+  const now = () => entryExists(path) && textOfFile(path);
   const before = now();
   return () => {
     if (now() !== before)
@@ -85,19 +104,22 @@ export function stillTheSame(folder: string): () => void {
   };
 }
 
-/** Reads a JSON file that quorate wrote. ResultsError for anything else, which is not quoted. */
+/**
+ * Reads a JSON file that quorate wrote. Throws a ResultsError, without quoting the contents, if it does not
+ * match `schema`.
+ */
 export function readJson<T>(path: string, schema: z.ZodType<T>): T {
   const text = textOfFile(path);
   try {
     return schema.parse(JSON.parse(text));
   } catch (error) {
     const [issue] = (error as Partial<z.ZodError>).issues ?? [];
-    const what = issue?.path.length ? `the field ${issue.path.join(".").slice(0, 80)}` : "its content";
-    throw damaged(path, `${what} is invalid`, error);
+    const subject = issue?.path.length ? `the field ${issue.path.join(".").slice(0, 80)}` : "its content";
+    throw damaged(path, `${subject} is invalid`, error);
   }
 }
 
-/** SHA-256, hex. */
+/** Returns the hexadecimal SHA-256 hash of the concatenated `contents`. */
 export function sha256(contents: Iterable<Uint8Array | string>): string {
   const hash = createHash("sha256");
   for (const content of contents) hash.update(content);

@@ -1,12 +1,15 @@
-/** What is in a folder that anybody may have made: links are never followed, and only files are read. */
+/**
+ * Provides file system helpers for untrusted folders. Entries are inspected without following symbolic links,
+ * and only regular files are read.
+ */
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { codeOf, damaged, onDisk, ResultsError, reasonOf } from "../results-error.ts";
 
-/** Bytes of a file that is read as one text. */
+/** The maximum size of a file that is read into a single string, in bytes. */
 const TEXT_MAX = 1 << 27;
 
-/** Of the entry itself; undefined where there is none. */
+/** Returns the status of `path` without following a symbolic link, or undefined if there is no such entry. */
 function entryAt(path: string) {
   try {
     return lstatSync(path);
@@ -15,16 +18,20 @@ function entryAt(path: string) {
   }
 }
 
-export function isThere(path: string): boolean {
+/** Returns whether there is an entry at `path`, counting a broken symbolic link as one. */
+export function entryExists(path: string): boolean {
   return entryAt(path) !== undefined;
 }
 
-/** And no link to one. */
+/** Returns whether `path` is a folder. A symbolic link to a folder does not count. */
 export function isFolder(path: string): boolean {
   return entryAt(path)?.isDirectory() ?? false;
 }
 
-/** Its size in bytes. ResultsError for what is missing, or a link, pipe, device or folder. */
+/**
+ * Returns the size of a regular file in bytes. Throws a ResultsError if `path` is missing, or is a link,
+ * pipe, device or folder.
+ */
 export function sizeOfFile(path: string): number {
   const entry = onDisk(path, "read", () => lstatSync(path));
   if (!entry.isFile())
@@ -32,33 +39,37 @@ export function sizeOfFile(path: string): number {
   return entry.size;
 }
 
-/** Throws as `sizeOfFile` does, and for what is too large. */
+/** Reads a regular file as UTF-8. Throws a ResultsError if it is missing, too large or not a regular file. */
 export function textOfFile(path: string): string {
   if (sizeOfFile(path) > TEXT_MAX) throw damaged(path, "it is too large");
   return onDisk(path, "read", () => readFileSync(path, "utf8"));
 }
 
-/** Makes a folder and those it is in; returns those that were not there, outermost first. ResultsError if it cannot. */
+/**
+ * Creates `folder` and its missing parents, and returns the created folders, outermost first. Throws a
+ * ResultsError on failure.
+ */
 export function makeFolders(folder: string): string[] {
-  const made: string[] = [];
-  // One by one: Node's own way of doing so never ends in some places, below /proc say.
+  const created: string[] = [];
+  // Folders are created one at a time, because Node's recursive mkdir hangs in some places, such as under
+  // /proc.
   const make = (path: string) => {
     if (existsSync(path) && statSync(path).isDirectory()) return;
     make(dirname(path));
     try {
       mkdirSync(path);
-      made.push(path);
+      created.push(path);
     } catch (error) {
-      // Another process may have been quicker.
+      // Another process may have just created the folder.
       if (!isFolder(path)) throw error;
     }
   };
   try {
     make(resolve(folder));
-    return made;
+    return created;
   } catch (error) {
-    removeIfEmpty(...made.toReversed());
-    const message = `${folder} cannot be used as the output folder: ${whyNot(folder, error)}`;
+    removeIfEmpty(...created.toReversed());
+    const message = `${folder} cannot be used as the output folder: ${creationFailureReason(folder, error)}`;
     throw new ResultsError(message, { cause: error });
   }
 }
@@ -68,21 +79,21 @@ export function removeIfEmpty(...folders: readonly string[]): void {
     try {
       rmdirSync(folder);
     } catch {
-      // It is not.
+      // The folder is not empty or cannot be removed, so it stays.
     }
   }
 }
 
-function whyNot(folder: string, error: unknown): string {
-  const file = fileOnTheWay(folder);
+function creationFailureReason(folder: string, error: unknown): string {
+  const file = blockingFile(folder);
   if (file === folder) return "a file with that name already exists";
   if (file !== undefined) return `${file} is a file, not a folder`;
   if (codeOf(error) === "EEXIST") return "it is a broken symbolic link";
   return codeOf(error) === "ENOENT" ? "it cannot be created in this location" : reasonOf(error);
 }
 
-/** The path itself, or what it leads through, if that is a file. */
-function fileOnTheWay(path: string): string | undefined {
+/** Returns `path` or its nearest existing ancestor if that is a file, and undefined if it is a folder. */
+function blockingFile(path: string): string | undefined {
   if (existsSync(path)) return statSync(path).isDirectory() ? undefined : path;
-  return path === dirname(path) ? undefined : fileOnTheWay(dirname(path));
+  return path === dirname(path) ? undefined : blockingFile(dirname(path));
 }

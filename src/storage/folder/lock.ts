@@ -1,6 +1,7 @@
 /**
- * Who works in a folder. Each says so with a file and then looks for those of others, so that two never both believe to be alone; that needs
- * no more of a shared file system than that files appear. A lock is void once its process is gone or has given no sign for a minute.
+ * Locks a results folder with lock files. Each process creates its file and then checks for others, so two
+ * processes never both believe that they are alone. This requires only that new files become visible, so it
+ * works on shared file systems. A lock expires when its process exits or sends no heartbeat for a minute.
  */
 import { randomBytes } from "node:crypto";
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -8,43 +9,52 @@ import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { codeOf, onDisk, ResultsError } from "../results-error.ts";
-import { isThere, makeFolders } from "./entries.ts";
+import { entryExists, makeFolders } from "./entries.ts";
 
-/** ms */
-const SIGN_EVERY = 5_000;
-const VOID_AFTER = 60_000;
+/** The interval at which a process touches its lock file, in milliseconds. */
+const HEARTBEAT_MS = 5_000;
+const EXPIRY_MS = 60_000;
 
-/** Two that come at once both step back, for a random time up to so long, ms, and so often. */
-const BACK_OFF = 60;
+/**
+ * The maximum random delay before a retry, in milliseconds. Two processes that lock simultaneously both back
+ * off.
+ */
+const BACKOFF_MAX_MS = 60;
 const TRIES = 5;
 
 export const LOCK_NAME = /^(result|part)\.([0-9a-f]+)\.(\d+)\.([\w-]*)\.[0-9a-f]{8}\.lock$/;
 
 const HOST = hostname().replaceAll(/[^\w-]/g, "_");
 
-/** Any number can add parts to one run; one at a time makes its result. */
-export interface Purpose {
+/**
+ * The purpose of a lock. Any number of shards ("part") can add checkpoints to one run, but only one process
+ * at a time can write its result.
+ */
+export interface LockPurpose {
   readonly makes: "result" | "part";
-  /** Of the run; hex. */
+  /** The hexadecimal key of the run's request. */
   readonly key: string;
 }
 
 export class Lock {
   readonly #path: string;
-  readonly #signs: NodeJS.Timeout;
+  readonly #heartbeatTimer: NodeJS.Timeout;
 
   private constructor(path: string) {
     this.#path = path;
-    this.#signs = setInterval(() => this.#sign(), SIGN_EVERY).unref();
+    this.#heartbeatTimer = setInterval(() => this.#heartbeat(), HEARTBEAT_MS).unref();
   }
 
-  /** `unfinished` is made if need be. Rejects with a ResultsError when the folder above it is in use. */
-  static async take(unfinished: string, purpose: Purpose): Promise<Lock> {
+  /**
+   * Acquires a lock in the subfolder `unfinished`, which is created if necessary. Rejects with a ResultsError
+   * if the results folder is in use.
+   */
+  static async take(unfinished: string, purpose: LockPurpose): Promise<Lock> {
     const name = [purpose.makes, purpose.key, process.pid, HOST, randomBytes(4).toString("hex"), "lock"];
     const path = join(unfinished, name.join("."));
     for (let tries = 1; ; tries++) {
       makeFolders(unfinished);
-      const other = onDisk(dirname(unfinished), "written", () => announce(path, purpose));
+      const other = onDisk(dirname(unfinished), "written", () => tryLock(path, purpose));
       if (other === undefined) return new Lock(path);
       if (tries === TRIES) {
         const wait = other.host === HOST ? "" : " (if it was killed, its lock expires after one minute)";
@@ -52,48 +62,57 @@ export class Lock {
           `${dirname(unfinished)} is in use by process ${other.pid} on ${other.host}; wait for it to finish${wait}, or specify another folder with --out`,
         );
       }
-      await sleep(Math.random() * BACK_OFF);
+      await sleep(Math.random() * BACKOFF_MAX_MS);
     }
   }
 
-  /** ResultsError if another has taken this process for dead, as after a long sleep. */
+  /**
+   * Throws a ResultsError if another process has removed this lock as expired, for example after a long
+   * suspend.
+   */
   check(): void {
-    this.#sign();
-    if (!isThere(this.#path))
+    this.#heartbeat();
+    if (!entryExists(this.#path))
       throw new ResultsError(
         `another process took over ${dirname(dirname(this.#path))} while this run was suspended; run the command again, or specify another folder with --out`,
       );
   }
 
   release(): void {
-    clearInterval(this.#signs);
+    clearInterval(this.#heartbeatTimer);
     rmSync(this.#path, { force: true });
   }
 
-  /** By writing, so that its time is that of the file system, whatever the clocks of machines say. */
-  #sign(): void {
+  /**
+   * Refreshes the lock by writing to it, so that its timestamp comes from the file system and not from a
+   * machine's clock.
+   */
+  #heartbeat(): void {
     try {
       writeFileSync(this.#path, "\n", { flag: "r+" });
     } catch {
-      // `check` tells, when it matters.
+      // A lost lock is reported by `check`, before the result is published.
     }
   }
 }
 
-/** Returns who is in the way, if anybody is, and leaves no file then. */
-function announce(path: string, { makes, key }: Purpose) {
+/**
+ * Creates the lock file `path` and removes expired locks. If another lock conflicts, removes `path` again and
+ * returns that lock's holder.
+ */
+function tryLock(path: string, { makes, key }: LockPurpose) {
   const folder = dirname(path);
   writeFileSync(path, "\n", { flag: "wx" });
   const now = lstatSync(path).mtimeMs;
   for (const entry of readdirSync(folder)) {
     const [, theyMake, theirKey, pid, host] = LOCK_NAME.exec(entry) ?? [];
     const theirs = join(folder, entry);
-    const isBeside = theirKey === key && (makes === "part" || theyMake === "part");
+    const isCompatible = theirKey === key && (makes === "part" || theyMake === "part");
     if (theyMake === undefined || theirs === path) continue;
-    const sign = lstatSync(theirs, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-    const isVoid = Math.abs(now - sign) > VOID_AFTER || (host === HOST && !isAlive(Number(pid)));
-    if (isVoid) rmSync(theirs, { force: true });
-    if (isVoid || isBeside) continue;
+    const lastHeartbeat = lstatSync(theirs, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+    const isExpired = Math.abs(now - lastHeartbeat) > EXPIRY_MS || (host === HOST && !isAlive(Number(pid)));
+    if (isExpired) rmSync(theirs, { force: true });
+    if (isExpired || isCompatible) continue;
     rmSync(path);
     return { pid, host };
   }

@@ -1,12 +1,15 @@
-/** A folder that a command writes its result to: made beside what is there, and put in its place when it is complete. */
+/**
+ * Manages the folder that a command writes to. The new result is staged in a subfolder, and replaces the old
+ * one only when it is complete.
+ */
 import { accessSync, constants, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { finalName } from "../atomic-file.ts";
 import { onDisk, ResultsError } from "../results-error.ts";
 import { REQUEST_FILE, RUN_FILE, SOURCE_FILE, TABLE_FILES, UNFINISHED } from "../run-folder.ts";
-import { finalName } from "../whole-file.ts";
-import { isFolder, isThere, makeFolders, removeIfEmpty } from "./entries.ts";
-import { LOCK_NAME, Lock, type Purpose } from "./lock.ts";
-import { PART_NAME } from "./part-file.ts";
+import { CHECKPOINT_NAME } from "./checkpoint-file.ts";
+import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
+import { LOCK_NAME, Lock, type LockPurpose } from "./lock.ts";
 import { listedIn, replaceResult } from "./replace.ts";
 
 const STAGED = /^next-\w{6}$/;
@@ -14,7 +17,7 @@ const STAGED = /^next-\w{6}$/;
 export class Output {
   readonly folder: string;
   readonly unfinished: string;
-  /** It holds an earlier result. */
+  /** True if the folder already contains a result. */
   readonly replaces: boolean;
   readonly #lock: Lock;
   #staged: string | undefined;
@@ -22,17 +25,23 @@ export class Output {
   private constructor(folder: string, lock: Lock) {
     this.folder = folder;
     this.unfinished = join(folder, UNFINISHED);
-    this.replaces = isThere(join(folder, RUN_FILE));
+    this.replaces = entryExists(join(folder, RUN_FILE));
     this.#lock = lock;
   }
 
-  /** Whoever opens one closes it. Rejects as `createRunFolder` throws, and when the folder is in use. */
-  static async open(folder: string, purpose: Purpose, variants: readonly string[] = []): Promise<Output> {
+  /**
+   * Prepares and locks `folder`. The caller must call `close`. Rejects with a ResultsError if the folder is
+   * unusable or in use.
+   */
+  static async open(folder: string, purpose: LockPurpose, variants: readonly string[] = []): Promise<Output> {
     createRunFolder(folder, variants);
     return new Output(folder, await Lock.take(join(folder, UNFINISHED), purpose));
   }
 
-  /** An empty folder at first, for the new result; those that killed runs have left make room for it. */
+  /**
+   * The staging folder for the new result. The first access creates it, and removes staging folders that
+   * killed runs left behind.
+   */
   get staged(): string {
     this.#staged ??= onDisk(this.folder, "written", () => {
       this.removeUnfinished((name) => STAGED.test(name));
@@ -41,16 +50,20 @@ export class Output {
     return this.#staged;
   }
 
-  /** Puts the new result, which is complete, in the place of the old. */
+  /** Replaces the old result with the staged one, which must be complete. */
   publish(): void {
     this.#lock.check();
     onDisk(this.folder, "written", () => replaceResult(this.staged, this.folder));
   }
 
-  /** Of all but locks those that are meant. */
-  removeUnfinished(isMeant: (name: string) => boolean): void {
+  /**
+   * Removes the entries of the `unfinished` subfolder that `shouldRemove` selects. Locks are never removed.
+   */
+  removeUnfinished(shouldRemove: (name: string) => boolean): void {
     onDisk(this.unfinished, "written", () => {
-      for (const name of readdirSync(this.unfinished).filter((one) => isOfUnfinished(one) && isMeant(one)))
+      for (const name of readdirSync(this.unfinished).filter(
+        (entry) => belongsInUnfinished(entry) && shouldRemove(entry),
+      ))
         if (!LOCK_NAME.test(name)) rmSync(join(this.unfinished, name), { recursive: true, force: true });
     });
   }
@@ -68,39 +81,44 @@ export class Output {
 }
 
 /**
- * Makes a folder ready to hold a result: creates it, or accepts an empty one, an earlier result, or what a run that never finished has left.
- * So are the folders of `variants` in it. ResultsError if it holds anything else, or cannot be made.
+ * Prepares `folder` and the subfolders of `variants` for a result. Creates `folder` if necessary, and accepts
+ * one that is empty or contains an earlier result or the remains of an unfinished run. Throws a ResultsError
+ * if it contains anything else or cannot be created.
  */
 export function createRunFolder(folder: string, variants: readonly string[] = []): void {
   makeFolders(folder);
   onDisk(folder, "written", () => {
     accessSync(folder, constants.W_OK);
-    checkOurs(folder, variants);
+    checkReplaceable(folder, variants);
   });
 }
 
-function checkOurs(folder: string, variants: readonly string[]): void {
+function checkReplaceable(folder: string, variants: readonly string[]): void {
   const refusal = (what: string) => new ResultsError(`${what}; specify a new or empty folder with --out`);
   const entries = readdirSync(folder);
-  const ownFolders = [UNFINISHED, ...variants].filter((name) => entries.includes(name));
-  for (const name of ownFolders) {
+  const subfolders = [UNFINISHED, ...variants].filter((name) => entries.includes(name));
+  for (const name of subfolders) {
     const path = join(folder, name);
     if (!isFolder(path)) throw refusal(`${path} must be a folder, but is a symbolic link or a file`);
-    if (name !== UNFINISHED) checkOurs(path, []);
-    else if (!readdirSync(path).every(isOfUnfinished))
+    if (name !== UNFINISHED) checkReplaceable(path, []);
+    else if (!readdirSync(path).every(belongsInUnfinished))
       throw refusal(`${path} contains files that quorate did not write`);
   }
-  // A scenario.yaml may be someone's own.
+  // scenario.yaml does not count as a leftover, because it may be the user's file.
   const isLeftover = (entry: string) =>
-    [...TABLE_FILES, SOURCE_FILE, ...ownFolders].includes(finalName(entry));
+    [...TABLE_FILES, SOURCE_FILE, ...subfolders].includes(finalName(entry));
   if (!entries.includes(RUN_FILE) && !entries.every(isLeftover) && !listedIn(folder).includes(RUN_FILE))
     throw refusal(`${folder} is not empty and contains no earlier run (${RUN_FILE} is missing)`);
 }
 
-/** Hidden files are those of file systems and desktops. */
-function isOfUnfinished(entry: string): boolean {
+/**
+ * Returns whether `entry` is expected in the `unfinished` subfolder. Hidden files from NFS and macOS are
+ * tolerated.
+ */
+function belongsInUnfinished(entry: string): boolean {
   const name = finalName(entry);
   return (
-    name === REQUEST_FILE || [PART_NAME, LOCK_NAME, STAGED, /^\.(nfs|DS_)/].some((own) => own.test(name))
+    name === REQUEST_FILE ||
+    [CHECKPOINT_NAME, LOCK_NAME, STAGED, /^\.(nfs|DS_)/].some((pattern) => pattern.test(name))
   );
 }

@@ -1,15 +1,15 @@
 /**
- * One result in the place of another. The old one goes before the new one comes, so that files of two are never side by side; and run.json
- * goes first and comes last, so that nobody takes some files for a whole.
+ * Replaces one result with another. The old files are removed before the new ones arrive, so that the two are
+ * never mixed. run.json is removed first and added last, so that a partial result never appears complete.
  */
 import { readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { finalName, syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { ResultsError } from "../results-error.ts";
 import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES } from "../run-folder.ts";
-import { finalName, syncFolder } from "../whole-file.ts";
 import { checksumsIn, variantsAmong } from "./checksums.ts";
-import { isFolder, isThere, makeFolders, removeIfEmpty } from "./entries.ts";
+import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
 
 /** Moves the result in `staged` into `folder`. Files that quorate never writes are left alone. */
 export function replaceResult(staged: string, folder: string): void {
@@ -17,7 +17,10 @@ export function replaceResult(staged: string, folder: string): void {
   moveIn(staged, folder);
 }
 
-/** Files of the result in a folder, also of one that is only half there; none if it does not say. */
+/**
+ * Returns the files listed in a folder's SHA256SUMS, even if the result is partial. Returns an empty list if
+ * SHA256SUMS cannot be read.
+ */
 export function listedIn(folder: string): string[] {
   try {
     return [...checksumsIn(folder).keys()];
@@ -27,7 +30,9 @@ export function listedIn(folder: string): string[] {
   }
 }
 
-/** All but the checksums, which say that the folder is ours until new ones do. */
+/**
+ * Removes a result except for its SHA256SUMS, which marks the folder as quorate's until the new one arrives.
+ */
 function remove(folder: string, variants: readonly string[]): void {
   rmSync(join(folder, RUN_FILE), { force: true });
   syncFolder(folder);
@@ -38,8 +43,8 @@ function remove(folder: string, variants: readonly string[]): void {
   }
   for (const format of EXPORT_FORMATS) {
     const exported = join(folder, format);
-    // A folder of that name that holds a run is none of exports.
-    if (isFolder(exported) && !isThere(join(exported, RUN_FILE))) removeExports(exported, format);
+    // A subfolder with a format's name that contains run.json is a run, not an export.
+    if (isFolder(exported) && !entryExists(join(exported, RUN_FILE))) removeExports(exported, format);
   }
   for (const entry of readdirSync(folder))
     if (RUN_FILES.includes(finalName(entry)) && entry !== CHECKSUMS_FILE) rmSync(join(folder, entry));

@@ -1,10 +1,13 @@
 import { fileName } from "../file-name.ts";
 import { RUN_FILES, SOURCE_FILE, UNFINISHED } from "../run-folder.ts";
 
-const TAKEN = [...RUN_FILES, SOURCE_FILE, UNFINISHED].map((name) => name.toLowerCase());
+const RESERVED_NAMES = [...RUN_FILES, SOURCE_FILE, UNFINISHED].map((name) => name.toLowerCase());
 
-/** Name of the folder of a variant, inside that of the comparison; never that of something else in there. */
+/**
+ * Returns the name of a variant's subfolder in a comparison, avoiding the names that quorate uses for other
+ * entries.
+ */
 export function variantFolder(name: string): string {
-  const own = fileName(name);
-  return TAKEN.includes(own.toLowerCase()) ? `${own}_` : own;
+  const safeName = fileName(name);
+  return RESERVED_NAMES.includes(safeName.toLowerCase()) ? `${safeName}_` : safeName;
 }

@@ -1,4 +1,4 @@
-/** One row per replication. */
+/** Defines activity.arrow, which has one row per replication. */
 import { defineTable } from "../table.ts";
 import { REPLICATION, VARIANT } from "./columns.ts";
 

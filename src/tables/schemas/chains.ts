@@ -1,4 +1,4 @@
-/** One row per step of a way from a root cause to an outage. */
+/** Defines chains.arrow, which has one row per step of a causal chain from an incident to an outage. */
 import { defineTable } from "../table.ts";
 import { CAUSE, INCIDENT, OUTAGE, PART, REPLICATION, VARIANT } from "./columns.ts";
 

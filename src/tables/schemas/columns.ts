@@ -1,4 +1,4 @@
-/** Columns that several tables have. */
+/** Defines the columns that several tables share. */
 import type { Column } from "../table.ts";
 
 export const VARIANT = {
@@ -79,18 +79,18 @@ export const METHOD = {
 
 const BOUND = { type: "float64", nullable: true } as const;
 
-/** The ends of an interval, for the columns `estimate` and the like; `of` is what the names begin with. */
-export function boundColumns<const Of extends string>(of: Of, description: string) {
+/** Returns the two columns for the lower and upper bounds of an interval. Their names start with `prefix`. */
+export function boundColumns<const Prefix extends string>(prefix: Prefix, description: string) {
   return [
     {
       ...BOUND,
-      name: `${of}lower`,
+      name: `${prefix}lower`,
       missing: Number.NEGATIVE_INFINITY,
       description: `Lower bound of ${description}; null if there is none.`,
     },
     {
       ...BOUND,
-      name: `${of}upper`,
+      name: `${prefix}upper`,
       missing: Number.POSITIVE_INFINITY,
       description: `Upper bound of ${description}; null if there is none.`,
     },

@@ -1,4 +1,7 @@
-/** One row per set of failures and service it does something to; written by `quorate contingency`. */
+/**
+ * Defines contingencies.arrow, which has one row per set of failures and affected service. `quorate
+ * contingency` writes it.
+ */
 import { defineTable } from "../table.ts";
 import { SERVICE, VARIANT } from "./columns.ts";
 

@@ -1,4 +1,4 @@
-/** One row per service and smallest set of failures that was seen to take it down. */
+/** Defines cut_sets.arrow, which has one row per service and observed minimal cut set. */
 import { defineTable } from "../table.ts";
 import { SERVICE, VARIANT } from "./columns.ts";
 

@@ -1,4 +1,4 @@
-/** One row per service, metric and pair of variants. */
+/** Defines differences.arrow, which has one row per service, metric and pair of variants. */
 import { defineTable } from "../table.ts";
 import { boundColumns, METHOD, SERVICE, UNIT, VARIANT } from "./columns.ts";
 

@@ -1,8 +1,8 @@
-/** One row per service and part that had a part in its outages. */
+/** Defines importance.arrow, which has one row per service and component that contributed to its outages. */
 import { defineTable } from "../table.ts";
 import { boundColumns, PART, SERVICE, VARIANT } from "./columns.ts";
 
-/** An estimate with the ends of its interval, in three columns. */
+/** Returns the three columns for an estimate and the bounds of its confidence interval. */
 function estimateColumns<const Name extends string>(name: Name, description: string) {
   return [
     { name, type: "float64", nullable: true, description },

@@ -1,4 +1,4 @@
-/** One row per incident. */
+/** Defines incidents.arrow, which has one row per incident. */
 import { defineTable } from "../table.ts";
 import { BRANCH, CAUSE, INCIDENT, PART, REPLICATION, VARIANT, WEIGHT } from "./columns.ts";
 

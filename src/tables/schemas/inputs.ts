@@ -1,4 +1,4 @@
-/** One row per world and range of a scenario. */
+/** Defines inputs.arrow, which has one row per uncertain parameter and parameter sample. */
 import { defineTable } from "../table.ts";
 import { VARIANT } from "./columns.ts";
 

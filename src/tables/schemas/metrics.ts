@@ -1,4 +1,7 @@
-/** One row per estimate; written by the main thread when all replications are in. */
+/**
+ * Defines metrics.arrow, which has one row per estimate. The main thread writes it after the last
+ * replication.
+ */
 import { defineTable } from "../table.ts";
 import { boundColumns, METHOD, UNIT, VARIANT } from "./columns.ts";
 

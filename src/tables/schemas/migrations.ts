@@ -1,4 +1,4 @@
-/** One row per live migration; written only when asked for. */
+/** Defines migrations.arrow, which has one row per live migration and is written only on request. */
 import { defineTable } from "../table.ts";
 import { REPLICATION, VARIANT } from "./columns.ts";
 

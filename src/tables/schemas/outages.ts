@@ -1,4 +1,4 @@
-/** One row per outage. */
+/** Defines outages.arrow, which has one row per outage. */
 import { type Column, defineTable } from "../table.ts";
 import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
 
@@ -27,7 +27,10 @@ function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Pha
   } as const satisfies Column;
 }
 
-/** This column is appended to outages.arrow when the run is complete, because it depends on the number of replications. */
+/**
+ * The column that is appended to outages.arrow when the run is complete, because it depends on the number of
+ * replications.
+ */
 export const DOWNTIME_PER_YEAR = {
   name: "downtime_per_year_s",
   type: "float64",

@@ -1,4 +1,7 @@
-/** One row per part, and per part and service, of a replication. */
+/**
+ * Defines parts.arrow. For each replication, it has one row per failed component, and one per component and
+ * affected service.
+ */
 import { defineTable } from "../table.ts";
 import { PART, REPLICATION, VARIANT } from "./columns.ts";
 

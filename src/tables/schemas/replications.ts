@@ -1,4 +1,4 @@
-/** One row per replication and service. */
+/** Defines replications.arrow, which has one row per replication and service. */
 import { defineTable } from "../table.ts";
 import { REPLICATION, SERVICE, VARIANT } from "./columns.ts";
 

@@ -1,4 +1,4 @@
-/** One row per root cause of outages. */
+/** Defines risks.arrow, which has one row per root cause of outages. */
 import { defineTable } from "../table.ts";
 import { boundColumns, SERVICE, VARIANT } from "./columns.ts";
 

@@ -1,4 +1,4 @@
-/** One row per service, parameter and measure. */
+/** Defines sensitivity.arrow, which has one row per service, swept parameter and sensitivity measure. */
 import { defineTable } from "../table.ts";
 import { boundColumns, METHOD, SERVICE, UNIT } from "./columns.ts";
 

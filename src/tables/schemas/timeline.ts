@@ -1,4 +1,6 @@
-/** One row per event of one replication; written by `quorate replay`. */
+/**
+ * Defines timeline.arrow, which has one row per event of a single replication. `quorate replay` writes it.
+ */
 import { defineTable } from "../table.ts";
 import { CAUSE, REPLICATION, VARIANT } from "./columns.ts";
 

@@ -1,4 +1,4 @@
-/** One row per interval in which a placement rule was broken. */
+/** Defines violations.arrow, which has one row per period in which a placement rule was violated. */
 import { defineTable } from "../table.ts";
 import { CAUSE, PART, REPLICATION, VARIANT } from "./columns.ts";
 

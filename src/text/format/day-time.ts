@@ -1,8 +1,8 @@
-/** Moments of a simulated history for people, where day 0 is the first. */
+/** Formats points in simulated time as a day and a time of day. The first day is day 0. */
 
 const MINUTES_PER_DAY = 1440;
 
-/** A moment, s from the beginning, to the minute: `day 34 07:12`. */
+/** Formats `seconds` since the start of a replication to the minute: `day 34 07:12`. */
 export function formatDayMinute(seconds: number): string {
   const minutes = Math.floor(seconds / 60);
   const day = Math.floor(minutes / MINUTES_PER_DAY);
@@ -13,7 +13,7 @@ export function formatDayMinute(seconds: number): string {
 
 const TENTHS_PER_DAY = 864_000;
 
-/** A moment, s from the beginning, to the tenth of a second: `day 34 07:12:05.3`. */
+/** Formats `seconds` since the start of a replication to a tenth of a second: `day 34 07:12:05.3`. */
 export function formatDayTime(seconds: number): string {
   const tenths = Math.round(seconds * 10);
   const day = Math.floor(tenths / TENTHS_PER_DAY);

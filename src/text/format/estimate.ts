@@ -1,6 +1,6 @@
 import type { Interval } from "../../statistics/interval.ts";
 
-/** The part of an interval that is printed. A missing bound or estimate is not a finite number. */
+/** An estimate with the bounds of its confidence interval. A missing value is NaN or infinite. */
 export type Estimate = Pick<Interval, "estimate" | "lower" | "upper">;
 
 /** An estimate and its interval as text. `interval` is empty if there is none. */

@@ -1,4 +1,4 @@
-/** Numbers as people read them: as many digits as their interval supports, with a unit. */
+/** Formats numbers for display, with a unit and as many digits as their confidence interval supports. */
 import type { Estimate, Formatted } from "./estimate.ts";
 import { rough, roughly, TIME } from "./rough.ts";
 
@@ -8,22 +8,25 @@ const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** Most decimals of a percentage. */
+/** The maximum number of decimal places in a formatted number or percentage. */
 const DECIMALS_MAX = 12;
 
-/** A whole number with thousands separated. */
+/** Formats a value as a whole number with thousands separators. */
 export function formatCount(value: number): string {
   return Math.round(value).toLocaleString("en-US");
 }
 
-/** The same of a number that may be an expected one, which is told in two digits: `0.034`. */
+/**
+ * Formats an expected count, which may be fractional. A fraction below 100 gets two significant digits:
+ * `0.034`.
+ */
 export function formatExpected(value: number): string {
   return Number.isInteger(value) || value >= 100
     ? formatCount(value)
     : value.toLocaleString("en-US", { maximumSignificantDigits: 2 });
 }
 
-/** `3 h 12 min`, `12 min`, `−4.2 s`: a duration in its two largest units. */
+/** Formats a duration in up to two units: `3 h 12 min`, `12 min`, `−4.2 s`. */
 export function formatDuration(seconds: number): string {
   if (seconds < 0) return `−${formatDuration(-seconds)}`;
   if (seconds === 0) return "0 s";
@@ -50,7 +53,10 @@ function twoUnits(
   return rest === 0 ? text : `${text} ${rest} ${smallName}`;
 }
 
-/** `99.987 %` and `99.985 … 99.989 %`. Nothing observed is a bound, `above 99.97 %`, and never 100 %. */
+/**
+ * Formats an availability as `99.987 %` with the interval `99.985 … 99.989 %`. If no outage was observed, it
+ * gives only a lower bound such as `above 99.97 %`, never 100 %.
+ */
 export function formatAvailability({ estimate, lower, upper }: Estimate): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate === 1)
@@ -60,20 +66,20 @@ export function formatAvailability({ estimate, lower, upper }: Estimate): Format
   return { estimate: `${percentBelow(estimate, decimals, "nearest")} %`, interval: `${low} … ${high} %` };
 }
 
-/** An objective or another exact share, with the digits it was given with: `99.95 %`. */
+/** Formats an exact fraction, such as an SLO, with the digits that it was specified with: `99.95 %`. */
 export function formatExactPercent(share: number): string {
   return `${Number((share * 100).toPrecision(12))} %`;
 }
 
-/** A share in whole percent, which may be below zero: `38 %`, `−8 %`. */
+/** Formats a fraction, which may be negative, as a whole percentage: `38 %`, `−8 %`. */
 export function formatWholePercent(share: number): string {
   const percent = Math.round(100 * share);
   return `${percent < 0 ? "−" : ""}${Math.abs(percent)} %`;
 }
 
 /**
- * A share as a percentage with its interval, all with the same digits: `54 %` and `48 … 60 %`; all or none seen is a bound,
- * and no share below 1 reads 100 %.
+ * Formats a fraction and its interval as percentages with the same decimals: `54 %` and `48 … 60 %`. An
+ * estimate of 0 or 1 is shown as a bound, and a fraction below 1 never rounds to 100 %.
  */
 export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
@@ -82,29 +88,34 @@ export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
   if (estimate <= 0)
     return { estimate: "none seen", interval: `below ${percentBelow(upper, decimals, "nearest")} %` };
   const readsWhole = (digits: number) => Number((100 * upper).toFixed(digits)) >= 100;
-  const own = shareDecimals(estimate, decimals);
-  // One digit more where that keeps the upper bound apart from 100.
-  const digits = readsWhole(own) && !readsWhole(own + 1) ? own + 1 : own;
+  const baseDigits = shareDecimals(estimate, decimals);
+  // Add one decimal if that keeps the upper bound from rounding to 100.
+  const digits = readsWhole(baseDigits) && !readsWhole(baseDigits + 1) ? baseDigits + 1 : baseDigits;
   const percent = (share: number) => (100 * share).toFixed(digits);
   const high = readsWhole(digits) ? "below 100" : percent(upper);
   return { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${high} %` };
 }
 
-/** As many as the interval supports, but so many at least that the share does not read 0 or 100 %. */
+/** Returns the `supported` number of decimals, or more if `share` would otherwise round to 0 or 100 %. */
 function shareDecimals(share: number, supported: number): number {
   const first = -Math.floor(Math.log10(100 * Math.min(share, 1 - share)));
   return Math.min(Math.max(supported, first), DECIMALS_MAX);
 }
 
-/** Formats a share of an observed total, such as downtime by one cause. 100 % comes with its lower bound. */
-export function formatPart(share: Estimate): Formatted {
+/**
+ * Formats a share of an observed total, such as the downtime from one cause. A share of 100 % is shown with
+ * its lower bound.
+ */
+export function formatShareOfTotal(share: Estimate): Formatted {
   const { estimate, interval } = formatShare(share);
   return share.estimate >= 1
     ? { estimate: "100 %", interval: interval.replace("above", "at least") }
     : { estimate, interval };
 }
 
-/** A number of something with its interval; none seen is a bound. */
+/**
+ * Formats a count or rate with its interval. An estimate of zero is shown as "none seen" with an upper bound.
+ */
 export function formatNumber({ estimate, lower, upper }: Estimate): Formatted {
   const step = stepFor((upper - lower) / 2, estimate);
   const text = (value: number) => rounded(value, step);
@@ -113,14 +124,14 @@ export function formatNumber({ estimate, lower, upper }: Estimate): Formatted {
   return { estimate: text(estimate), interval: range(lower, upper, text) };
 }
 
-/** Nines: two decimals at most, as the third is beyond what anyone can use. */
+/** Formats an availability in nines with two decimals, because a third has no practical use. */
 export function formatNines({ estimate, lower, upper }: Estimate): Formatted {
   const text = (value: number) => value.toFixed(2);
   if (!Number.isFinite(estimate)) return { estimate: "no outage seen", interval: `above ${text(lower)}` };
   return { estimate: text(estimate), interval: range(lower, upper, text) };
 }
 
-/** Formats a duration in seconds with its interval, in one unit and with the digits that the interval supports. */
+/** Formats a duration in seconds and its interval in one unit, with the digits that the interval supports. */
 export function formatDurationInterval(duration: Estimate): Formatted {
   const { estimate, lower, upper } = duration;
   const time = (seconds: number): string => rough(seconds, TIME);
@@ -135,15 +146,16 @@ export function formatDurationChange(change: Estimate): Formatted {
   return roughly(change, TIME, "+");
 }
 
-/** A number more or less with its interval. */
+/** Formats a difference between two numbers, with signs on the estimate and on the bounds of its interval. */
 export function formatNumberChange(change: Estimate): Formatted {
-  // By the interval alone: the estimate may be 0 but for the rounding of sums.
+  // Round by the width of the interval alone, because the estimate may be zero except for floating-point
+  // error.
   const halfWidth = (change.upper - change.lower) / 2;
   const step = halfWidth > 0 ? stepFor(halfWidth, 0) : stepFor(0, change.estimate);
   return formatChange(change, (value) => rounded(value, step));
 }
 
-/** `text` is given what is not negative. */
+/** Formats a difference and its interval with signs. `text` formats the absolute values. */
 function formatChange({ estimate, lower, upper }: Estimate, text: (value: number) => string): Formatted {
   const signed = (value: number) => {
     const size = text(Math.abs(value));
@@ -153,11 +165,11 @@ function formatChange({ estimate, lower, upper }: Estimate, text: (value: number
   return { estimate: signed(estimate), interval: range(lower, upper, signed) };
 }
 
-/** Amounts from here are in thousands or millions. */
+/** The amounts of money from which values are shown in thousands and in millions. */
 const THOUSANDS_FROM = 1e4;
 const MILLIONS_FROM = 1e7;
 
-/** `1,233 kUSD`, `850 EUR`: an amount of money with four digits at least. */
+/** Formats an amount of money with about four significant digits: `1,233 kUSD`, `850 EUR`. */
 export function formatMoney(amount: number, currency: string): string {
   const { unit, factor } = moneyUnit(amount, currency);
   const value = amount / factor;
@@ -165,7 +177,7 @@ export function formatMoney(amount: number, currency: string): string {
   return `${value.toLocaleString("en-US", { maximumFractionDigits })} ${unit}`;
 }
 
-/** An amount of money with its interval, all in the same unit. */
+/** Formats an amount of money and its interval in the same unit. */
 export function formatMoneyInterval({ estimate, lower, upper }: Estimate, currency: string): Formatted {
   if (!(estimate > 0)) return noneSeen(upper, (amount) => formatMoney(amount, currency));
   const { unit, factor } = moneyUnit(estimate, currency);
@@ -180,7 +192,7 @@ function moneyUnit(amount: number, currency: string): { unit: string; factor: nu
   return amount >= THOUSANDS_FROM ? { unit: `k${currency}`, factor: 1e3 } : { unit: currency, factor: 1 };
 }
 
-/** How long something takes or took, for progress and the closing line: `4 s`, `12 min`. */
+/** Formats an elapsed or remaining wall-clock time for progress output: `4 s`, `12 min`. */
 export function formatWait(seconds: number): string {
   if (seconds < 1) return "less than 1 s";
   return formatDuration(Math.round(seconds)).replace(/\.0 s$/, " s");
@@ -198,21 +210,22 @@ function range(lower: number, upper: number, text: (value: number) => string): s
   return hasUpper ? `${text(upper)} or less` : "";
 }
 
-/** Decimals of which the last is as large as the leading digit of the half-width. */
+/** Returns the number of decimals that reaches the leading digit of an interval's half-width. */
 function decimalsFor(halfWidth: number): number {
   if (!(halfWidth > 0)) return 3;
   return Math.min(Math.max(Math.ceil(-Math.log10(halfWidth)), 0), DECIMALS_MAX);
 }
 
 /**
- * The power of ten that a number is rounded to: that of the half-width, or its own third digit without one. At most
- * that of the number itself, which would else round to "0" as if nothing had been seen.
+ * Returns the power of ten to round `value` to: that of the leading digit of `halfWidth` or, without a
+ * half-width, that of the value's third digit. The step never exceeds the value, which would otherwise round
+ * to "0" as if nothing had been observed.
  */
 function stepFor(halfWidth: number, value: number): number {
   const isKnown = halfWidth > 0 && Number.isFinite(halfWidth);
   if (!isKnown && value === 0) return 1;
-  const own = value === 0 ? Number.POSITIVE_INFINITY : Math.floor(Math.log10(Math.abs(value)));
-  const exponent = isKnown ? Math.min(Math.floor(Math.log10(halfWidth)), own) : own - 2;
+  const magnitude = value === 0 ? Number.POSITIVE_INFINITY : Math.floor(Math.log10(Math.abs(value)));
+  const exponent = isKnown ? Math.min(Math.floor(Math.log10(halfWidth)), magnitude) : magnitude - 2;
   return 10 ** Math.max(exponent, -DECIMALS_MAX);
 }
 
@@ -225,7 +238,7 @@ function rounded(value: number, step: number): string {
   });
 }
 
-/** A share below 1 as a percentage; with more decimals where it would round to 100. */
+/** Formats a fraction below 1 as a percentage, adding decimals if it would otherwise round to 100. */
 function percentBelow(share: number, decimals: number, direction: "down" | "up" | "nearest"): string {
   for (let digits = decimals; digits <= DECIMALS_MAX; digits++) {
     const text = roundedPercent(share * 100, digits, direction);
@@ -237,7 +250,7 @@ function percentBelow(share: number, decimals: number, direction: "down" | "up" 
 function roundedPercent(percent: number, decimals: number, direction: "down" | "up" | "nearest"): string {
   if (direction === "nearest") return percent.toFixed(decimals);
   const scale = 10 ** decimals;
-  // A value that is a multiple already but for rounding in the last bits stays where it is.
+  // The tolerance keeps floating-point error from moving an already rounded value to the next step.
   const scaled = percent * scale;
   const whole = direction === "down" ? Math.floor(scaled + 1e-6) : Math.ceil(scaled - 1e-6);
   return (Math.max(0, whole) / scale).toFixed(decimals);

@@ -1,10 +1,10 @@
-/** Items by a key, in the order in which keys first come. */
+/** Groups `items` by `keyOf`, and returns the groups in the order in which their keys first occur. */
 export function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {
   const groups = new Map<K, T[]>();
   for (const item of items) {
-    const own = groups.get(keyOf(item));
-    if (own === undefined) groups.set(keyOf(item), [item]);
-    else own.push(item);
+    const group = groups.get(keyOf(item));
+    if (group === undefined) groups.set(keyOf(item), [item]);
+    else group.push(item);
   }
   return [...groups];
 }

@@ -2,31 +2,37 @@
 
 interface Numbered {
   readonly stem: string;
-  /** Digits at the end, as written; empty when there are none. */
+  /** The trailing digits of the name as they were written, or an empty string. */
   readonly digits: string;
 }
 
-/** Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. A range counts as one of `most` items. */
-export function nameList(names: readonly string[], most: number): string {
+/**
+ * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. A range counts as one of
+ * `maxItems`.
+ */
+export function nameList(names: readonly string[], maxItems: number): string {
   const stems = new Map<string, string[]>();
   for (const { stem, digits } of [...new Set(names)].map(split)) {
     if (stems.get(stem)?.push(digits) === undefined) stems.set(stem, [digits]);
   }
   let cluster: string | undefined;
   const items = [...stems].flatMap(([stem, numbers]) => {
-    // Consecutive names of one cluster state it only once.
+    // When consecutive names are in the same cluster, print the cluster prefix only once.
     const end = stem.indexOf("/") + 1;
-    const isSaid = end > 0 && stem.slice(0, end) === cluster;
+    const isSameCluster = end > 0 && stem.slice(0, end) === cluster;
     cluster = stem.slice(0, end);
-    return itemsOf(isSaid ? stem.slice(end) : stem, numbers);
+    return itemsOf(isSameCluster ? stem.slice(end) : stem, numbers);
   });
-  const shown = items.length <= most + 1 ? items : items.slice(0, most);
+  const shown = items.length <= maxItems + 1 ? items : items.slice(0, maxItems);
   const others = items.slice(shown.length).reduce((sum, { count }) => sum + count, 0);
   const text = shown.map((item) => item.text).join(", ");
   return others === 0 ? text : `${text} and ${others} others`;
 }
 
-/** Returns ranges of three or more numbers, and single names. Only the first name keeps its cluster prefix. */
+/**
+ * Returns the names that share `stem` as list items, with three or more consecutive numbers as one range.
+ * Only the first name keeps its cluster prefix.
+ */
 function itemsOf(stem: string, digits: readonly string[]): { text: string; count: number }[] {
   const sorted = [...digits].sort((a, b) => Number(a) - Number(b) || a.length - b.length);
   const runs: string[][] = [];
@@ -45,7 +51,7 @@ function itemsOf(stem: string, digits: readonly string[]): { text: string; count
     });
 }
 
-/** A number that is too long to count with belongs to the name. */
+/** Splits a name into its stem and trailing digits. More than nine digits count as part of the stem. */
 function split(name: string): Numbered {
   const [, stem, digits] = /^(.*?)((?<!\d)\d{1,9})?$/su.exec(name) ?? [];
   return { stem: stem ?? name, digits: digits ?? "" };

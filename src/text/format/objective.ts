@@ -1,4 +1,4 @@
-/** Formats the figures that compare a service with its SLO. */
+/** Formats the statistics that compare a service with its SLO. */
 
 import type { YearObjective } from "../../model/services.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
@@ -18,7 +18,10 @@ export function formatYearDowntime(downtime: Interval): Formatted {
   return { estimate: "no outage", interval: downtime.upper === 0 ? "" : interval };
 }
 
-/** Formats the remaining share of a budget, which is negative if exceeded: `72 %` and `65 … 78 %`, `−12 %`. */
+/**
+ * Formats the remaining share of an error budget and its interval, as in `72 %` and `65 … 78 %`. An exceeded
+ * budget is negative: `−12 %`.
+ */
 export function formatShareLeft(share: Interval): Formatted {
   const { estimate, interval } = formatNumber(scaleInterval(share, 100));
   const percent = (text: string) => (text === "" ? "" : `${text.replaceAll("-", "−")} %`);
@@ -35,7 +38,7 @@ export function formatReplicationsToDecide({ estimate, observations }: Interval)
  * Formats the limits of an annual SLO: `99.9 % and no outage over 1 h`. The text is stored in the names of
  * the `years_keeping/` metrics, so it must not change.
  */
-export function formatKept({ availability, longest }: Omit<YearObjective, "years">): string {
+export function formatAnnualSlo({ availability, longest }: Omit<YearObjective, "years">): string {
   return [
     ...(availability === undefined ? [] : [formatExactPercent(availability)]),
     ...(longest === undefined ? [] : [`no outage over ${formatDuration(longest)}`]),

@@ -2,7 +2,10 @@
 import { DAY, HOUR } from "../units.ts";
 import type { Estimate, Formatted } from "./estimate.ts";
 
-/** A number of at least 0 in its unit, with what is written after it. */
+/**
+ * A function that converts a non-negative value to a suitable unit, and returns the number and the unit's
+ * suffix.
+ */
 export type Scale = (value: number) => readonly [number: number, unit: string];
 
 export const TIME: Scale = (seconds) => {
@@ -22,7 +25,10 @@ export function money(currency: string): Scale {
   };
 }
 
-/** `4.1 h`, `−282 kEUR`: digits before the point are all told. */
+/**
+ * Formats `value` with `digits` significant digits, as in `4.1 h`. It keeps up to four digits before the
+ * decimal point, as in `−282 kEUR`.
+ */
 export function rough(value: number, scale: Scale, digits = 2): string {
   const [number, unit] = scale(Math.abs(value));
   const whole = String(Math.round(number)).length;
@@ -33,8 +39,9 @@ export function rough(value: number, scale: Scale, digits = 2): string {
 }
 
 /**
- * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds carry units only if the
- * estimate's does not suit them. The interval is empty unless both bounds exist. `plus` precedes positive values.
+ * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds have units only if the
+ * estimate's unit does not suit them. The interval is empty unless both bounds exist. `plus` precedes
+ * positive values.
  */
 export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus = ""): Formatted {
   const halfWidth = (upper - lower) / 2;
@@ -42,15 +49,18 @@ export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
     return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
   const common = commonScale({ estimate, lower, upper }, scale);
-  const text = (value: number, most: number): string =>
-    sign(value) + supported(value, halfWidth, common ?? scale, most);
-  const most = text(lower, 2) === text(upper, 2) ? 3 : 2;
-  const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, most));
+  const text = (value: number, maxDigits: number): string =>
+    sign(value) + formatSupportedDigits(value, halfWidth, common ?? scale, maxDigits);
+  const maxDigits = text(lower, 2) === text(upper, 2) ? 3 : 2;
+  const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, maxDigits));
   const bounds = common ? [low, high].map((bound) => bound.split(" ")[0]) : [low, high];
   return { estimate: middle, interval: low === high ? "" : bounds.join(" … ") };
 }
 
-/** Returns a scale with the unit of the estimate, unless a bound would be very small or large in that unit. */
+/**
+ * Returns a scale that is fixed to the estimate's unit, or undefined if a bound would be very small or very
+ * large in that unit.
+ */
 function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale | undefined {
   const [number, unit] = scale(Math.abs(estimate));
   const size = number === 0 ? 1 : Math.abs(estimate) / number;
@@ -62,21 +72,22 @@ function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale 
 /** Formats an estimate without its interval: with two digits, or one if the interval supports no more. */
 export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale): string {
   const halfWidth = (upper - lower) / 2;
-  return halfWidth > 0 ? supported(estimate, halfWidth, scale, 2) : rough(estimate, scale);
+  return halfWidth > 0 ? formatSupportedDigits(estimate, halfWidth, scale, 2) : rough(estimate, scale);
 }
 
 /**
- * Rounds a value to the leading digit of the interval's half-width. If that leaves a single digit, a second one
- * is kept while the half-width is less than 3 units of the first. Decimals beyond `most` digits are dropped.
+ * Rounds `value` to the leading digit of the interval's half-width. If that leaves a single digit, a second
+ * one is kept as long as the half-width is less than 3 units of the first. Decimals beyond `maxDigits`
+ * significant digits are dropped.
  */
-function supported(value: number, halfWidth: number, scale: Scale, most: number): string {
+function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, maxDigits: number): string {
   const [number, unit] = scale(Math.abs(value));
   if (number === 0) return `0${unit}`;
   const error = (halfWidth * number) / Math.abs(value);
   const first = Math.floor(Math.log10(number));
   const least = error < 3 * 10 ** first ? 2 : 1;
   const digits = Math.min(
-    Math.max(most, first + 1),
+    Math.max(maxDigits, first + 1),
     Math.max(least, first - Math.floor(Math.log10(error)) + 1),
   );
   const text = number.toLocaleString("en-US", {
@@ -86,14 +97,17 @@ function supported(value: number, halfWidth: number, scale: Scale, most: number)
   return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
-/** `3 to 40 min`, `50 s to 4 min` */
+/** Formats the bounds of an interval as `3 to 40 min` or `50 s to 4 min`. */
 export function fromTo({ lower, upper }: Estimate, scale: Scale): string {
   const [low, high] = [rough(lower, scale), rough(upper, scale)];
   if (low === high) return low;
   return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? low.split(" ")[0] : low} to ${high}`;
 }
 
-/** Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. A wide interval of `width` leaves one digit. */
+/**
+ * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. If `width`, the width of its confidence
+ * interval, is large, only one digit is shown.
+ */
 export function roughChance(chance: number, width = 0): string {
   if (chance < 0.0001) return "< 0.01 %";
   if (chance > 0.99) return "> 99 %";
@@ -101,7 +115,7 @@ export function roughChance(chance: number, width = 0): string {
   return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;
 }
 
-/** `4.1 h (3.9 … 4.2)` */
+/** Joins an estimate and its interval into one string: `4.1 h (3.9 … 4.2)`. */
 export function inBrackets({ estimate, interval }: Formatted): string {
   return interval === "" ? estimate : `${estimate} (${interval})`;
 }

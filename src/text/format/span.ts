@@ -1,12 +1,15 @@
 import { DAY, YEAR } from "../units.ts";
 
-/** Times shorter than this are not told in years, s; nor are whole days below a year. */
-const SHORT = YEAR / 12;
+/**
+ * The shortest period that is shown in years, in seconds. Whole numbers of days below a year are shown in
+ * days too.
+ */
+const YEARS_FROM = YEAR / 12;
 
-/** "1 year", "0.5 years", "90 days", "0.5 h": how long something was observed or is planned for. */
+/** Formats the length of an observation or planning period: "1 year", "0.5 years", "90 days", "0.5 h". */
 export function formatSpan(seconds: number): string {
   if (seconds < DAY) return `${Number((seconds / 3600).toPrecision(3))} h`;
-  if (seconds < SHORT || (seconds < YEAR && seconds % DAY === 0)) return counted(seconds / DAY, "day");
+  if (seconds < YEARS_FROM || (seconds < YEAR && seconds % DAY === 0)) return counted(seconds / DAY, "day");
   return counted(seconds / YEAR, "year");
 }
 

@@ -1,15 +1,19 @@
-/** Which column of a log holds what, by the names that ticket systems, PagerDuty and people give them. */
+/**
+ * Detects the meaning of a log's columns from the names that ticket systems, PagerDuty and people commonly
+ * use.
+ */
 import { type Zone, zoneCalled } from "./zones.ts";
 
-export type Role = "start" | "end" | "part" | "service" | "cause" | "status";
+export type LogColumnRole = "start" | "end" | "part" | "service" | "cause" | "status";
 
 const SERVICES = "service servicename affectedservice affectedservices impactedservice businessservice";
 
 /**
- * Names without case, blanks and signs. The first line of which a log has any is taken; of its columns, in each row the first that
- * is not empty: a ticket that was closed without being resolved has ended too.
+ * The common column names for each role, in lowercase without spaces or punctuation. The first string that
+ * matches any column of a log is used. Within a row, the first non-empty matching column counts, so a ticket
+ * that was closed without being resolved still has an end time.
  */
-const USUAL: Readonly<Record<Role, readonly string[]>> = {
+const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
   start: [
     `outagestart failurestart downtimestart incidentstart impactstart start started starttime startedat startsat
     starttimestamp begin began begintime failedat failuretime failtime downat downsince wentdown detected detectedat
@@ -41,29 +45,32 @@ const USUAL: Readonly<Record<Role, readonly string[]>> = {
   status: ["status state incidentstate"],
 };
 
-/** Jira writes a column for each of several values; more of them than this are no log. */
+/**
+ * The maximum number of columns used for one role. Jira repeats a column for each value of a field, but no
+ * real log has more than this.
+ */
 const COLUMNS_MAX = 50;
 
-/** Numbers of the columns that usually hold something, the likeliest first. */
-export function usualColumns(names: readonly string[], role: Role): number[] {
-  const plain = names.map((name) => partsOf(name).plain);
-  for (const line of USUAL[role]) {
+/** Returns the indices of the columns whose names suggest `role`, the most likely first. */
+export function usualColumns(names: readonly string[], role: LogColumnRole): number[] {
+  const plain = names.map((name) => parseColumnName(name).plain);
+  for (const line of USUAL_NAMES[role]) {
     const columns = line.split(/\s+/).flatMap((usual) => columnsCalled(plain, usual));
     if (columns.length > 0) return columns.slice(0, COLUMNS_MAX);
   }
   return [];
 }
 
-/** Numbers of the columns of a name that was told; in another case if there is none. */
-export function toldColumns(names: readonly string[], told: string): number[] {
-  const exact = columnsCalled(names, told);
+/** Returns the indices of the columns named `wanted`. Case is ignored only if there is no exact match. */
+export function namedColumns(names: readonly string[], wanted: string): number[] {
+  const exact = columnsCalled(names, wanted);
   const lower = names.map((name) => name.toLowerCase());
-  return (exact.length > 0 ? exact : columnsCalled(lower, told.toLowerCase())).slice(0, COLUMNS_MAX);
+  return (exact.length > 0 ? exact : columnsCalled(lower, wanted.toLowerCase())).slice(0, COLUMNS_MAX);
 }
 
-/** The zone that a column's name says: `Created (CET)`, `resolved_at_utc`. */
+/** Returns the time zone in a column name such as `Created (CET)` or `resolved_at_utc`. */
 export function zoneOfColumn(name: string): Zone | undefined {
-  return partsOf(name).zone;
+  return parseColumnName(name).zone;
 }
 
 function columnsCalled(names: readonly string[], name: string): number[] {
@@ -72,14 +79,20 @@ function columnsCalled(names: readonly string[], name: string): number[] {
   return columns;
 }
 
-/** No usual name is longer. */
+/** The maximum length of a column name that is considered for detection, in characters. */
 const NAME_MAX = 60;
 
-/** Without what Jira and ServiceNow put around fields of one's own, and without a zone. */
-function partsOf(name: string): { plain: string; zone?: Zone } {
+/**
+ * Splits a column name into its normalized form and its time zone. The markers that Jira and ServiceNow add
+ * to custom fields are removed.
+ */
+function parseColumnName(name: string): { plain: string; zone?: Zone } {
   if (name.length > NAME_MAX) return { plain: "" };
-  const own = name.replace(/^custom field \((.*)\)$/i, "$1").replace(/^(u|inc)_/, "");
-  const [, before, inBrackets, utc] = /^(.*?)(?:[([](.+)[)\]]|[ _](utc))$/i.exec(own) ?? [];
+  const fieldName = name.replace(/^custom field \((.*)\)$/i, "$1").replace(/^(u|inc)_/, "");
+  const [, before, inBrackets, utc] = /^(.*?)(?:[([](.+)[)\]]|[ _](utc))$/i.exec(fieldName) ?? [];
   const zone = before === undefined ? undefined : zoneCalled(inBrackets ?? utc);
-  return { plain: (zone === undefined ? own : before).toLowerCase().replaceAll(/[^a-z0-9]/g, ""), zone };
+  return {
+    plain: (zone === undefined ? fieldName : before).toLowerCase().replaceAll(/[^a-z0-9]/g, ""),
+    zone,
+  };
 }

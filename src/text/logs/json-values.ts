@@ -1,18 +1,18 @@
-/** Values of JSON that may be anything. */
+/** Lenient accessors for JSON values of unknown type. */
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** No fields of what is no object. */
-export function fieldsOf(value: unknown): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+/** Returns `value` if it is a JSON object, and otherwise an empty object. */
+export function fieldsOf(value: unknown): JsonFields {
+  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonFields) : {};
 }
 
-/** No items of what is no list. */
+/** Returns `value` if it is an array, and otherwise an empty array. */
 export function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** Empty of what is neither text nor a number. */
+/** Returns a string or number as trimmed text, and an empty string for any other value. */
 export function textOf(value: unknown): string {
   return typeof value === "string" || typeof value === "number" ? String(value).trim() : "";
 }

@@ -1,23 +1,32 @@
-/** A log of outages, whatever wrote it. Times in s since 1970. */
+/** The format-independent representation of an outage log. Times are in seconds since the Unix epoch. */
 import type { NamedBy } from "./problems.ts";
 import type { DateOrder } from "./times.ts";
 import type { Zone } from "./zones.ts";
 
 export interface Log {
-  /** At least one, unless parts are `watched`; in the order of their starts. */
-  readonly entries: readonly Entry[];
-  /** What was read from where. */
-  readonly columns: readonly Column[];
-  /** The earliest and the latest time in it. */
+  /** The outages, sorted by start time. There is at least one, unless `watched` is set. */
+  readonly entries: readonly LogEntry[];
+  /** The columns from which the start, end, component and cause were read. */
+  readonly columns: readonly LogColumn[];
+  /** `first` and `last` are the earliest and the latest time in the log, in seconds since the Unix epoch. */
   readonly first: number;
   readonly last: number;
-  /** Its times are whole multiples of this, s. */
+  /** The granularity of the log's timestamps, in seconds. */
   readonly resolution: number;
-  /** It is what a monitor saw each time it looked, planned work included; else it is what somebody took for an incident. */
+  /**
+   * True if the log holds periodic samples from a monitor, which include planned work. Otherwise it holds
+   * only what someone recorded as an incident.
+   */
   readonly isSampled: boolean;
-  /** By name: when parts were looked at, those that never failed too. Few logs know. */
+  /**
+   * The period in which each component was monitored, keyed by name and including those that never failed.
+   * Most log formats lack this information.
+   */
   readonly watched?: ReadonlyMap<string, Period>;
-  /** What was skipped or has no end; and what was taken for granted. Neither quotes the file. */
+  /**
+   * `notes` describes skipped rows and open outages, and `assumed` lists the reader's assumptions. Neither
+   * quotes the file.
+   */
   readonly notes: readonly string[];
   readonly assumed: readonly string[];
 }
@@ -27,44 +36,47 @@ export interface Period {
   readonly until: number;
 }
 
-export interface Entry {
-  /** As it is spelled there; empty in a log that names no parts. */
+export interface LogEntry {
+  /** The name of the component as the log spells it, or an empty string if the log names no components. */
   readonly part: string;
   readonly start: number;
-  /** Infinity: it is still open. */
+  /** The end of the outage in seconds since the Unix epoch, or Infinity if it is still open. */
   readonly end: number;
-  /** Empty unless the log says. */
+  /** The root cause of the outage, or an empty string if the log gives none. */
   readonly cause: string;
 }
 
-export interface Column {
+export interface LogColumn {
   readonly role: string;
   readonly name: string;
-  /** Found by its name rather than told. */
+  /** True if the column was detected from its name rather than specified by the user. */
   readonly isGuessed: boolean;
 }
 
-/** What a person can say of a log; all but who named it is found out otherwise. */
+/**
+ * The user's options for reading a log. Everything except `namedBy` is optional and is detected or has a
+ * default.
+ */
 export interface LogOptions {
   readonly namedBy: NamedBy;
-  /** Names of columns; `part` is a label of Prometheus too. */
+  /** The names of the columns to read. For a Prometheus log, `part` is the name of a label. */
   readonly part?: string;
   readonly start?: string;
   readonly end?: string;
   readonly cause?: string;
-  /** Of times that do not say theirs. */
+  /** The time zone of timestamps that do not specify one. */
   readonly zone?: Zone;
   readonly dates?: DateOrder;
-  /** A row without a host is of the service that it names. */
+  /** If true, a row that names no host counts as an outage of the service that it names. */
   readonly withServices?: boolean;
 }
 
-/** `3 rows` */
-export function counted(count: number, one: string, several = `${one}s`): string {
-  return `${count.toLocaleString("en-US")} ${count === 1 ? one : several}`;
+/** Formats a count with its noun, such as `3 rows`. */
+export function counted(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count.toLocaleString("en-US")} ${count === 1 ? singular : plural}`;
 }
 
-/** From the earlier beginning to the later end. */
-export function spanning(one: Period, other: Period = one): Period {
-  return { from: Math.min(one.from, other.from), until: Math.max(one.until, other.until) };
+/** Returns the shortest period that covers both `a` and `b`. */
+export function spanning(a: Period, b: Period = a): Period {
+  return { from: Math.min(a.from, b.from), until: Math.max(a.until, b.until) };
 }

@@ -1,26 +1,38 @@
-/** From the entries of a log to the outages of each part: two tickets of one outage are one, and one that was forgotten ends. */
-import { counted, type Entry, type Log, type Period, spanning } from "./log.ts";
+/**
+ * Turns the entries of a log into the outages of each component. Overlapping tickets are merged, and a ticket
+ * that was left open by mistake gets an estimated end.
+ */
+import { counted, type Log, type LogEntry, type Period, spanning } from "./log.ts";
 
-export interface Outage extends Entry {
-  /** Its ticket was never closed though the part failed again: it is taken to have lasted as long as is usual in the log. */
+export interface Outage extends LogEntry {
+  /**
+   * True if the ticket was still open when the component failed again, so the log's median duration is
+   * assumed.
+   */
   readonly isEndGuessed?: true;
 }
 
 export interface Outages<Part> {
-  /** In the order of their starts, none overlapping; none of a part that was only watched. */
+  /**
+   * The outages of each component, sorted by start and not overlapping. The list is empty for a monitored
+   * component that never failed.
+   */
   readonly byPart: ReadonlyMap<Part, readonly Outage[]>;
   readonly watched: ReadonlyMap<Part, Period> | undefined;
-  /** Names that are no part, the most frequent first. */
+  /** The names in the log that match no component, the most frequent first. */
   readonly unknown: readonly string[];
   readonly notes: readonly string[];
 }
 
-/** All names in a log, once each. */
+/** Returns the distinct component names in a log. */
 export function namesIn({ entries, watched }: Log): string[] {
   return [...new Set([...entries.map(({ part }) => part), ...(watched?.keys() ?? [])])];
 }
 
-/** `partOf` says which part a name is; it is asked once for each. */
+/**
+ * Groups the outages in `log` by component. `partOf` resolves a name to a component and is called once per
+ * name.
+ */
 export function outagesByPart<Part>(log: Log, partOf: (name: string) => Part | undefined): Outages<Part> {
   const parts = new Map(namesIn(log).map((name) => [name, partOf(name)]));
   const byPart = new Map<Part, Outage[]>();
@@ -32,22 +44,27 @@ export function outagesByPart<Part>(log: Log, partOf: (name: string) => Part | u
     else byPart.set(part, []);
     if (part !== undefined && period !== undefined) watched.set(part, spanning(period, watched.get(part)));
   }
-  const usual = usualDuration(log.entries);
+  const medianLength = medianDuration(log.entries);
   let [merged, forgotten] = [0, 0];
   for (const entry of log.entries) {
-    const own = byPart.get(parts.get(entry.part) as Part);
-    if (own === undefined) {
+    const outages = byPart.get(parts.get(entry.part) as Part);
+    if (outages === undefined) {
       unknown.set(entry.part, (unknown.get(entry.part) ?? 0) + 1);
       continue;
     }
-    const last = own.length - 1;
-    if (own[last]?.end === Infinity && !log.isSampled && entry.start > own[last].start + usual) {
-      own[last] = { ...own[last], end: own[last].start + usual, isEndGuessed: true };
+    const last = outages.length - 1;
+    if (
+      outages[last]?.end === Infinity &&
+      !log.isSampled &&
+      entry.start > outages[last].start + medianLength
+    ) {
+      outages[last] = { ...outages[last], end: outages[last].start + medianLength, isEndGuessed: true };
       forgotten++;
     }
-    if (last < 0 || (entry.start >= own[last].end && entry.start > own[last].start)) own.push(entry);
+    if (last < 0 || (entry.start >= outages[last].end && entry.start > outages[last].start))
+      outages.push(entry);
     else {
-      own[last] = { ...own[last], end: endOfBoth(own[last], entry, log.isSampled) };
+      outages[last] = { ...outages[last], end: endOfBoth(outages[last], entry, log.isSampled) };
       merged++;
     }
   }
@@ -59,14 +76,17 @@ export function outagesByPart<Part>(log: Log, partOf: (name: string) => Part | u
   };
 }
 
-/** Of two tickets of one outage the one that was closed tells its end. */
-function endOfBoth(one: Entry, other: Entry, isSampled: boolean): number {
-  const later = Math.max(one.end, other.end);
-  return later < Infinity || isSampled ? later : Math.min(one.end, other.end);
+/**
+ * Returns the end of an outage that two overlapping entries describe. If only one ticket was closed, its end
+ * counts. In a sampled log, the outage stays open.
+ */
+function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
+  const later = Math.max(a.end, b.end);
+  return later < Infinity || isSampled ? later : Math.min(a.end, b.end);
 }
 
-/** The median of those that ended, s. */
-function usualDuration(entries: readonly Entry[]): number {
+/** Returns the median duration of the outages that have ended, in seconds. */
+function medianDuration(entries: readonly LogEntry[]): number {
   const ended = Float64Array.from(entries, ({ start, end }) => end - start).filter(Number.isFinite);
   return ended.sort()[ended.length >> 1] ?? 0;
 }

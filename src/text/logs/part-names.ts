@@ -1,22 +1,23 @@
-/** Which part of a scenario a name in a log means. */
+/** Matches the names in a log to the components of a scenario. */
 import { hostFinder } from "../host-names.ts";
 
 /**
- * What finds a name's place among `names`, which may have their cluster before them (prod/esx-07). All spellings of a host are
- * found, and failing that ESX07 as esx-07 and "Kubernetes API" as kubernetes-api. Undefined for what is none of them, or several.
+ * Returns a function that finds the index of a name in `names`, whose entries may have a cluster prefix
+ * (prod/esx-07). It accepts every spelling of a host name and, failing that, loose matches such as ESX07 for
+ * esx-07 and "Kubernetes API" for kubernetes-api. It returns undefined unless exactly one entry matches.
  */
 export function partFinder(names: readonly string[]): (name: string) => number | undefined {
-  const [exactly, loosely] = [(name: string) => name, loose].map((spelled) => {
-    const places = new Map<string, number[]>();
-    for (const [place, name] of names.entries()) {
-      for (const one of new Set([name, name.slice(name.indexOf("/") + 1)].map(spelled)))
-        if (places.get(one)?.push(place) === undefined) places.set(one, [place]);
+  const [exactly, loosely] = [(name: string) => name, looseSpelling].map((normalize) => {
+    const indices = new Map<string, number[]>();
+    for (const [index, name] of names.entries()) {
+      for (const spelling of new Set([name, name.slice(name.indexOf("/") + 1)].map(normalize)))
+        if (indices.get(spelling)?.push(index) === undefined) indices.set(spelling, [index]);
     }
-    const find = hostFinder(places.keys());
+    const find = hostFinder(indices.keys());
     return (name: string) =>
-      find(spelled(name))
+      find(normalize(name))
         .slice(0, 2)
-        .flatMap((one) => places.get(one)?.slice(0, 2) ?? []);
+        .flatMap((spelling) => indices.get(spelling)?.slice(0, 2) ?? []);
   });
   return (name) => {
     const exact = exactly(name);
@@ -25,13 +26,16 @@ export function partFinder(names: readonly string[]): (name: string) => number |
   };
 }
 
-function loose(name: string): string {
+function looseSpelling(name: string): string {
   const [first, ...domain] = name.replaceAll(/[\s_-]+/g, "-").split(".");
   const numbered = first.replace(/-?(?<!\d)(\d+)$/, (_, digits: string) => `-${digits.replace(/^0+/, "")}`);
   return [numbered, ...domain].join(".");
 }
 
-/** Finds the names of a log that a person has said something of, in whatever spelling; all others stay as they are. */
+/**
+ * Returns a function that translates a log's names by the user's mapping `names`, whose keys match any
+ * spelling of a host name. Other names are returned unchanged.
+ */
 export function renaming(names: Readonly<Record<string, string>>): (name: string) => string {
   const find = hostFinder(Object.keys(names));
   return (name) => {

@@ -1,9 +1,15 @@
-/** What is wrong with a log. A scenario may be somebody else's and name any file: nothing of such a file is ever quoted. */
+/**
+ * Collects and formats the errors in a log. Messages never quote a log that a scenario names, because an
+ * untrusted scenario could name any file.
+ */
 import { positionIn } from "../csv.ts";
 import { nearest } from "../nearest.ts";
 import { shortened } from "../visible.ts";
 
-/** Who named the file, and so where the remedy is said. */
+/**
+ * Identifies where the log file was named. That determines the syntax of suggested options, and whether
+ * messages may quote the file.
+ */
 export type NamedBy = "command" | "scenario";
 
 export interface LogProblem {
@@ -15,7 +21,7 @@ export interface LogProblem {
 export class LogError extends Error {
   override readonly name = "LogError";
   readonly problems: readonly LogProblem[];
-  /** It has no columns of starts and ends, and may be another kind of table. */
+  /** True if the file has no start and end columns, so that it may be another kind of table. */
   readonly isNoLog: boolean;
 
   constructor(problems: readonly LogProblem[], isNoLog: boolean) {
@@ -25,33 +31,33 @@ export class LogError extends Error {
   }
 }
 
-/** A value, and where it stands in the text if that is known. */
-export interface Cell {
+/** A value from a log, with its character offset in the file if that is known. */
+export interface LogCell {
   readonly text: string;
   readonly offset?: number;
 }
 
-const TOLD_MAX = 5;
+const REPORTED_MAX = 5;
 const COUNTED_MAX = 1000;
 const QUOTED_MAX = 40;
 const COMPARED_MAX = 1000;
 
-/** `"esx07"`: on one line, short, and harmless to a terminal. */
+/** Returns `text` in double quotes, shortened to one line and escaped for a terminal. */
 export function quoted(text: string): string {
   return `"${shortened(text, QUOTED_MAX)}"`;
 }
 
-/** `"a", "b", "c" and 38 more` */
+/** Quotes the first three names and counts the rest: `"a", "b", "c" and 38 more`. */
 export function someQuoted(names: readonly string[]): string {
-  const told = names.slice(0, 3).map(quoted).join(", ");
-  return names.length > 3 ? `${told} and ${names.length - 3} more` : told;
+  const shown = names.slice(0, 3).map(quoted).join(", ");
+  return names.length > 3 ? `${shown} and ${names.length - 3} more` : shown;
 }
 
-/** Collects problems, to say the first few at once. */
-export class Problems {
+/** Collects the problems in a log, so that the first few can be reported together. */
+export class LogProblems {
   readonly #text: string;
   readonly #namedBy: NamedBy;
-  readonly #told: LogProblem[] = [];
+  readonly #reported: LogProblem[] = [];
   #more = 0;
 
   constructor(text: string, namedBy: NamedBy) {
@@ -59,56 +65,64 @@ export class Problems {
     this.#namedBy = namedBy;
   }
 
-  /** What a message calls a wrong value. */
-  called({ text }: Cell): string {
+  /**
+   * Returns the words for an invalid cell in a message: its quoted text, or "this value" if it must not be
+   * quoted.
+   */
+  describe({ text }: LogCell): string {
     return this.#namedBy === "command" ? quoted(text) : "this value";
   }
 
-  /** How something is told: `--dates us`, or `dates: us`. */
+  /**
+   * Formats an option as the user would write it: `--dates us` on the command line, or `dates: us` in a
+   * scenario.
+   */
   option(key: string, value: string): string {
     return this.#namedBy === "command" ? `--${key} ${value}` : `${key}: ${value}`;
   }
 
-  /** Throws LogError when there are so many that it is no use to read on. */
-  add({ text, offset }: Cell, message: string): void {
+  /**
+   * Records a problem with a cell. Throws a LogError once there are too many problems to continue reading.
+   */
+  add({ text, offset }: LogCell, message: string): void {
     if (this.#more === COUNTED_MAX) throw this.#error(false);
-    if (this.#told.length === TOLD_MAX) this.#more++;
+    if (this.#reported.length === REPORTED_MAX) this.#more++;
     else {
       const at = offset ?? this.#text.indexOf(JSON.stringify(text.slice(0, QUOTED_MAX)).slice(0, -1));
-      this.#told.push({ ...positionIn(this.#text, Math.max(0, at)), message });
+      this.#reported.push({ ...positionIn(this.#text, Math.max(0, at)), message });
     }
   }
 
-  /** The error of a problem after which nothing more can be read. */
-  fatal(cell: Cell, message: string, isNoLog = false): LogError {
+  /** Records a problem that prevents further reading, and returns the error to throw. */
+  fatal(cell: LogCell, message: string, isNoLog = false): LogError {
     this.add(cell, message);
     return this.#error(isNoLog);
   }
 
-  /** The error of a column that was told and is not among `names`. */
-  noColumn(told: string, names: readonly string[]): LogError {
-    const near = this.#namedBy === "command" ? nearest(told, names.slice(0, COMPARED_MAX)) : undefined;
-    const remedy = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
-    return this.fatal(BEGINNING, `the file has no column ${quoted(told)}${remedy}`);
+  /** Returns the error for a column that the user specified as `wanted` but that is not among `names`. */
+  noColumn(wanted: string, names: readonly string[]): LogError {
+    const near = this.#namedBy === "command" ? nearest(wanted, names.slice(0, COMPARED_MAX)) : undefined;
+    const suggestion = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
+    return this.fatal(FILE_START, `the file has no column ${quoted(wanted)}${suggestion}`);
   }
 
-  /** Throws LogError when something was found. */
+  /** Throws a LogError if any problem has been recorded. */
   check(): void {
-    if (this.#told.length > 0) throw this.#error(false);
+    if (this.#reported.length > 0) throw this.#error(false);
   }
 
   #error(isNoLog: boolean): LogError {
-    const told = this.#told.map((problem, i) =>
-      i === TOLD_MAX - 1 && this.#more > 0
+    const reported = this.#reported.map((problem, i) =>
+      i === REPORTED_MAX - 1 && this.#more > 0
         ? {
             ...problem,
             message: `${problem.message} (and ${this.#more === COUNTED_MAX ? "at least " : ""}${this.#more} more)`,
           }
         : problem,
     );
-    return new LogError(told, isNoLog);
+    return new LogError(reported, isNoLog);
   }
 }
 
-/** The place of what concerns a whole file. */
-export const BEGINNING: Cell = { text: "", offset: 0 };
+/** The position used for problems that concern the whole file. */
+export const FILE_START: LogCell = { text: "", offset: 0 };

@@ -1,51 +1,67 @@
 /**
- * What Prometheus answers to /api/v1/query_range: of `up`, `probe_success` and whatever else is 1 while a part works and 0 while
- * it does not; of `kube_node_status_condition`; and of `ALERTS`, which is there while something is wrong.
+ * Reads outages from a Prometheus /api/v1/query_range response. It supports `up`, `probe_success` and any
+ * other metric that is 1 while a component works and 0 otherwise, as well as `kube_node_status_condition` and
+ * `ALERTS`, which is present only while an alert is active.
  */
-import { type Fields, fieldsOf, itemsOf, textOf } from "./json-values.ts";
-import { counted, type Entry, type Log, type LogOptions, type Period, spanning } from "./log.ts";
-import { BEGINNING, type Problems, quoted } from "./problems.ts";
+import { fieldsOf, itemsOf, type JsonFields, textOf } from "./json-values.ts";
+import { counted, type Log, type LogEntry, type LogOptions, type Period, spanning } from "./log.ts";
+import { FILE_START, type LogProblems, quoted } from "./problems.ts";
 import { TIME_MAX } from "./times.ts";
 
 interface Series {
-  readonly labels: Fields;
-  /** In the order of their times, s. */
+  readonly labels: JsonFields;
+  /** The samples in chronological order, with times in seconds since the Unix epoch. */
   readonly samples: readonly { readonly time: number; readonly isDown: boolean }[];
 }
 
-/** Labels that name a part, the likeliest first: `instance` of kube_node_status_condition is whoever reports it. */
+/**
+ * The labels that can name a component, the most likely first. `instance` comes late because in
+ * kube_node_status_condition it names the exporter, not the node.
+ */
 const LABELS = ["node", "host", "hostname", "nodename", "host_name", "instance", "service", "job"];
 
-export function isOfPrometheus(json: unknown): boolean {
+export function isPrometheusResponse(json: unknown): boolean {
   const { data, errorType } = fieldsOf(json);
   return "resultType" in fieldsOf(data) || errorType !== undefined;
 }
 
-/** Throws LogError. */
-export function readPrometheus(json: unknown, { part: told }: LogOptions, problems: Problems): Log {
+/**
+ * Converts a Prometheus range query response to an outage log. Throws a LogError if the response is invalid.
+ */
+export function readPrometheus(
+  json: unknown,
+  { part: requestedLabel }: LogOptions,
+  problems: LogProblems,
+): Log {
   const { resultType, result } = fieldsOf(fieldsOf(json).data);
   if (resultType !== "matrix")
     throw problems.fatal(
-      BEGINNING,
+      FILE_START,
       "this Prometheus response is not a range query result; save a response of /api/v1/query_range",
     );
-  const all = telling(itemsOf(result).map(fieldsOf)).map((one) => seriesOf(one, problems));
-  const label = told ?? LABELS.find((name) => all.some(({ labels }) => textOf(labels[name]) !== ""));
+  const allSeries = relevantSeries(itemsOf(result).map(fieldsOf)).map((series) => seriesOf(series, problems));
+  const label =
+    requestedLabel ?? LABELS.find((name) => allSeries.some(({ labels }) => textOf(labels[name]) !== ""));
   const partOf = ({ labels }: Series) => (label === undefined ? "" : withoutAddress(textOf(labels[label])));
-  const named = all.filter((one) => one.samples.length > 0 && (label === undefined || partOf(one) !== ""));
+  const named = allSeries.filter(
+    (series) => series.samples.length > 0 && (label === undefined || partOf(series) !== ""),
+  );
   if (named.length === 0)
     throw problems.fatal(
-      BEGINNING,
-      `the response contains no samples${told ? ` with the label ${quoted(told)}` : ""}`,
+      FILE_START,
+      `the response contains no samples${requestedLabel ? ` with the label ${quoted(requestedLabel)}` : ""}`,
     );
   const step = stepOf(named);
   const last = named.reduce((latest, { samples }) => Math.max(latest, samples[samples.length - 1].time), 0);
   const isEverUp = named.some(({ samples }) => samples.some(({ isDown }) => !isDown));
-  const entries = named.flatMap((one) => outagesOf(one, partOf(one), step, isEverUp ? last : Infinity));
-  const skipped = all.length - named.length;
+  const entries = named.flatMap((series) =>
+    outagesOf(series, partOf(series), step, isEverUp ? last : Infinity),
+  );
+  const skipped = allSeries.length - named.length;
   return {
     entries: entries.sort((a, b) => a.start - b.start),
-    columns: label === undefined ? [] : [{ role: "part", name: label, isGuessed: told === undefined }],
+    columns:
+      label === undefined ? [] : [{ role: "part", name: label, isGuessed: requestedLabel === undefined }],
     first: named.reduce((earliest, { samples }) => Math.min(earliest, samples[0].time), last),
     last: last + step,
     resolution: step,
@@ -61,18 +77,19 @@ export function readPrometheus(json: unknown, { part: told }: LogOptions, proble
   };
 }
 
-/** Of a node's conditions only that it is ready; of alerts only those that fire. */
-function telling(result: readonly Fields[]): Fields[] {
-  const labelsOf = ({ metric }: Fields) => fieldsOf(metric);
-  const isReady = ({ condition, status }: Fields) => condition === "Ready" && status === "true";
-  if (result.some((one) => isReady(labelsOf(one)))) return result.filter((one) => isReady(labelsOf(one)));
-  return result.filter((one) => {
-    const { condition = "Ready", alertstate } = labelsOf(one);
+/** Keeps the series that indicate outages: only Ready among node conditions, and only firing alerts. */
+function relevantSeries(result: readonly JsonFields[]): JsonFields[] {
+  const labelsOf = ({ metric }: JsonFields) => fieldsOf(metric);
+  const isReady = ({ condition, status }: JsonFields) => condition === "Ready" && status === "true";
+  if (result.some((series) => isReady(labelsOf(series))))
+    return result.filter((series) => isReady(labelsOf(series)));
+  return result.filter((series) => {
+    const { condition = "Ready", alertstate } = labelsOf(series);
     return condition === "Ready" && alertstate !== "pending";
   });
 }
 
-function seriesOf({ metric, values }: Fields, problems: Problems): Series {
+function seriesOf({ metric, values }: JsonFields, problems: LogProblems): Series {
   const labels = fieldsOf(metric);
   const isNotReady = labels.condition === "Ready" && ["false", "unknown"].includes(textOf(labels.status));
   const down = isNotReady || "alertname" in labels ? "1" : "0";
@@ -88,51 +105,59 @@ function seriesOf({ metric, values }: Fields, problems: Problems): Series {
     if (cell.text !== "0" && cell.text !== "1")
       throw problems.fatal(
         cell,
-        `${problems.called(cell)} is neither 0 nor 1; query a 0/1 metric such as up, or append "> bool 0" to the query`,
+        `${problems.describe(cell)} is neither 0 nor 1; query a 0/1 metric such as up, or append "> bool 0" to the query`,
       );
     return [{ time: Math.round(time), isDown: cell.text === down }];
   });
   return { labels, samples: samples.sort((a, b) => a.time - b.time) };
 }
 
-/** `esx07` of `esx07:9100` and of `https://esx07/health`. */
+/**
+ * Extracts the host name from an `instance` label, such as `esx07` from `esx07:9100` or
+ * `https://esx07/health`.
+ */
 function withoutAddress(instance: string): string {
   const host = /^\w+:\/\/([^/]*)/.exec(instance)?.[1] ?? instance;
   return /^\[(.*)\](?::\d+)?$/.exec(host)?.[1] ?? /^([^:]*):\d+$/.exec(host)?.[1] ?? host;
 }
 
-/** The usual time between two samples, s. */
-function stepOf(all: readonly Series[]): number {
-  const gaps = all.flatMap(({ samples }) => samples.slice(1).map(({ time }, i) => time - samples[i].time));
+/** Estimates the query's step, which is the time between consecutive samples, in seconds. */
+function stepOf(allSeries: readonly Series[]): number {
+  const gaps = allSeries.flatMap(({ samples }) =>
+    samples.slice(1).map(({ time }, i) => time - samples[i].time),
+  );
   const sorted = Float64Array.from(gaps.filter((gap) => gap > 0)).sort();
-  // Of alerts most gaps may be those between two of them.
+  // Use the 10th percentile, because in an alert series most gaps may lie between separate alerts.
   return sorted[Math.floor(sorted.length / 10)] ?? 60;
 }
 
-/** From the first sample that is down to the first that is not, or is missing. What is down at `last` is still open. */
-function outagesOf({ samples }: Series, part: string, step: number, last: number): Entry[] {
+/**
+ * Returns the outages in a series. Each lasts from the first down sample until a sample is up or missing. An
+ * outage that includes the sample at time `last` is still open.
+ */
+function outagesOf({ samples }: Series, part: string, step: number, last: number): LogEntry[] {
   const outages: { start: number; end: number }[] = [];
   for (const [i, { time, isDown }] of samples.entries()) {
     if (!isDown) continue;
     const end = time === last ? Infinity : time + step;
-    const goesOn = samples[i - 1]?.isDown && time - samples[i - 1].time < 1.5 * step;
-    if (goesOn) outages[outages.length - 1].end = end;
+    const continues = samples[i - 1]?.isDown && time - samples[i - 1].time < 1.5 * step;
+    if (continues) outages[outages.length - 1].end = end;
     else outages.push({ start: time, end });
   }
   return outages.map((outage) => ({ part, ...outage, cause: "" }));
 }
 
-/** From when each part was first seen to work until it was last seen. */
+/** Returns the monitored period of each component, from its first up sample to the end of its last sample. */
 function periodsOf(
-  all: readonly Series[],
-  partOf: (one: Series) => string,
+  allSeries: readonly Series[],
+  partOf: (series: Series) => string,
   step: number,
 ): Map<string, Period> {
   const periods = new Map<string, Period>();
-  for (const one of all) {
-    const until = one.samples[one.samples.length - 1].time + step;
-    const from = one.samples.find(({ isDown }) => !isDown)?.time ?? until;
-    periods.set(partOf(one), spanning({ from, until }, periods.get(partOf(one))));
+  for (const series of allSeries) {
+    const until = series.samples[series.samples.length - 1].time + step;
+    const from = series.samples.find(({ isDown }) => !isDown)?.time ?? until;
+    periods.set(partOf(series), spanning({ from, until }, periods.get(partOf(series))));
   }
   return periods;
 }

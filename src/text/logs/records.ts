@@ -1,13 +1,16 @@
-/** Incidents in JSON as rows: a status page's incidents.json, and the lists that PagerDuty's and ServiceNow's interfaces answer with. */
-import { type Fields, fieldsOf, itemsOf, textOf } from "./json-values.ts";
+/**
+ * Converts incidents in JSON to rows. It supports a status page's incidents.json and the lists that the
+ * PagerDuty and ServiceNow APIs return.
+ */
+import { fieldsOf, itemsOf, type JsonFields, textOf } from "./json-values.ts";
 import { counted } from "./log.ts";
-import type { Rows } from "./tickets.ts";
+import type { TicketRows } from "./tickets.ts";
 
-/** Records whose keys name the columns. */
-const NAMING = 100;
+/** The number of leading records whose keys determine the column names. */
+const HEADER_RECORDS = 100;
 
-/** Undefined if there is no list where these have theirs. */
-export function recordsIn(json: unknown): Rows | undefined {
+/** Returns the incidents in `json` as rows, or undefined if it has no list in any of the expected places. */
+export function recordsIn(json: unknown): TicketRows | undefined {
   const { incidents, result, data } = fieldsOf(json);
   const list = [json, incidents, result, data].find(Array.isArray)?.map(fieldsOf);
   if (list === undefined) return undefined;
@@ -18,8 +21,8 @@ export function recordsIn(json: unknown): Rows | undefined {
   return { ...rowsOf(outages), notes };
 }
 
-function rowsOf(records: readonly Fields[]): Rows {
-  const names = [...new Set(records.slice(0, NAMING).flatMap(Object.keys))];
+function rowsOf(records: readonly JsonFields[]): TicketRows {
+  const names = [...new Set(records.slice(0, HEADER_RECORDS).flatMap(Object.keys))];
   return {
     names,
     length: records.length,
@@ -27,7 +30,9 @@ function rowsOf(records: readonly Fields[]): Rows {
   };
 }
 
-/** What a reference to something else is called. */
+/**
+ * Returns a field's value as text. If the value refers to another object, returns that object's display name.
+ */
 function nameOf(value: unknown): string {
   const { name, summary, display_value } = fieldsOf(value);
   return textOf(name ?? summary ?? display_value ?? value);
@@ -36,20 +41,26 @@ function nameOf(value: unknown): string {
 const DOWN = ["partial_outage", "major_outage"];
 
 /**
- * The components that an update says were out, not merely slow; where no update says, all of the incident. None for maintenance
- * and for notices.
+ * Converts a status page incident to a row with the components that its updates report as down, not merely
+ * degraded. If no update names components, all components of the incident count. Maintenance and notices give
+ * no row.
  */
-function outageOfStatusPage(incident: Fields): Fields[] {
+function outageOfStatusPage(incident: JsonFields): JsonFields[] {
   const { impact, components, incident_updates, started_at, created_at, resolved_at } = incident;
-  const told = itemsOf(incident_updates)
+  const affected = itemsOf(incident_updates)
     .flatMap((update) => itemsOf(fieldsOf(update).affected_components).map(fieldsOf))
     .filter(({ new_status }) => new_status !== "operational");
-  const down = told.filter(({ new_status }) => DOWN.includes(textOf(new_status)));
-  const isOutage = told.length > 0 ? down.length > 0 : impact !== "none" && impact !== "maintenance";
+  const down = affected.filter(({ new_status }) => DOWN.includes(textOf(new_status)));
+  const isOutage = affected.length > 0 ? down.length > 0 : impact !== "none" && impact !== "maintenance";
   if (!isOutage) return [];
-  // Updates put the name of a component's group before its own.
-  const own = new Map(itemsOf(components).map((one) => [fieldsOf(one).id ?? one, one]));
-  const parts = told.length > 0 ? down.map((one) => own.get(one.code ?? one) ?? one) : [...own.values()];
+  // Prefer the incident's own component names, because updates prefix them with the name of their group.
+  const componentsById = new Map(
+    itemsOf(components).map((component) => [fieldsOf(component).id ?? component, component]),
+  );
+  const parts =
+    affected.length > 0
+      ? down.map((component) => componentsById.get(component.code ?? component) ?? component)
+      : [...componentsById.values()];
   return [
     { started_at: started_at ?? created_at, resolved_at, ...(parts.length > 0 && { components: parts }) },
   ];

@@ -1,13 +1,19 @@
-/** Time zones by name, from the tables that JavaScript has. A "wall" time is what a clock shows, in s since it showed 1970. */
+/**
+ * Resolves time zone names with the `Intl` database. A wall time is a local clock reading, expressed in
+ * seconds since that clock showed the start of 1970.
+ */
 import type { IsoTime } from "../iso-time.ts";
 import { DAY, HOUR } from "../units.ts";
 
-/** Seconds that clocks are ahead of UTC at a moment, s since 1970. */
+/** A time zone: a function from seconds since the Unix epoch to the zone's offset from UTC, in seconds. */
 export type Zone = (moment: number) => number;
 
 export const UTC: Zone = () => 0;
 
-/** In winter, in summer, hours ahead in winter, and a place where that is so. CST is America's and IST India's. */
+/**
+ * The known zone abbreviations. Each row has the standard name, the daylight saving name, the standard offset
+ * in hours and a matching IANA zone. CST means US Central Time, and IST means India.
+ */
 const ABBREVIATIONS: readonly (readonly [string, string, number, string])[] = [
   ["GMT", "BST", 0, "Europe/London"],
   ["WET", "WEST", 0, "Europe/Lisbon"],
@@ -30,24 +36,33 @@ const ABBREVIATIONS: readonly (readonly [string, string, number, string])[] = [
 
 export const ZONE_EXAMPLES = "Europe/Berlin, CET, UTC or +01:00";
 
-/** The zone that a whole log is in: `CET` has summer time then. Undefined for a name that is none. */
+/**
+ * Returns the time zone for a whole log, or undefined if `name` is unknown. An abbreviation such as `CET`
+ * includes daylight saving time here.
+ */
 export function zoneCalled(name: string): Zone | undefined {
   const word = name.toUpperCase();
   const place = ABBREVIATIONS.find(([winter, summer]) => word === winter || word === (summer || winter));
-  return offsetZone(word) ?? placeZone(place?.[3] ?? name);
+  return offsetZone(word) ?? ianaZone(place?.[3] ?? name);
 }
 
-/** The zone that is written after one time: `CET` is an hour ahead then, and `CEST` two. */
+/**
+ * Returns the time zone that follows a single timestamp. Abbreviations are fixed offsets here: `CET` is
+ * UTC+1, and `CEST` is UTC+2.
+ */
 export function zoneAfterTime(name: string): Zone | undefined {
   const word = name.toUpperCase();
   for (const [winter, summer, hours] of ABBREVIATIONS) {
     if (word === winter) return () => hours * HOUR;
     if (word === summer) return () => (hours + 1) * HOUR;
   }
-  return offsetZone(word) ?? placeZone(name);
+  return offsetZone(word) ?? ianaZone(name);
 }
 
-/** Seconds since 1970. Of the hour that comes twice in autumn the first, unless that is before `notBefore`. */
+/**
+ * Converts a time in `zone` to seconds since the Unix epoch. In the hour that repeats when daylight saving
+ * time ends, it picks the first occurrence unless that is before `notBefore`.
+ */
 export function momentOf({ seconds, hasZone }: IsoTime, zone: Zone, notBefore = -Infinity): number {
   if (hasZone) return seconds;
   const [before, after] = [seconds - zone(seconds - DAY), seconds - zone(seconds + DAY)];
@@ -62,15 +77,18 @@ function offsetZone(word: string): Zone | undefined {
   return sign === undefined ? undefined : () => ahead;
 }
 
-/** To make one takes as long as to read a thousand times. */
-const PLACES = new Map<string, Zone>();
+/**
+ * A cache of IANA zones, keyed by lowercase name. Creating one takes as long as parsing a thousand
+ * timestamps.
+ */
+const IANA_ZONES = new Map<string, Zone>();
 
-function placeZone(name: string): Zone | undefined {
-  // Of other abbreviations JavaScript makes what nobody means: BST is Bangladesh.
+function ianaZone(name: string): Zone | undefined {
+  // Accept only Area/City names, because `Intl` misreads abbreviations: it takes BST for Bangladesh.
   if (!/^[a-z]+\/[\w/+-]+$/i.test(name)) return undefined;
   try {
-    const zone = PLACES.get(name.toLowerCase()) ?? zoneOf(name);
-    PLACES.set(name.toLowerCase(), zone);
+    const zone = IANA_ZONES.get(name.toLowerCase()) ?? zoneOf(name);
+    IANA_ZONES.set(name.toLowerCase(), zone);
     return zone;
   } catch {
     return undefined;

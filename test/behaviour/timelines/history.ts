@@ -133,7 +133,7 @@ export class History {
     };
     before(events, "hostLost", (index) => tell(`${host(index)} down`));
     before(events, "hostReturned", (index) => tell(`${host(index)} back`));
-    for (const told of [events, simulation.records]) {
+    for (const told of [events, simulation.recordOnly]) {
       before(told, "instanceLost", (index) => tell(`${instance(index)} lost`));
     }
     before(events, "instanceStarting", (index) => tell(`${instance(index)} starts on ${hostOf(index)}`));
@@ -149,7 +149,7 @@ export class History {
     before(events, "maintenanceBegan", (index) => tell(`maintenance of ${host(index)}`));
     before(events, "hostDeclaredDead", (index) => tell(`${host(index)} declared dead`));
     const { firstQuorum, firstInstance, firstDomain, firstService } = parts;
-    before(simulation.records, "partChanged", (service) => tell(`${names[service]} down`));
+    before(simulation.recordOnly, "partChanged", (service) => tell(`${names[service]} down`));
     before(events, "partChanged", (part, up) => {
       if (part >= firstService) tell(`${names[part]} ${up ? "up" : "down"}`);
       const isInstance = part >= firstInstance && part < firstDomain;

@@ -2,7 +2,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, wri
 import { describe, expect, test } from "vitest";
 import { writeReport } from "../../../src/report/write.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
-import { stretchesIn, writePart } from "../../../src/storage/folder/part-file.ts";
+import { readCheckpointBlocks, writeCheckpoint } from "../../../src/storage/folder/checkpoint-file.ts";
 import { provedTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "../quorate.ts";
@@ -65,10 +65,10 @@ test("what is there is not simulated again, be it a part or a finished run", asy
   await plain("run", "-n", "10", "-o", "out", "--part", "1/2");
   // Replication 0 is given a number of events that no simulation has.
   for (const path of partsIn("out")) {
-    const stretches = stretchesIn(path).map((stretch) => ({ ...stretch, batches: stretch.read() }));
+    const stretches = readCheckpointBlocks(path).map((stretch) => ({ ...stretch, batches: stretch.read() }));
     if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
     rmSync(path);
-    writePart(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
+    writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
   }
   for (const more of [[], ["-n", "20"]]) {
     const { stdout } = await typed("resume", "out", "--json", "--no-report", ...more);

@@ -1,6 +1,6 @@
 /** A sample of the fuzzer's cases (test/slow/fuzz.test.ts has all), and that it would notice. */
 import { expect, test } from "vitest";
-import { faultOf } from "../../../fuzz/faults.ts";
+import { violationOf } from "../../../fuzz/violations.ts";
 import { tried } from "../../support/fuzzed.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -29,6 +29,6 @@ test.each([
   { megabytes: 1600 },
   { isUntouched: false },
 ])("fault %# is one", (fault) => {
-  expect(faultOf("validate --json", REFUSED)).toBeUndefined();
-  expect(faultOf("validate --json", { ...REFUSED, ...fault })).toBeDefined();
+  expect(violationOf("validate --json", REFUSED)).toBeUndefined();
+  expect(violationOf("validate --json", { ...REFUSED, ...fault })).toBeDefined();
 });

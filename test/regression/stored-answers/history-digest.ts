@@ -5,8 +5,8 @@ import { tableFromIPC } from "apache-arrow";
 import { timelineDictionaries } from "../../../src/engine/observers/timeline.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { exponential, mean } from "../../../src/kernel/distributions.ts";
-import { dictionaries } from "../../../src/metrics/accumulators/possible-rows.ts";
-import { ExperimentRecord, recordedModel } from "../../../src/metrics/accumulators/record.ts";
+import { dictionaries } from "../../../src/metrics/accumulators/row-validation.ts";
+import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../src/metrics/estimates/metric-rows.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -25,7 +25,7 @@ export function digestOf(model: Model, replications: number): Digest {
     timelines.push(simulation.takeTimeline());
   }
   const batches = simulation.take();
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   record.add(batches);
   const estimates = estimate(record, 0.95);
   return {

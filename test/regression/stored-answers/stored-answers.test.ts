@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
-import { runExperiment } from "../../../src/runner/run.ts";
+import { executeRun } from "../../../src/runner/run.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
 import { compile, parseScenario, parseVariants, type Resolved } from "../../../src/scenario/index.ts";
 import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
@@ -79,7 +79,7 @@ describe("importance sampling gives the stored answers", () => {
   it.each(Object.entries(SAMPLED))("%s", async (name, text) => {
     const resolved = parseScenario(text, `${name}.yaml`);
     const model = compile(resolved);
-    const { result } = await runExperiment(runScenario(resolved, model), model, {
+    const { result } = await executeRun(runScenario(resolved, model), model, {
       seed: "stored",
       replications: 10,
       method: "forced",

@@ -4,7 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ReplayedEvent } from "../../../src/analysis/replay/replay.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { Story } from "../../../src/report/narrative/story.ts";
+import { IncidentNarrative } from "../../../src/report/narrative/incident-narrative.ts";
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
 import { inBrackets } from "../../../src/text/format/rough.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
@@ -78,7 +78,7 @@ describe.each(BROWSERS)("in %s", (name) => {
       const told: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
       const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
       expect(
-        new Story(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
+        new IncidentNarrative(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
       ).toEqual(told.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
       found(`${told.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
     },

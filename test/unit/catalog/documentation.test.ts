@@ -1,7 +1,7 @@
 /** docs/reference/field-data.md has a generated summary of each data set. UPDATE_DOCS=1 regenerates them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type Facts, isFact } from "../../../src/catalog/fact.ts";
+import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
 import { shortText } from "../../../src/scenario/schema/type.ts";
 
@@ -10,17 +10,17 @@ const MARKER =
   "<!-- Generated below this line: UPDATE_DOCS=1 npx vitest run test/unit/catalog/documentation.test.ts -->\n";
 const RATE_LABELS = { mtbf: "MTBF", afr: "AFR", lifetime: "lifetime", chance: "probability" };
 
-function rateText(failure: Facts): string {
+function rateText(failure: DefaultTree): string {
   for (const [key, label] of Object.entries(RATE_LABELS)) {
     const rate = failure[key];
-    if (isFact(rate)) return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
+    if (isSourcedDefault(rate)) return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
   }
   throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
 }
 
 function summary({ name, title, citation, leavesOut, kinds }: FieldData): string {
   const rates = Object.entries(kinds).flatMap(([kind, failures]) =>
-    Object.entries(failures).map(([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as Facts)}`),
+    Object.entries(failures).map(([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as DefaultTree)}`),
   );
   const limitations = leavesOut.map((line) => `- ${line}\n`).join("");
   return `## ${name}\n\n${title}. ${citation}.\n\nFailures: ${rates.join("; ")}.\n\nLimitations:\n\n${limitations}`;

@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { afterEach, expect, test, vi } from "vitest";
-import { type Fact, type Facts, isFact } from "../../../src/catalog/fact.ts";
+import { type SourcedDefault, type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
 import { register } from "../../../src/cli/field-data.ts";
 import { listed } from "../../../src/text/nearest.ts";
@@ -22,9 +22,9 @@ async function fieldData(...words: string[]): Promise<string> {
   return printed;
 }
 
-function factsIn(facts: Facts, prefix = ""): [string, Fact][] {
-  return Object.entries(facts).flatMap(([key, child]): [string, Fact][] =>
-    isFact(child) ? [[`${prefix}${key}`, child]] : factsIn(child, `${prefix}${key}.`),
+function factsIn(facts: DefaultTree, prefix = ""): [string, SourcedDefault][] {
+  return Object.entries(facts).flatMap(([key, child]): [string, SourcedDefault][] =>
+    isSourcedDefault(child) ? [[`${prefix}${key}`, child]] : factsIn(child, `${prefix}${key}.`),
   );
 }
 

@@ -1,6 +1,6 @@
 /** What is said to have changed between two imports. */
 import { expect, test } from "vitest";
-import { changesBetween, newlyFragile } from "../../../src/import/changes.ts";
+import { changesBetween, newSinglePoints } from "../../../src/import/changes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { useImport } from "./imported.ts";
 import { siteNodes, sitePlaces, siteSheets, siteVms } from "./site.ts";
@@ -79,5 +79,5 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
 ])("%s", async (_, sheets, changes, fragile) => {
   const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
   expect(changesBetween(before, now)).toEqual(changes);
-  expect(newlyFragile(before.model, now.model)).toEqual(fragile);
+  expect(newSinglePoints(before.model, now.model)).toEqual(fragile);
 });

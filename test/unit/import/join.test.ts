@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstScenario } from "../../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { singlePointWarnings } from "../../../src/warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 import { cases } from "../../support/cases.ts";
 import { around, counted, type Files, useImport } from "./imported.ts";

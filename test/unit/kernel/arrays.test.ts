@@ -52,7 +52,7 @@ test("the way back to a mark leaves all as a snapshot has it, also from marks wi
           marks.push(all());
           arrays.mark();
         } else if (what === "back" && marks.length > 0) {
-          arrays.goBack();
+          arrays.rollBack();
           expect(all()).toBe(marks.pop());
         } else if (what === "push") stack[used[0]++] = value;
         else if (what === "pop" && used[0] > 0) stack[--used[0]] = Infinity;

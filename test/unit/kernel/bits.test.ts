@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Bits } from "../../../src/kernel/bits.ts";
+import { BitSet } from "../../../src/kernel/bit-set.ts";
 
 test.each([1, 31, 32, 33, 96, 200])("bits of %i numbers are a set in ascending order", (end) => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(end - 1), fc.boolean()), { maxLength: 60 }), (changes) => {
-      const bits = new Bits(end, (length) => new Int32Array(length));
+      const bits = new BitSet(end, (length) => new Int32Array(length));
       for (const [number, isIn] of changes) bits.set(number, isIn);
       const expected = [...new Map(changes)].flatMap(([number, isIn]) => (isIn ? number : []));
       const found: number[] = [];

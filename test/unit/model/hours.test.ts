@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { afterHours, nextOpen } from "../../../src/model/hours.ts";
-import { Given, Reading } from "../../../src/scenario/schema/given.ts";
+import { addWorkingTime, nextOpen } from "../../../src/model/hours.ts";
+import { ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
 import { hours } from "../../../src/scenario/schema/hours.ts";
 import { HOUR } from "../../../src/text/units.ts";
 
-const read = (written: unknown, reading = new Reading()) =>
-  new Given(reading, ["hours"], written).read(hours);
+const read = (written: unknown, reading = new ReadContext()) =>
+  new ConfigNode(reading, ["hours"], written).read(hours);
 
 test.each([
   ["Mon..Tue 08:00..18:30", "8,18.5 32,42.5"],
@@ -25,9 +25,9 @@ test.each([
 test.each(["", "weekdays", "Mon 25:00..26:00", "Mon 08:00..08:00", "9..17", 8, "Mon 08:61..09:00"])(
   "%j is refused",
   (written) => {
-    const reading = new Reading();
+    const reading = new ReadContext();
     read(written, reading);
-    expect(reading.findings).toHaveLength(1);
+    expect(reading.diagnostics).toHaveLength(1);
   },
 );
 
@@ -39,7 +39,7 @@ test("against counting hour by hour", () => {
     const later = open.filter((one) => one >= hour);
     const found = [
       nextOpen(nights, hour * HOUR),
-      ...[0, 5, 24, 61].map((n) => afterHours(nights, hour * HOUR, n * HOUR)),
+      ...[0, 5, 24, 61].map((n) => addWorkingTime(nights, hour * HOUR, n * HOUR)),
     ];
     expect(found).toEqual([0, 0, 5, 24, 61].map((n) => later[n] * HOUR));
   }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { comparedNeeds } from "../../../src/model/needs-less.ts";
+import { implicationTestOf } from "../../../src/model/service-implication.ts";
 import type { Part, Term } from "../../../src/model/services.ts";
 import { uniforms } from "../statistics/random.ts";
 
@@ -20,7 +20,7 @@ const SERVICES: { terms: Term[] }[] = [
 ];
 
 test("less of the same, fewer terms, and what is itself needed need less", () => {
-  const needsLess = comparedNeeds(SERVICES);
+  const needsLess = implicationTestOf(SERVICES);
   const pairs = SERVICES.flatMap((_, less) =>
     SERVICES.flatMap((_, more) => (needsLess(less, more) ? [`${less}<${more}`] : [])),
   );
@@ -29,9 +29,9 @@ test("less of the same, fewer terms, and what is itself needed need less", () =>
 });
 
 test("a service without known needs is not compared, nor one that counts a part twice", () => {
-  expect(comparedNeeds([{}, {}])(0, 1)).toBe(false);
+  expect(implicationTestOf([{}, {}])(0, 1)).toBe(false);
   const twice = { terms: [{ need: 2, parts: hosts(0, 0, 1) }] };
-  expect(comparedNeeds([{ terms: [{ need: 2, parts: hosts(0, 1) }] }, twice])(0, 1)).toBe(false);
+  expect(implicationTestOf([{ terms: [{ need: 2, parts: hosts(0, 1) }] }, twice])(0, 1)).toBe(false);
 });
 
 test("what needs less is up in every state in which the other is: 2,000 random pairs, all states of six hosts", () => {
@@ -45,7 +45,7 @@ test("what needs less is up in every state in which the other is: 2,000 random p
   let found = 0;
   for (let pair = 0; pair < 2000; pair++) {
     const [less, more] = [0, 1].map(() => Array.from({ length: uniform() < 0.5 ? 1 : 2 }, termOf));
-    if (!comparedNeeds([{ terms: less }, { terms: more }])(0, 1)) continue;
+    if (!implicationTestOf([{ terms: less }, { terms: more }])(0, 1)) continue;
     found++;
     for (let state = 0; state < 64; state++) if (isUp(more, state)) expect(isUp(less, state)).toBe(true);
   }

@@ -1,15 +1,15 @@
 /** What the threads of the page do, without a browser. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Answer } from "../../../src/analysis/live/sharpen.ts";
+import type { LiveEstimate } from "../../../src/analysis/live/live-estimate.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { type Design, Simulator } from "../../../src/playground/simulator.ts";
+import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playground/simulator.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
 
 const HISTORY = { seed: "1", replication: 0 };
 
-function design(name: string, more: Partial<Design> = {}): Design {
+function design(name: string, more: Partial<PlaygroundDesign> = {}): PlaygroundDesign {
   return {
     text: readFileSync(`scenarios/${name}.yaml`, "utf8"),
     fileName: "t.yaml",
@@ -21,9 +21,9 @@ function design(name: string, more: Partial<Design> = {}): Design {
 }
 
 provedTest("the answer sharpens to that of a run, to the last bit", async () => {
-  const simulator = new Simulator(design("textbook-two-of-three"));
-  const answers: Answer[] = [];
-  await simulator.sharpen(
+  const simulator = new PlaygroundSimulator(design("textbook-two-of-three"));
+  const answers: LiveEstimate[] = [];
+  await simulator.refineEstimate(
     "1",
     1,
     async (task) => simulator.run(task),
@@ -45,20 +45,20 @@ provedTest("the answer sharpens to that of a run, to the last bit", async () => 
 test.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
   "the knobs of %s change nothing where they stand",
   (name) => {
-    const { knobs, model } = new Simulator(design(name)).begin(HISTORY);
-    const set = knobs
+    const { settings, model } = new PlaygroundSimulator(design(name)).begin(HISTORY);
+    const set = settings
       .filter(({ value }) => value !== "")
       .map(({ path, value }) => [path, /^\d+$/.test(value) ? Number(value) : value]);
     expect(set.length).toBeGreaterThan(8);
     const rates = set.filter(([path]) => !String(path).endsWith("recovery"));
     expect(
-      new Simulator(design(name, { overrides: Object.fromEntries(rates) })).begin(HISTORY).model,
+      new PlaygroundSimulator(design(name, { overrides: Object.fromEntries(rates) })).begin(HISTORY).model,
     ).toEqual(model);
   },
 );
 
 test("on another platform, choices that it lacks give way, and are named", () => {
-  const { model, leftOut } = new Simulator(design("nested-three-deep", { platform: "openstack" })).begin(
+  const { model, leftOut } = new PlaygroundSimulator(design("nested-three-deep", { platform: "openstack" })).begin(
     HISTORY,
   );
   expect(model.clusters.map(({ platform }) => platform)).toEqual(["openstack", "openshift", "kubevirt"]);
@@ -67,8 +67,8 @@ test("on another platform, choices that it lacks give way, and are named", () =>
 
 test("the scenario that is saved has the variant, the changes and the script", () => {
   const overrides = { "clusters.prod.hosts.host.count": 15, script: [{ at: "1d", fail: "array" }] };
-  const simulator = new Simulator(design("same-workload", { variant: "openstack", overrides }));
-  const { script, scenario } = simulator.asText([
+  const simulator = new PlaygroundSimulator(design("same-workload", { variant: "openstack", overrides }));
+  const { script, scenario } = simulator.exportYaml([
     { verb: "fail", part: "rack-2", at: 90_061_001, lasts: 14_400_000 },
   ]);
   expect(script).toBe("script:\n  - {at: 1d, fail: array}\n  - {at: 1d1h1m1.001s, fail: rack-2, for: 4h}\n");
@@ -81,7 +81,7 @@ test("the scenario that is saved has the variant, the changes and the script", (
 });
 
 test("a domain that is called like a group of hosts can stand in the script", () => {
-  const { scenario } = new Simulator(design("openshift-foundation")).asText([
+  const { scenario } = new PlaygroundSimulator(design("openshift-foundation")).exportYaml([
     { verb: "fail", part: "hall-1", at: 1 },
   ]);
   expect(compile(parseScenario(scenario, "t.yaml")).script.at(-1)?.part.kind).toBe("domain");

@@ -1,7 +1,7 @@
 /** A comparison in a folder, as `quorate compare` leaves it, made in this process. */
 import { join } from "node:path";
 import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
-import type { FinishedExperiment } from "../../../src/runner/under-way.ts";
+import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
 import { writeRows } from "../../../src/storage/write-rows.ts";
 import { DIFFERENCES } from "../../../src/tables/tables.ts";
@@ -11,12 +11,12 @@ import { runInto } from "./a-run.ts";
 export async function compareInto(
   folder: string,
   texts: Readonly<Record<string, string>>,
-): Promise<FinishedExperiment[]> {
-  const finished: FinishedExperiment[] = [];
+): Promise<FinishedRun[]> {
+  const finished: FinishedRun[] = [];
   for (const [i, [name, text]] of Object.entries(texts).entries())
     finished.push(await runInto(join(folder, `v${i}`), text, { name }));
   const rows = compareVariants(
-    finished.map(({ record }) => record),
+    finished.map(({ accumulator }) => accumulator),
     0.95,
   );
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, rows, {});

@@ -1,10 +1,10 @@
 /** Runs of scenarios into folders, in this process. */
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { learnBranches, withBranches } from "../../../src/runner/pool/branches.ts";
+import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
 import { runPlanned } from "../../../src/runner/run.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
-import type { FinishedExperiment } from "../../../src/runner/under-way.ts";
+import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
@@ -23,7 +23,7 @@ export async function runInto(
   folder: string,
   text: string,
   { replications = 20, seed = "1", variant, name = "small", isForced = false }: RunInto = {},
-): Promise<FinishedExperiment> {
+): Promise<FinishedRun> {
   const resolved = parseScenario(text, `${name}.yaml`, {}, {}, variant);
   const model = compile(resolved);
   const simulation = isForced ? new BranchingSimulation(model) : new Simulation(model);
@@ -32,12 +32,12 @@ export async function runInto(
     1,
     async () => {},
   );
-  const learned = isForced ? await learnBranches(runner, model, seed) : undefined;
+  const learned = isForced ? await tuneBranches(runner, model, seed) : undefined;
   const [finished] = await runPlanned([
     {
       scenario: runScenario(resolved, model),
       model,
-      simulated: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
+      sampling: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
       plan: { replications, pilotReplications: 0, services: [] },
       pilot: 0,
       options: {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { howSeldom } from "../../../src/report/how-seldom.ts";
+import { returnPeriodText } from "../../../src/report/return-period.ts";
 
 const YEAR = 365 * 86_400;
 
@@ -9,7 +9,7 @@ test.each([
   [7 * 86_400, "once in 7 days"],
   [YEAR, "once in 1 year"],
 ])("formats a return period of %d s as: %s", (apart, text) => {
-  expect(howSeldom("api", 7200, apart)).toBe(
+  expect(returnPeriodText("api", 7200, apart)).toBe(
     `An outage of api at least this long (2 h) is expected ${text}.`,
   );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { ExperimentRecord } from "../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
-import { PILOT_FIRST, planReplications } from "../../../src/runner/pilot.ts";
+import { FIRST_PILOT_REPLICATION, planReplications } from "../../../src/runner/pilot.ts";
 import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
 import { GivenSimulator, HOUR, LocalRunner, NAMELESS, YEAR } from "../../support/simulator.ts";
 import { exponential, uniforms } from "../statistics/random.ts";
@@ -35,8 +35,8 @@ describe("planReplications", () => {
     expect(plan?.services).toEqual([
       { service: "service 0", precision: 0.1, replications: plan?.replications },
     ]);
-    expect(Math.min(...runner.tasks.map(({ from }) => from))).toBe(PILOT_FIRST);
-    expect(Math.max(...runner.tasks.map(({ to }) => to))).toBe(PILOT_FIRST + 64);
+    expect(Math.min(...runner.tasks.map(({ from }) => from))).toBe(FIRST_PILOT_REPLICATION);
+    expect(Math.max(...runner.tasks.map(({ to }) => to))).toBe(FIRST_PILOT_REPLICATION + 64);
   });
 
   test("grows until every service has failed often enough; the rarest decides", async () => {
@@ -97,7 +97,7 @@ describe("the precision of several services", () => {
       const runner = new LocalRunner(() => new GivenSimulator(outages, 2), 1, no);
       const plan = await planReplications(runner, given, "s", { precision: 0.4, maximum: 20_000 }, 0.95);
       if (plan === undefined) throw new Error("not planned");
-      const record = new ExperimentRecord(given);
+      const record = new RunAccumulator(given);
       const simulator = new GivenSimulator(outages, 2);
       for (let replication = 0; replication < plan.replications; replication++) {
         simulator.run("s", replication);
@@ -121,7 +121,7 @@ describe("the precision of several services", () => {
 });
 
 describe("precisionWarnings", () => {
-  const record = new ExperimentRecord(model(3));
+  const record = new RunAccumulator(model(3));
   const simulator = sometimes(3)();
   for (let replication = 0; replication < 64; replication++) simulator.run("s", replication);
   record.add(simulator.take());

@@ -4,7 +4,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
 import { runPlanned } from "../../../src/runner/run.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
-import type { PlannedRun } from "../../../src/runner/under-way.ts";
+import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
@@ -21,7 +21,7 @@ function planned(outages: number, maximum: number): PlannedRun {
   return {
     scenario: runScenario(resolved, model),
     model,
-    simulated: {
+    sampling: {
       runner: new LocalRunner(
         () => simulation,
         1,
@@ -37,15 +37,15 @@ function planned(outages: number, maximum: number): PlannedRun {
 test("a run that falls short goes on, and so do those it is compared with", async () => {
   const [easy, hard] = await runPlanned([planned(100, 5000), planned(2, 5000)]);
   // A Poisson number of exponential times varies by 2 / 2 of its squared mean: (1.96 / 0.1)^2 = 384 are needed.
-  expect(hard.record.replications).toBeGreaterThan(384 / 1.5);
-  expect(hard.record.replications).toBeLessThan(384 * 2);
+  expect(hard.accumulator.replications).toBeGreaterThan(384 / 1.5);
+  expect(hard.accumulator.replications).toBeLessThan(384 * 2);
   expect(precisionReached(hard.result.services[0])).toBeLessThanOrEqual(0.1);
   expect(easy.result.run.replications).toEqual(hard.result.run.replications);
 });
 
 test("one that does not ends as planned", async () => {
-  const [{ record }] = await runPlanned([planned(100, 5000)]);
-  expect(record.replications).toBe(30);
+  const [{ accumulator }] = await runPlanned([planned(100, 5000)]);
+  expect(accumulator.replications).toBe(30);
 });
 
 test("none goes beyond the most that are allowed, and says that they were too few", async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { loadScenario, namesIn, parseScenario, unsaidRates } from "../../../src/scenario/index.ts";
+import { loadScenario, resolveNames, parseScenario, defaultRates } from "../../../src/scenario/index.ts";
 import { SMALL } from "./texts.ts";
 
 const valuesOf = (text: string, changes = {}) => parseScenario(text, "s.yaml", changes).values;
@@ -71,7 +71,7 @@ describe("explain", () => {
 
 test("names are told with what they stand for", () => {
   const racks = SMALL.replace("net: {kind: network, in: rack-1}", "net: {kind: network, count: 2, in: rack}");
-  expect(Object.fromEntries(namesIn(parseScenario(racks, "s.yaml")))).toMatchObject({
+  expect(Object.fromEntries(resolveNames(parseScenario(racks, "s.yaml")))).toMatchObject({
     "domains.rack.needs": "feed-1, feed-2",
     "clusters.prod.hosts.host.needs": "the nearest match for each component: net-1; net-2; ...",
     "services.api.quorum.etcd": "prod/cp-1, prod/cp-2, prod/cp-3",
@@ -79,23 +79,23 @@ test("names are told with what they stand for", () => {
     "services.web.needs.1": "api",
   });
   const both = SMALL.replace("50% of web, api", "1 of cp + web, all of web");
-  expect(Object.fromEntries(namesIn(parseScenario(both, "s.yaml")))).toMatchObject({
+  expect(Object.fromEntries(resolveNames(parseScenario(both, "s.yaml")))).toMatchObject({
     "services.web.needs.0": "any 1 of prod/cp-1, ..., prod/web-4 (7)",
     "services.web.needs.1": "all of prod/web-1, prod/web-2, prod/web-3, prod/web-4",
   });
 });
 
 test("rates that decide without being said are known", () => {
-  expect(unsaidRates(parseScenario(SMALL, "s.yaml"))).toEqual([
+  expect(defaultRates(parseScenario(SMALL, "s.yaml"))).toEqual([
     { cause: "feed outage", rate: "every 5y" },
     { cause: "net outage", rate: "10% a year" },
   ]);
   const old = SMALL.replace(/failures: {from: none.*}}/, "failures: {from: 3x, hardware: none}");
-  expect(unsaidRates(parseScenario(old, "s.yaml"))).toContainEqual({
+  expect(defaultRates(parseScenario(old, "s.yaml"))).toContainEqual({
     cause: "host crash",
     rate: "every 3.33y",
   });
   const chosen = SMALL.replace(/failures: {from: none.*}}/, "failures: google-cluster-year");
-  expect(unsaidRates(parseScenario(chosen, "s.yaml"))).toHaveLength(2);
-  expect(unsaidRates(parseScenario(`${SMALL}only: script\nscript: []\n`, "s.yaml"))).toEqual([]);
+  expect(defaultRates(parseScenario(chosen, "s.yaml"))).toHaveLength(2);
+  expect(defaultRates(parseScenario(`${SMALL}only: script\nscript: []\n`, "s.yaml"))).toEqual([]);
 });

@@ -155,8 +155,8 @@ test("an anchor can be used hundreds of times", () => {
 
 test("thousands of hosts can have a common cause", () => {
   const hosts = "count: 2000, failures: {f: {mtbf: 1000h, mttr: 0s, hits: {10%: all}}}";
-  const [{ asOne }] = modelOf(site({ hosts })).commonCauses;
-  expect(asOne?.weights.at(-1)).toBeCloseTo(0.1 / 3.6e6, 15);
+  const [{ jointFailure }] = modelOf(site({ hosts })).commonCauses;
+  expect(jointFailure?.weights.at(-1)).toBeCloseTo(0.1 / 3.6e6, 15);
 });
 
 provedTest("a history with too many events is given up early, by the worker threads too", async () => {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { type Facts, isFact } from "../../../src/catalog/fact.ts";
+import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 import { KINDS } from "../../../src/scenario/schema/kinds.ts";
@@ -22,9 +22,9 @@ function settingsAt(path: string): Settings {
 }
 
 function keysTable(settings: Settings): string {
-  const rows = Object.entries(settings).map(([key, { meaning, otherwise, isOptional, isRequired }]) => {
+  const rows = Object.entries(settings).map(([key, { meaning, fallback, isOptional, isRequired }]) => {
     const withoutValue = isOptional ? "" : isRequired ? "required" : "varies";
-    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${shortText(otherwise.value)}\``} |`;
+    return `| \`${key}\` | ${meaning} | ${fallback === undefined ? withoutValue : `\`${shortText(fallback.value)}\``} |`;
   });
   return ["| Key | Description | Default |", "|---|---|---|", ...rows].join("\n");
 }
@@ -36,8 +36,8 @@ const LOSSES = {
   isolate: "management network loss",
 };
 
-function startText({ chance, after }: Facts): string {
-  return isFact(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
+function startText({ chance, after }: DefaultTree): string {
+  return isSourcedDefault(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
 }
 
 /** Kinds that are alike share a row. */
@@ -45,9 +45,9 @@ function kindsTable(): string {
   const rows = new Map<string, string[]>();
   for (const [kind, { effect, failures }] of Object.entries(KINDS)) {
     const rates = Object.values(failures).map((failure) => {
-      const rate = isFact(failure) ? failure : (failure.mtbf ?? failure.afr);
-      const value = isFact(rate) ? String(rate.value) : "";
-      if (value === "") return startText(failure as Facts);
+      const rate = isSourcedDefault(failure) ? failure : (failure.mtbf ?? failure.afr);
+      const value = isSourcedDefault(rate) ? String(rate.value) : "";
+      if (value === "") return startText(failure as DefaultTree);
       return value.endsWith("%") ? `AFR ${value}` : `MTBF ${value}`;
     });
     const row = `${LOSSES[effect as keyof typeof LOSSES]} | ${rates.join("; ") || "none"}`;

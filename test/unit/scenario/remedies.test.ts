@@ -2,11 +2,11 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { isMap, type Path, pathText, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
-import { type Finding, Given, Reading } from "../../../src/scenario/schema/given.ts";
+import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
+import { type Diagnostic, ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
 import { KINDS } from "../../../src/scenario/schema/kinds.ts";
-import { managementOf } from "../../../src/scenario/schema/management.ts";
-import { exampleOf, LINES, TRIED } from "../../../src/scenario/schema/remedies.ts";
+import { managementDefaults } from "../../../src/scenario/schema/management.ts";
+import { exampleOf, EXAMPLE_LINES, KEY_SYNONYMS } from "../../../src/scenario/schema/key-suggestions.ts";
 import { scenario } from "../../../src/scenario/schema/scenario.ts";
 import { shortText, type Type } from "../../../src/scenario/schema/type.ts";
 import { cases } from "../../support/cases.ts";
@@ -27,10 +27,10 @@ changes: {patches: {to: prod, every: 30d}}
 script: [{at: 1h, fail: rack-1}]
 `) as RawMap;
 
-function findingsOf(tree: RawMap): Finding[] {
-  const reading = new Reading();
-  new Given(reading, [], tree, managementOf(tree)).read(scenario);
-  return reading.findings;
+function findingsOf(tree: RawMap): Diagnostic[] {
+  const reading = new ReadContext();
+  new ConfigNode(reading, [], tree, managementDefaults(tree)).read(scenario);
+  return reading.diagnostics;
 }
 
 /** Maps over maps; anything else takes the place of what is there. */
@@ -41,10 +41,10 @@ function lay(under: RawMap, over: RawMap): void {
   }
 }
 
-const isBelow = (path: Path, above: Path) => above.every((key, i) => String(path[i]) === String(key));
+const isBelow = (path: KeyPath, above: KeyPath) => above.every((key, i) => String(path[i]) === String(key));
 
 /** What the message about a wrong key says to write, or undefined; fails if that is refused where it is to stand. */
-function checkRemedy(at: Path, key: string, value: unknown): string | undefined {
+function checkRemedy(at: KeyPath, key: string, value: unknown): string | undefined {
   const tree = structuredClone(BASE);
   const place = valueAt(tree, at) as RawMap;
   if (Object.hasOwn(place, key)) return undefined;
@@ -89,7 +89,7 @@ const BY_NAME = [
 ];
 
 /** Every map of the base in which keys have a meaning. */
-function placesIn(value: unknown, path: Path = []): Path[] {
+function placesIn(value: unknown, path: KeyPath = []): KeyPath[] {
   if (Array.isArray(value)) return value.flatMap((one, i) => placesIn(one, [...path, i]));
   if (!isMap(value)) return [];
   const isByName = BY_NAME.includes(String(path.at(-1))) && !BY_NAME.includes(String(path.at(-2)));
@@ -100,7 +100,7 @@ function placesIn(value: unknown, path: Path = []): Path[] {
 const PLACES = placesIn(BASE);
 
 const WORDS = [
-  ...new Set([...Object.entries(TRIED), ...Object.values(LINES)].flat(2)),
+  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINES)].flat(2)),
   ...Object.keys(KINDS),
 ];
 const VALUES = [5, "2y", "10%", "rack-1", { count: 3 }, { every: "2y", for: "1h" }, ["rack-1"]];
@@ -124,8 +124,8 @@ test.each(PLACES.map((place, i) => [place.join(".") || "the top", place, i] as c
 
 test("the example of each key of the language can be written there", () => {
   const tree = structuredClone(BASE);
-  const given = new Given(new Reading(), [], tree, managementOf(tree));
-  const check = (type: Type<unknown>, at: Given) => {
+  const given = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
+  const check = (type: Type<unknown>, at: ConfigNode) => {
     for (const [key, { type: inner }] of Object.entries(type.settings ?? {})) {
       const example = exampleOf(inner);
       if (example === undefined) continue;
@@ -158,7 +158,7 @@ describe("what people wrote is answered with the line that is right", () => {
     [["domains", "rack", "failures", "outage"], "rate", "8% per year", "afr: 8% per year"],
     [["clusters", "prod", "instances", "web"], "rack", [2, 2, 1], "spread: rack"],
     [["clusters", "prod", "hosts", "host"], "domain", "rack-1", "in: rack-1"],
-  ] as [Path, string, unknown, string][])("%j %s: %j", (at, key, value, line) => {
+  ] as [KeyPath, string, unknown, string][])("%j %s: %j", (at, key, value, line) => {
     expect(checkRemedy(at, key, value)).toBe(line);
   });
 });

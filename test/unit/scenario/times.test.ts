@@ -1,15 +1,15 @@
 /** Times that differ, as people write them: what is drawn from, or what would be right. */
 import { expect, test } from "vitest";
 import { fixed, mean } from "../../../src/kernel/distributions.ts";
-import { Given, Reading } from "../../../src/scenario/schema/given.ts";
+import { ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
 import { time } from "../../../src/scenario/schema/time.ts";
 
 const HOUR = 3600;
 
 function read(written: unknown) {
-  const reading = new Reading();
-  const value = new Given(reading, ["t"], written).read(time);
-  return { value, messages: reading.findings.map(({ message }) => message) };
+  const reading = new ReadContext();
+  const value = new ConfigNode(reading, ["t"], written).read(time);
+  return { value, messages: reading.diagnostics.map(({ message }) => message) };
 }
 
 test.each([

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import type { Interval } from "../../../src/statistics/interval.ts";
-import { type Found, Periods } from "../../../src/statistics/periods.ts";
+import { type PeriodData, Periods } from "../../../src/statistics/periods.ts";
 import { cases } from "../../support/cases.ts";
 import { exponential, uniforms } from "./random.ts";
 
 const HIGHEST = 1000;
 
 describe("episodes all alike, one in two periods", () => {
-  const found: Found = {
+  const found: PeriodData = {
     seen: new Float64Array(8),
     histories: 4,
     length: 2,

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { surprises } from "../../../src/statistics/surprise.ts";
+import { monteCarloPValues } from "../../../src/statistics/monte-carlo-test.ts";
 
 const always = () => true;
 
 test("chances are ranks, ties included; what has no figure is left out", () => {
   const values = Float64Array.of(8, 8, 9, 1, 2, 3, 4, 5, 6, 7, Number.NaN);
-  expect(surprises([{ values, isTried: always }])[0].chance).toBe(0.6);
-  expect(surprises([{ values, isTried: (row) => row > 0 }])[0].chance).toBeNaN();
+  expect(monteCarloPValues([{ values, isTested: always }])[0].chance).toBe(0.6);
+  expect(monteCarloPValues([{ values, isTested: (row) => row > 0 }])[0].chance).toBeNaN();
 });
 
 test("whichever of 200 rows is the observation, ten of them are within 5 %, of however many figures", () => {
@@ -21,7 +21,7 @@ test("whichever of 200 rows is the observation, ten of them are within 5 %, of h
     const turned = columns.map((column) =>
       Float64Array.from(column, (_, row) => column[(row + first) % ROWS]),
     );
-    return surprises(turned.map((values) => ({ values, isTried: always }))).some(
+    return monteCarloPValues(turned.map((values) => ({ values, isTested: always }))).some(
       ({ chanceOfAny }) => chanceOfAny <= 0.05,
     );
   });

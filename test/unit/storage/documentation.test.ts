@@ -5,8 +5,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
-import { COST_ITEMS, DOWNTIME_COST, PAID } from "../../../src/metrics/definitions/cost.ts";
-import type { Catalogue, Family } from "../../../src/metrics/definitions/metric.ts";
+import { COST_ITEMS, DOWNTIME_COST, ITEM_TOTALS } from "../../../src/metrics/definitions/cost.ts";
+import type { MetricCatalog, MetricFamily } from "../../../src/metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../src/metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../../src/metrics/definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
@@ -45,7 +45,7 @@ const generated = new Map([
   ["### Metrics of a service set", metricsTable(SET_METRICS)],
   ["### Metrics of the platform", platformTable()],
   ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],
-  ["### Metrics of costs", metricsTable({ ...PAID, ...DOWNTIME_COST }, COST_ITEMS)],
+  ["### Metrics of costs", metricsTable({ ...ITEM_TOTALS, ...DOWNTIME_COST }, COST_ITEMS)],
 ]);
 
 function tableSection(table: Table): string {
@@ -82,8 +82,8 @@ function nameList(items: readonly { readonly name: string }[]): string {
 
 /** `suffix` is appended to the name of every metric in the catalog. */
 function metricsTable(
-  catalog: Catalogue<never>,
-  families: Readonly<Record<string, Family<never>>> = {},
+  catalog: MetricCatalog<never>,
+  families: Readonly<Record<string, MetricFamily<never>>> = {},
   suffix = "",
 ): string {
   const row = (name: string, { unit, description }: { unit: string; description: string }) =>

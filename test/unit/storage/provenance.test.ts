@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
-import { runExperiment } from "../../../src/runner/run.ts";
-import { runShare } from "../../../src/runner/run-job.ts";
+import { executeRun } from "../../../src/runner/run.ts";
+import { runShard } from "../../../src/runner/run-job.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
@@ -75,14 +75,14 @@ test("another package version with the same engine reuses the parts of an unfini
   } as const;
   const parts = () => readdirSync(inFolder("run/unfinished")).filter((name) => name.endsWith(".part"));
   const share = (version: string) =>
-    runShare("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
+    runShard("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
   await share("0.3.0-earlier");
   const first = parts();
   await share("0.3.0-later");
   expect(first).not.toEqual([]);
   expect(parts()).toEqual(first);
   expect(await command("resume run -q --no-report")).toMatchObject({ stderr: "" });
-  await runExperiment(design.scenario, model, {
+  await executeRun(design.scenario, model, {
     ...options,
     version: jsonIn("package.json").version,
     folder: inFolder("whole"),

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { WholeFile } from "../../../src/storage/whole-file.ts";
+import { AtomicFile } from "../../../src/storage/atomic-file.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -8,7 +8,7 @@ const inFolder = useTemporaryFolder();
 test("has its name only when told so, and replaces what had it", () => {
   const path = inFolder("a.csv");
   writeFileSync(path, "before");
-  const file = new WholeFile(path);
+  const file = new AtomicFile(path);
   file.write("ä");
   file.write("b\n");
   file.finish();
@@ -20,7 +20,7 @@ test("has its name only when told so, and replaces what had it", () => {
 });
 
 test("text longer than what is collected, between bytes, keeps its place", () => {
-  const file = new WholeFile(inFolder("a.txt"));
+  const file = new AtomicFile(inFolder("a.txt"));
   const long = "€".repeat(700_000);
   file.write(long);
   file.write(long);
@@ -33,7 +33,7 @@ test("text longer than what is collected, between bytes, keeps its place", () =>
 
 test("abort leaves what had the name, and may come at any time", () => {
   writeFileSync(inFolder("a.csv"), "before");
-  const file = new WholeFile(inFolder("a.csv"));
+  const file = new AtomicFile(inFolder("a.csv"));
   file.write("after");
   file.abort();
   file.abort();
@@ -42,11 +42,11 @@ test("abort leaves what had the name, and may come at any time", () => {
 });
 
 test("says which file cannot be written, and why", () => {
-  expect(() => new WholeFile(inFolder("none", "a.csv"))).toThrow(
+  expect(() => new AtomicFile(inFolder("none", "a.csv"))).toThrow(
     /none.a\.csv cannot be written: no such file/,
   );
   mkdirSync(inFolder("folder.csv"));
-  const file = new WholeFile(inFolder("folder.csv"));
+  const file = new AtomicFile(inFolder("folder.csv"));
   file.finish();
   expect(() => file.rename()).toThrow(/folder\.csv cannot be written: /);
   file.abort();

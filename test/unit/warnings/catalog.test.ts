@@ -1,7 +1,7 @@
 /** The catalog, and the table of codes in the manual. UPDATE_DOCS=1 regenerates that table. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CATALOG, type Finding, kindOf, toWarning, type WarningCode } from "../../../src/warnings/catalog.ts";
+import { CATALOG, type WarningFinding, kindOf, toWarning, type WarningCode } from "../../../src/warnings/catalog.ts";
 import { type Warning, warningLine } from "../../../src/warnings/warning.ts";
 
 const FILE = "docs/reference/warnings.md";
@@ -9,7 +9,7 @@ const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };
 const LOSS = { lost: 2, members: 4, member_kind: "instance", needed: 3 };
 
 /** The type requires an example for every code. */
-const EXAMPLES: { [Code in WarningCode]: Omit<Finding<Code>, "code"> } = {
+const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = {
   interrupted: { parts: [], figures: { finished: 3, asked: 2000 } },
   "control-plane-hosts": { parts: ["c/a", "b"], figures: { platform: "kubevirt" } },
   "unplaced-instances": { parts: ["web"], figures: { unplaced: 1, instances: 4 } },
@@ -56,7 +56,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<Finding<Code>, "code"> } = {
   "stored-text": { parts: [], figures: { text: "Nothing stands in for array." } },
 };
 
-const example = (code: WarningCode): Warning => toWarning({ code, ...EXAMPLES[code] } as Finding);
+const example = (code: WarningCode): Warning => toWarning({ code, ...EXAMPLES[code] } as WarningFinding);
 
 test("every code has a complete message that names its parts", () => {
   const codes = Object.values(CATALOG).flatMap(Object.keys) as WarningCode[];

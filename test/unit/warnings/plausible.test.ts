@@ -1,7 +1,7 @@
 /** One site that nothing is said of, and what each change of it brings up. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { singlePointWarnings } from "../../../src/warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 
 const SITE = `domains: {room: 3, rack: {count: 6, in: room}}

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { wrap } from "../../../src/report/terminal/wrap.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { toWarning } from "../../../src/warnings/catalog.ts";
-import { singlePointWarnings } from "../../../src/warnings/shared-fates.ts";
+import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningLine } from "../../../src/warnings/warning.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";

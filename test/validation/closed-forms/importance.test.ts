@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { cutSetsFor } from "../../../src/metrics/estimates/cut-sets.ts";
 import { importanceFor, measureOf, savedBy } from "../../../src/metrics/estimates/importance.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -53,7 +53,7 @@ const PARTS = ["shop/a-01", "shop/b-01", "shop/b-02", "shop/b-03", "network"];
 
 function recorded(scenario: string) {
   const model = compile(parseScenario(scenario, "importance.yaml"));
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   const simulation = new Simulation(model);
   for (let replication = 0; replication < REPLICATIONS; replication++) {
     simulation.run("importance", replication);

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -35,7 +35,7 @@ const simulation = new Simulation(model);
 
 /** Estimates from replications `first` to `first + count - 1`. */
 function estimatesOf(first: number, count: number): ServiceEstimates {
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   for (let replication = first; replication < first + count; replication++) {
     simulation.run("years", replication);
     record.add(simulation.take());

@@ -1,7 +1,7 @@
 /** Years put together from branches, of one host that fails once in twenty years, against Takács: no year is seen as a whole. */
 import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { yearlyDowntimeCdf, yearlyDowntimeQuantile } from "../oracles/alternating-renewal.ts";
@@ -25,7 +25,7 @@ services: {host: {needs: one, objective: 99.9%}}
 
 test("shares and quantiles of years are those of an alternating renewal process", () => {
   const simulation = new BranchingSimulation(model);
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   for (let replication = 0; replication < 60; replication++) simulation.run("years", replication);
   record.add(simulation.take());
   const { metrics } = estimate(record, 0.95).services[0];

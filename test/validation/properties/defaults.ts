@@ -1,11 +1,11 @@
 /** The defaults that are in force in a scenario, as a user would write them out. */
 
 import type { Resolved } from "../../../src/scenario/load/load.ts";
-import { isMap, type Path, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
+import { isMap, type KeyPath, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
 import { KINDS } from "../../../src/scenario/schema/kinds.ts";
 
 export interface Default {
-  readonly path: Path;
+  readonly path: KeyPath;
   readonly value: unknown;
 }
 
@@ -43,7 +43,7 @@ export function withDefaults(written: RawMap, defaults: readonly Default[]): Raw
 }
 
 /** Nothing is written at the path, and everything on the way to it is a map or a short form of one. */
-function isWritable(written: RawMap, path: Path): boolean {
+function isWritable(written: RawMap, path: KeyPath): boolean {
   return path.every((key, i) => {
     const value = valueAt(written, path.slice(0, i + 1));
     if (i === path.length - 1) return value === undefined;
@@ -53,7 +53,7 @@ function isWritable(written: RawMap, path: Path): boolean {
   });
 }
 
-function filledIn(raw: RawMap, above: Path): Default[] {
+function filledIn(raw: RawMap, above: KeyPath): Default[] {
   return Object.entries(raw).flatMap(([key, value]) => {
     const path = [...above, key];
     if (NOT_WRITABLE.includes(key)) return [];
@@ -64,14 +64,14 @@ function filledIn(raw: RawMap, above: Path): Default[] {
 
 /** Optional keys have no value in `raw`. Their defaults are those of docs/reference/scenario.md and docs/methods/model.md. */
 function ofOptionalKeys({ raw, scenario }: Resolved): Default[] {
-  const at = (path: Path, values: RawMap): Default[] =>
+  const at = (path: KeyPath, values: RawMap): Default[] =>
     Object.entries(values).map(([key, value]) => ({ path: [...path, key], value }));
-  const within = (path: Path): [Path, RawMap][] =>
-    Object.entries(valueAt(raw, path) ?? {}).flatMap(([name, value]): [Path, RawMap][] =>
+  const within = (path: KeyPath): [KeyPath, RawMap][] =>
+    Object.entries(valueAt(raw, path) ?? {}).flatMap(([name, value]): [KeyPath, RawMap][] =>
       isMap(value) ? [[[...path, name], value]] : [],
     );
   const [firstPeople = "nobody"] = Object.keys(scenario.people ?? {});
-  const failures = (owner: Path, defaults: (failure: RawMap) => RawMap): Default[] =>
+  const failures = (owner: KeyPath, defaults: (failure: RawMap) => RawMap): Default[] =>
     within([...owner, "failures"]).flatMap(([path, failure]) => [
       ...at(path, {
         count: (failure.mtbf ?? failure.afr ?? failure.fit) === undefined ? undefined : 1,

@@ -1,7 +1,7 @@
 /** Work on hosts alone leaves volumes as many copies as their store waits for, on random clusters in which nothing fails. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ABSENT, type Pieces } from "../../../src/engine/mechanisms/storage/pieces.ts";
+import { ABSENT, type Replicas } from "../../../src/engine/mechanisms/storage/replicas.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelOf, vms, vsphere } from "../../behaviour/timelines/story.ts";
 import { cases } from "../../support/cases.ts";
@@ -23,9 +23,9 @@ const site = fc.record({
 });
 
 /** Places at which a copy of a data set is missing or behind. */
-function placesMissing({ sets, hostOf, ...pieces }: Pieces, set: number, serves: (piece: number) => boolean) {
+function placesMissing({ sets, hostOf, ...pieces }: Replicas, set: number, serves: (piece: number) => boolean) {
   const missing = new Set<number>();
-  for (let piece = sets.firstPiece[set]; piece < sets.firstPiece[set + 1]; piece++) {
+  for (let piece = sets.firstReplica[set]; piece < sets.firstReplica[set + 1]; piece++) {
     if (pieces.state[piece] === ABSENT || serves(piece)) continue;
     missing.add(sets.store[set].placeOfHost[hostOf[piece]]);
   }
@@ -57,7 +57,7 @@ test.each(["while-available", "when-whole"])("%s", (maintenance) => {
       });
       const simulation = new Simulation(model);
       simulation.begin("maintenance", 0);
-      const { pieces } = simulation.mechanisms.volumes;
+      const { replicas: pieces } = simulation.mechanisms.volumes;
       let most = 0;
       let down = 0;
       for (let time = 0; time <= DAYS * 24 * 60 * MINUTE; time += 5 * MINUTE) {

@@ -1,11 +1,11 @@
 /** What is only there for speed changes nothing: random scenarios with each short cut, and the long way. */
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
-import { Culprits } from "../../../src/engine/attribution/culprits.ts";
-import { TANGLED } from "../../../src/engine/attribution/members.ts";
+import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
+import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { OTHER, Shortages } from "../../../src/engine/mechanisms/recovery/shortages.ts";
-import { Room } from "../../../src/engine/state/room.ts";
+import { FreeCapacity } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/history-digest.ts";
 import { cases } from "../../support/cases.ts";
@@ -16,7 +16,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const withoutKins = () => vi.spyOn(Culprits.prototype, "kinOf").mockImplementation((part) => ~part);
+const withoutKins = () => vi.spyOn(SoleCauses.prototype, "kinOf").mockImplementation((part) => ~part);
 
 /** Tries all that wait, each time; says how often the short cut would have been taken. */
 function tryingAll(): () => number {
@@ -44,7 +44,7 @@ test("outages are explained by counts of culprits as by the whole fault tree at 
     fc.property(withAllCauses, (site) => {
       vi.restoreAllMocks();
       const quick = explained(site);
-      vi.spyOn(Culprits.prototype, "of").mockReturnValue(TANGLED);
+      vi.spyOn(SoleCauses.prototype, "of").mockReturnValue(MULTI_CAUSE);
       withoutKins();
       expect(quick).toEqual(explained(site));
       outages += quick?.outages.outage.length ?? 0;
@@ -129,7 +129,7 @@ script:
 `;
     const options = { policies: { rebalancing: { strategy, deviation: "3%", above: "60%", below: "30%" } } };
     const quick = simulate(scenario, 1, options);
-    vi.spyOn(Room.prototype, "confining").mockReturnValue(undefined);
+    vi.spyOn(FreeCapacity.prototype, "confining").mockReturnValue(undefined);
     expect(quick).toEqual(simulate(scenario, 1, options));
     expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
   },

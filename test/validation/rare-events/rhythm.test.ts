@@ -1,7 +1,7 @@
 /** Branches that leave a long branch ever more seldom still stand for each moment of it once. Little else is left to chance here. */
 import { test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { situationAfter, situationCount, UNDISTURBED } from "../../../src/engine/rare-events/situations.ts";
+import { stratumAfter, stratumCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 
@@ -20,15 +20,15 @@ services: {line: {needs: 1 of shop}}
 
 test.each([5, 13, 40, 200])("%i second failures are planned during a repair", (planned) => {
   const simulation = new BranchingSimulation(model);
-  const frequencies = new Float64Array(situationCount(1));
+  const frequencies = new Float64Array(stratumCount(1));
   frequencies[UNDISTURBED] = 20 / model.horizon;
   const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED];
-  frequencies[situationAfter(1, 0, 1)] = planned / REPAIR / weightOfFirst;
+  frequencies[stratumAfter(1, 0, 1)] = planned / REPAIR / weightOfFirst;
   const plan = { classes: simulation.classes.map(({ name }) => name), frequencies };
   const shares = Array.from({ length: 100 }, (_, replication) => {
     simulation.run(SEED, replication, plan);
     simulation.take();
-    return simulation.takeFindings().figures[0] / model.horizon;
+    return simulation.takePilotStatistics().figures[0] / model.horizon;
   });
   expectMean(shares, (REPAIR / (MTBF + REPAIR)) ** 2, 0.006);
 });

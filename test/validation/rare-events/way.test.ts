@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { beginOnWay } from "../../../src/engine/rare-events/way.ts";
+import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
 import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
-import { learnBranches } from "../../../src/runner/pool/branches.ts";
+import { tuneBranches } from "../../../src/runner/pool/branches.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import type { ColumnBatch } from "../../../src/tables/table.ts";
 import { OUTAGES } from "../../../src/tables/tables.ts";
@@ -39,7 +39,7 @@ test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as cons
     const file = `scenarios/${name}.yaml`;
     const model = compile(parseScenario(readFileSync(file, "utf8"), file));
     const simulation = new BranchingSimulation(model);
-    const learned = await learnBranches(new LocalRunner(() => simulation), model, "1");
+    const learned = await tuneBranches(new LocalRunner(() => simulation), model, "1");
     const plan = learned?.plan ?? expect.unreachable();
     simulation.run("1", 3, plan);
     const outages = outagesByBranch(simulation.take(), model.horizon);
@@ -47,15 +47,15 @@ test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as cons
     const branches = [...outages].filter(([number]) => number >= 0);
     const each = Math.floor(branches.length / LOOKED_AT);
     for (const [branch, own] of branches.filter((_, i) => i % each === 0)) {
-      const way = simulation.wayInto(branch, "1", 3, plan);
+      const way = simulation.findBranchPath(branch, "1", 3, plan);
       if (way === undefined) throw new Error(`no way into branch ${branch}`);
-      deepest = Math.max(deepest, way.departures.length);
-      const alone = beginOnWay(model, "1", 3, way, {});
+      deepest = Math.max(deepest, way.branchPoints.length);
+      const alone = beginBranchReplay(model, "1", 3, way, {});
       alone.end(alone.advance(way.end));
       // What still goes on when something comes on top is for other branches to tell.
       expect(outagesByBranch(alone.take(), model.horizon).get(branch)).toEqual(own);
     }
     expect(deepest).toBeGreaterThanOrEqual(deep);
-    expect(simulation.wayInto(1_000_000, "1", 3, plan)).toBeUndefined();
+    expect(simulation.findBranchPath(1_000_000, "1", 3, plan)).toBeUndefined();
   },
 );

@@ -1,6 +1,6 @@
-/** `quorate draw` of 0.1.0: the site of a scenario as an SVG picture. */
+/** Registers the deprecated `quorate draw`, which draws the topology of a scenario as an SVG picture. */
 import type { Command } from "commander";
-import { parseDayTime, parseNumber, parseSeed } from "../../../cli/options/values.ts";
+import { parseDayTime, parseIndex, parseSeed } from "../../../cli/options/values.ts";
 import type { DrawOptions } from "./draw.ts";
 
 export function registerDraw(program: Command): void {
@@ -14,7 +14,7 @@ export function registerDraw(program: Command): void {
       'draw the state at this simulated time, such as 34d or "day 34 07:12"',
       parseDayTime,
     )
-    .option("-k, --replication <number>", "replication to draw, numbered from 0 (default: 0)", parseNumber)
+    .option("-k, --replication <number>", "replication to draw, numbered from 0 (default: 0)", parseIndex)
     .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .action(async (path: string, options: DrawOptions) => (await import("./draw.ts")).draw(path, options));
 }

@@ -1,4 +1,4 @@
-/** What `quorate draw` does: it reads a scenario or a run, simulates up to a moment, and writes the picture. */
+/** Implements `quorate draw`: reads a scenario or run, simulates up to a time, and writes the picture. */
 
 import { fidelityWarning } from "../../../analysis/replay/fidelity.ts";
 import { replaySource } from "../../../analysis/replay/source.ts";
@@ -6,7 +6,7 @@ import { writeNamedFile } from "../../../cli/running/write-file.ts";
 import { text } from "../../../report/document/document.ts";
 import { renderBlocks } from "../../../report/document/terminal.ts";
 import { appearanceOf } from "../../../report/terminal/appearance.ts";
-import { stillOf } from "../../../report/topology/still.ts";
+import { snapshotOf } from "../../../report/topology/snapshot.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
 import { fileName } from "../../../storage/file-name.ts";
 import { formatDayTime } from "../../../text/format/day-time.ts";
@@ -16,7 +16,7 @@ import { siteSvg } from "./svg.ts";
 
 export interface DrawOptions {
   readonly out?: string;
-  /** s */
+  /** The simulated time to draw, in seconds. */
   readonly at?: number;
   readonly replication?: number;
   readonly seed?: string;
@@ -32,9 +32,9 @@ export function draw(path: string, options: DrawOptions): void {
       `--at is ${formatDuration(at)}, but a replication ends after ${formatDuration(model.horizon)}; specify an earlier time`,
     );
   const clock = at === undefined ? undefined : formatDayTime(at).replace(/\.0$/, "");
-  const still = stillOf(model, { seed, replication }, at ?? 0);
+  const snapshot = snapshotOf(model, { seed, replication }, at ?? 0);
   const warning = run && clock !== undefined ? fidelityWarning(run, undefined) : undefined;
-  const svg = siteSvg(still, [
+  const svg = siteSvg(snapshot, [
     ...(clock === undefined ? [] : [`Replication ${replication} (seed ${seed}) at ${clock}.`]),
     ...(warning === undefined ? [] : [warning]),
   ]);
@@ -46,7 +46,7 @@ export function draw(path: string, options: DrawOptions): void {
     clock === undefined ? "" : `-${seed}-replication-${replication}-${clock.replaceAll(/[ :]/g, "-")}`;
   const file = out ?? `${fileName(model.name + moment)}.svg`;
   writeNamedFile(file, svg);
-  const summary = text(stateText(still) || undefined, ...impactLines(still), impactRemark(still));
+  const summary = text(stateText(snapshot) || undefined, ...impactLines(snapshot), impactRemark(snapshot));
   process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n`);
   process.stdout.write(renderBlocks(summary, appearanceOf(process.stdout)));
 }

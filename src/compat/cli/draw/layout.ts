@@ -1,10 +1,10 @@
 /** A minimal box layout that yields SVG elements. Sizes are in pixels. */
 import { visible } from "../../../text/visible.ts";
 
-export interface Block {
+export interface SvgBlock {
   readonly width: number;
   readonly height: number;
-  /** The elements at a position. `width` is at least the block's own; a frame stretches to it. */
+  /** Returns the SVG of the block at (`x`, `y`). Frames stretch to `width`, at least the block's width. */
   readonly draw: (x: number, y: number, width: number) => string;
 }
 
@@ -13,14 +13,14 @@ export function escaped(text: string): string {
   return visible(text).replace(/[&<>]/g, (character) => entities[character]);
 }
 
-/** No font is at hand to measure, so this is a generous estimate. */
+/** Returns a generous estimate of the width of `text` in pixels, since no font is available to measure. */
 function textWidth(text: string, size: number): number {
   const emOf = (character: string) =>
     character >= "\u2e80" ? 1 : /[A-Zmw@%]/.test(character) ? 0.8 : /[ .,:;il-]/.test(character) ? 0.4 : 0.64;
   return Math.ceil(size * [...visible(text)].reduce((sum, character) => sum + emOf(character), 0));
 }
 
-export function text(content: string, style = "", size = 12): Block {
+export function text(content: string, style = "", size = 12): SvgBlock {
   return {
     width: textWidth(content, style.includes("bold") ? 1.08 * size : size),
     height: Math.ceil(1.3 * size),
@@ -29,12 +29,12 @@ export function text(content: string, style = "", size = 12): Block {
   };
 }
 
-export function space(width: number, height: number): Block {
+export function space(width: number, height: number): SvgBlock {
   return { width, height, draw: () => "" };
 }
 
-/** A rectangle around a block, with a tooltip if there is a title. */
-export function frame(inner: Block, style: string, padding: number, title = ""): Block {
+/** Draws a rectangle around `inner`, with a tooltip if `title` is not empty. */
+export function frame(inner: SvgBlock, style: string, padding: number, title = ""): SvgBlock {
   const height = inner.height + 2 * padding;
   return {
     width: inner.width + 2 * padding,
@@ -46,9 +46,9 @@ export function frame(inner: Block, style: string, padding: number, title = ""):
   };
 }
 
-/** One below the other, all as wide as the widest. */
-export function column(all: readonly Block[], gap: number): Block {
-  const blocks = all.filter(({ height }) => height > 0);
+/** Stacks blocks vertically and gives them all the same width. */
+export function column(items: readonly SvgBlock[], gap: number): SvgBlock {
+  const blocks = items.filter(({ height }) => height > 0);
   return {
     width: largest(blocks, "width"),
     height: total(blocks, "height", gap),
@@ -63,14 +63,14 @@ export function column(all: readonly Block[], gap: number): Block {
   };
 }
 
-/** Side by side. With `stretches` the blocks share any spare width. */
-export function row(blocks: readonly Block[], gap: number, stretches = false): Block {
-  const own = total(blocks, "width", gap);
+/** Places blocks side by side. With `stretches`, they share any spare width. */
+export function row(blocks: readonly SvgBlock[], gap: number, stretches = false): SvgBlock {
+  const naturalWidth = total(blocks, "width", gap);
   return {
-    width: own,
+    width: naturalWidth,
     height: largest(blocks, "height"),
     draw: (x, y, width) => {
-      const spare = stretches ? Math.floor((width - own) / blocks.length) : 0;
+      const spare = stretches ? Math.floor((width - naturalWidth) / blocks.length) : 0;
       let next = x;
       return blocks.reduce((svg, block) => {
         const left = next;
@@ -81,9 +81,9 @@ export function row(blocks: readonly Block[], gap: number, stretches = false): B
   };
 }
 
-/** In rows no wider than `limit`, except where a single block is. */
-export function flow(blocks: readonly Block[], limit: number, gap: number, stretches = false): Block {
-  const rows: Block[][] = [];
+/** Wraps blocks into rows of at most `limit` pixels. A wider block gets a row to itself. */
+export function flow(blocks: readonly SvgBlock[], limit: number, gap: number, stretches = false): SvgBlock {
+  const rows: SvgBlock[][] = [];
   let used = Number.POSITIVE_INFINITY;
   for (const block of blocks) {
     used += gap + block.width;
@@ -94,21 +94,21 @@ export function flow(blocks: readonly Block[], limit: number, gap: number, stret
     rows[rows.length - 1].push(block);
   }
   return column(
-    rows.map((each) => row(each, gap, stretches)),
+    rows.map((line) => row(line, gap, stretches)),
     gap,
   );
 }
 
 /** Gives all blocks the width of the widest, so that they line up in a flow. */
-export function aligned(blocks: readonly Block[]): Block[] {
+export function aligned(blocks: readonly SvgBlock[]): SvgBlock[] {
   const width = largest(blocks, "width");
   return blocks.map((block) => ({ ...block, width }));
 }
 
-function largest(blocks: readonly Block[], side: "width" | "height"): number {
+function largest(blocks: readonly SvgBlock[], side: "width" | "height"): number {
   return blocks.reduce((most, block) => Math.max(most, block[side]), 0);
 }
 
-function total(blocks: readonly Block[], side: "width" | "height", gap: number): number {
+function total(blocks: readonly SvgBlock[], side: "width" | "height", gap: number): number {
   return blocks.reduce((sum, block, i) => sum + block[side] + (i > 0 ? gap : 0), 0);
 }

@@ -1,37 +1,37 @@
-/** The site plan as blocks: places as boxes, what hosts need as bars, and hosts with a cell for each instance. */
+/** Lays out a site for SVG: locations as boxes, dependencies as bars, and hosts with instance cells. */
 
 import { conditionOf, isInService } from "../../../model/moment.ts";
 import type { Bar } from "../../../report/topology/bars.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
 import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
 import { abbreviated, counted, endOf } from "../../../report/topology/names.ts";
-import { CONDITION_WORDS } from "../../../report/topology/part.tsx";
+import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { isFoldable } from "../../../report/topology/plan.ts";
-import type { Still } from "../../../report/topology/still.ts";
+import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { aligned, type Block, column, flow, frame, row, space, text } from "./layout.ts";
+import { aligned, column, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 
-interface View extends Still {
+interface SvgView extends SiteSnapshot {
   readonly guests: Guests;
 }
 
 const PADDING = 8;
 const GAP = 6;
-/** The width of the cells in a host, and the least width that a box gets beside others. */
+/** The width of the instance area in a host, and the minimum width of side-by-side boxes, in pixels. */
 const BAY = 150;
 const BOX_MIN = 240;
 const LETTERS_MAX = 3;
 
-export function siteBlock(still: Still, width: number): Block {
-  return inside({ ...still, guests: guestsOf(still) }, still.plan.site, width);
+export function siteBlock(snapshot: SiteSnapshot, width: number): SvgBlock {
+  return inside({ ...snapshot, guests: guestsOf(snapshot) }, snapshot.plan.site, width);
 }
 
-function inside(view: View, box: Box, width: number): Block {
+function inside(view: SvgView, box: Box, width: number): SvgBlock {
   const bars = (isBelow: boolean) =>
     box.bars.filter((bar) => bar.isBelow === isBelow).map((bar) => barBlock(view, box, bar, width));
   const abreast = Math.max(1, Math.min(box.boxes.length, Math.floor(width / BOX_MIN)));
-  const each = Math.floor((width + GAP) / abreast) - GAP;
-  const boxes = box.boxes.map((inner) => place(view, inner, each));
+  const boxWidth = Math.floor((width + GAP) / abreast) - GAP;
+  const boxes = box.boxes.map((inner) => place(view, inner, boxWidth));
   const hosts = box.hosts.map((host) => hostBlock(view, host));
   return column(
     [...bars(false), flow(aligned(boxes), width, GAP), flow(aligned(hosts), width, GAP), ...bars(true)],
@@ -39,7 +39,7 @@ function inside(view: View, box: Box, width: number): Block {
   );
 }
 
-function place(view: View, box: Box, width: number): Block {
+function place(view: SvgView, box: Box, width: number): SvgBlock {
   const { plan, moment } = view;
   const part = plan.parts.firstDomain + box.domain;
   const names = box.hosts.map((host) => plan.names[host]);
@@ -55,13 +55,13 @@ function place(view: View, box: Box, width: number): Block {
   return frame(column([head, content], GAP), `box ${box.domain >= 0 ? stateOf(view, part) : "up"}`, PADDING);
 }
 
-function barBlock(view: View, box: Box, { domains, need, hosts }: Bar, width: number): Block {
+function barBlock(view: SvgView, box: Box, { domains, need, hosts }: Bar, width: number): SvgBlock {
   const blocks = domains.map((domain) => {
     const part = view.plan.parts.firstDomain + domain;
-    const isPartial = hosts.length > 0 && hosts.length < box.all.length;
+    const isPartial = hosts.length > 0 && hosts.length < box.allHosts.length;
     const notes = [
       ...kindOf(view, domain),
-      ...(isPartial ? [`serves ${hosts.length} of ${box.all.length} hosts`] : []),
+      ...(isPartial ? [`serves ${hosts.length} of ${box.allHosts.length} hosts`] : []),
     ];
     return frame(label(view, part, notes), `bar ${stateOf(view, part)}`, 4);
   });
@@ -70,26 +70,26 @@ function barBlock(view: View, box: Box, { domains, need, hosts }: Bar, width: nu
   return column([flow(blocks, width, GAP, true), ...needed], 2);
 }
 
-/** The kind of a domain, unless its name says it. */
-function kindOf({ plan }: View, domain: number): string[] {
+/** Returns the level of a domain as a note, or no note if the domain's name already contains it. */
+function kindOf({ plan }: SvgView, domain: number): string[] {
   const { name, level } = plan.model.domains[domain];
   return name.includes(level) ? [] : [level];
 }
 
-function hostBlock(view: View, host: number): Block {
+function hostBlock(view: SvgView, host: number): SvgBlock {
   const { plan, guests } = view;
   const isTile = plan.scale !== "rows";
   const cells = guests[host].map((part) => cell(view, part));
   const bay = flow(cells, isTile ? BAY / 2 : BAY, 2);
-  const lacking = plan.ownDomains[host]
+  const failed = plan.dedicatedDomains[host]
     .map((domain) => plan.parts.firstDomain + domain)
     .flatMap((part) => (isInService(view.moment, part) ? [] : `${plan.names[part]} down`));
-  const content = column([label(view, host, lacking, isTile ? 9 : 12), bay], 3);
+  const content = column([label(view, host, failed, isTile ? 9 : 12), bay], 3);
   return frame(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
 }
 
-/** An instance. One that is itself a host contains the cells of its instances. */
-function cell(view: View, part: number): Block {
+/** Draws an instance. If it is a nested host, its cell contains the cells of its instances. */
+function cell(view: SvgView, part: number): SvgBlock {
   const { plan, moment, guests } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
   const shown = inner >= 0 && isInService(moment, part) && !isInService(moment, inner) ? inner : part;
@@ -102,10 +102,15 @@ function cell(view: View, part: number): Block {
   return frame(column([head, flow(nested, BAY, 2)], 1), style, 2, titleOf(view, shown));
 }
 
-/** The name of a part, notes, its condition, and the letters of the services that its loss interrupts. */
-function label({ plan, moment, fates }: View, part: number, notes: readonly string[], size = 12): Block {
-  const condition = CONDITION_WORDS[conditionOf(moment, part)];
-  const interrupted = (fates.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
+/** Draws a component's name, `notes` and condition, and the letters of the services in its blast radius. */
+function label(
+  { plan, moment, blastRadii }: SvgView,
+  part: number,
+  notes: readonly string[],
+  size = 12,
+): SvgBlock {
+  const condition = CONDITION_TEXT[conditionOf(moment, part)];
+  const interrupted = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
   const more = interrupted.length - LETTERS_MAX;
   return row(
     [
@@ -119,15 +124,15 @@ function label({ plan, moment, fates }: View, part: number, notes: readonly stri
   );
 }
 
-export function letter(name: string, lasts: boolean): Block {
+export function letter(name: string, lasts: boolean): SvgBlock {
   return frame(text(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);
 }
 
-function stateOf({ moment }: View, part: number): "up" | "impaired" | "out" {
+function stateOf({ moment }: SvgView, part: number): "up" | "impaired" | "out" {
   if (!isInService(moment, part)) return "out";
   return conditionOf(moment, part) === "up" ? "up" : "impaired";
 }
 
-function titleOf({ plan, moment }: View, part: number): string {
-  return `${plan.fullNames[part]} ${CONDITION_WORDS[conditionOf(moment, part)]}`.trim();
+function titleOf({ plan, moment }: SvgView, part: number): string {
+  return `${plan.fullNames[part]} ${CONDITION_TEXT[conditionOf(moment, part)]}`.trim();
 }

@@ -1,19 +1,19 @@
-/** The standalone SVG document of a site: its title, services, plan, legend, and what single losses would interrupt. */
+/** Builds the standalone SVG document of a site: its title, services, topology, legend and blast radii. */
 import { isInService } from "../../../model/moment.ts";
 import { wrap } from "../../../report/terminal/wrap.ts";
 import { counted } from "../../../report/topology/names.ts";
 import { abbreviationsOf } from "../../../report/topology/plan.ts";
-import type { Still } from "../../../report/topology/still.ts";
+import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
-import { type Block, column, escaped, flow, frame, row, space, text } from "./layout.ts";
+import { column, escaped, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 import { letter, siteBlock } from "./site.ts";
 
 const WIDTH = 1040;
 const MARGIN = 16;
-/** Characters in a line of a sentence. */
+/** The maximum number of characters in a line of text. */
 const LINE = 130;
 
-/** Rules are scoped, because the picture may be embedded in a page. */
+/** The CSS rules are scoped to the picture, because it may be embedded in a page. */
 const STYLE = [
   "text{fill:#1c2530}",
   "rect{fill:#fff;stroke:#8793a1}",
@@ -34,21 +34,21 @@ const STYLE = [
   .map((rule) => `.quorate-site ${rule}`)
   .join("\n");
 
-/** `captions` say which moment is drawn. */
-export function siteSvg(still: Still, captions: readonly string[]): string {
-  const { name, title, domains, hosts, instances } = still.plan.model;
+/** Returns the SVG document for `snapshot`. `captions` are sentences that say which moment is drawn. */
+export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): string {
+  const { name, title, domains, hosts, instances } = snapshot.plan.model;
   const counts = `${counted(domains.length, "failure domain")}, ${counted(hosts.length, "host")} and ${counted(instances.length, "instance")}.`;
-  const above = [counts, ...captions, stateText(still)].filter((sentence) => sentence !== "");
-  const below = [...impactLines(still).map((line) => line.text), impactRemark(still) ?? []].flat();
+  const above = [counts, ...captions, stateText(snapshot)].filter((sentence) => sentence !== "");
+  const below = [...impactLines(snapshot).map((line) => line.text), impactRemark(snapshot) ?? []].flat();
   const content = [
     column(
       wrap(title || name, 70).map((line) => text(line, "bold", 20)),
       0,
     ),
     paragraphs(above),
-    services(still),
-    siteBlock(still, WIDTH),
-    legend(still),
+    services(snapshot),
+    siteBlock(snapshot, WIDTH),
+    legend(snapshot),
     paragraphs(below),
   ];
   const page = frame(
@@ -68,14 +68,14 @@ ${page.draw(0, 0, width)}</svg>
 `;
 }
 
-function paragraphs(sentences: readonly string[]): Block {
+function paragraphs(sentences: readonly string[]): SvgBlock {
   return column(
     sentences.flatMap((sentence) => wrap(sentence, LINE).map((line) => text(line))),
     2,
   );
 }
 
-function services({ plan, moment }: Still): Block {
+function services({ plan, moment }: SiteSnapshot): SvgBlock {
   const blocks = plan.model.services.map(({ name }, service) => {
     const isUp = isInService(moment, plan.parts.firstService + service);
     const words = [
@@ -88,10 +88,10 @@ function services({ plan, moment }: Still): Block {
   return flow(blocks, WIDTH, 6);
 }
 
-function legend({ plan }: Still): Block {
+function legend({ plan }: SiteSnapshot): SvgBlock {
   const { model, letters } = plan;
   const sample = (style: string) => frame(space(12, 12), style, 2);
-  const entries: [isShown: boolean, sign: Block, meaning: string][] = [
+  const entries: [isShown: boolean, sign: SvgBlock, meaning: string][] = [
     [model.instances.length > 0, sample("cell"), "instance (VM or pod)"],
     [model.quorums.length > 0, sample("cell voter"), "quorum member"],
     [true, sample("impaired"), "impaired"],

@@ -1,6 +1,7 @@
-/** `levels` of `quorate field-data --json`: the current `kinds` with the names and the notation of 0.1.0. */
-import type { Fact } from "../../../catalog/fact.ts";
+/** Adds `levels` to `quorate field-data --json`: the current `kinds` in the names and notation of 0.1.0. */
+
 import type { FieldData } from "../../../catalog/field-data/index.ts";
+import type { SourcedDefault } from "../../../catalog/sourced-default.ts";
 import { mapValues } from "../../../scenario/paths.ts";
 import { legacyValue } from "./values.ts";
 
@@ -8,7 +9,7 @@ function levelOf(kind: string): string {
   return kind === "feed" ? "power-feed" : kind;
 }
 
-/** For an entry of the list. */
+/** Adds the 0.1.0 field `levels` to an entry in the list of data sets. */
 export function withLevelNames(entry: { readonly kinds: readonly string[] }): object {
   return { ...entry, levels: entry.kinds.map(levelOf) };
 }
@@ -17,13 +18,13 @@ export function withLevels(data: FieldData): object {
   const levels = Object.entries(data.kinds).map(([kind, processes]) => [
     levelOf(kind),
     mapValues(processes, (fields) =>
-      Object.fromEntries(Object.entries(fields as Record<string, Fact>).map(legacyField)),
+      Object.fromEntries(Object.entries(fields as Record<string, SourcedDefault>).map(legacyField)),
     ),
   ]);
   return { ...data, levels: Object.fromEntries(levels) };
 }
 
-function legacyField([key, { value, source, isAssumed }]: [string, Fact]): [string, object] {
+function legacyField([key, { value, source, isAssumed }]: [string, SourcedDefault]): [string, object] {
   const origin = { source, ...(isAssumed && { assumption: true }) };
   return key === "effect" && value === "destroyed"
     ? ["diskLoss", { value: "100%", ...origin }]

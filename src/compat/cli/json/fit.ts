@@ -1,4 +1,4 @@
-/** The fields of 0.1.0 in `quorate fit --json`. `scenario.exponential` stays a string, because 0.2.0 changed its type. */
+/** Adds the 0.1.0 fields to `quorate fit --json`. `scenario.exponential` stays a string, as in 0.2.0. */
 
 interface FitJson {
   readonly columns: readonly { readonly role: string }[];
@@ -7,7 +7,7 @@ interface FitJson {
   }[];
 }
 
-/** The role of a column can have only one name: it is that of 0.1.0 if the flag of 0.1.0 named the column. */
+/** Adds the 0.1.0 fields. The role `part` is printed as `component` if `--component` named the column. */
 export function withLegacyFitFields(json: Record<string, unknown>, options: object): object {
   const { columns, quantities } = json as unknown as FitJson;
   return {

@@ -1,4 +1,4 @@
-/** Each function returns the output of `--json` with the fields that 0.1.0 printed beside the current ones. */
+/** The functions that add the fields of release 0.1.0 to the current output of `--json`. */
 export { withLevelNames, withLevels } from "./field-data.ts";
 export { withLegacyFitFields } from "./fit.ts";
 export { withMethods, withSettings } from "./platforms.ts";

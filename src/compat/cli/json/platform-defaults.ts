@@ -1,4 +1,4 @@
-/** The defaults that a scenario file of 0.1.0 gets today, found by reading a small scenario of that language. */
+/** Finds the defaults that a 0.1.0 scenario gets today, by loading small probe scenarios. */
 import { parse } from "yaml";
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { parseScenario, type Resolved } from "../../../scenario/index.ts";
@@ -10,39 +10,39 @@ import { legacyText, legacyValue } from "./values.ts";
 export interface LegacyDefault {
   readonly value: unknown;
   readonly text: string;
-  /** The condition under which it holds. The first default whose condition holds applies. */
+  /** The condition under which this default applies. The first default whose condition holds wins. */
   readonly when?: string;
   readonly source: string;
   readonly isAssumption: boolean;
 }
 
-/** The values in force, and the same as data in the current language. */
+/** The effective values of a probe scenario, as explained rows and as data in the current language. */
 type Probe = Pick<Resolved, "values" | "raw">;
 
-/** What a cluster may say that changes other defaults. */
-interface Case {
+/** A probe scenario with one cluster setting that changes other defaults, which `when` describes. */
+interface ProbeCase {
   readonly when?: string;
   readonly resolved: Probe;
 }
 
 const CLUSTER = "clusters.site";
-/** The source of a value that the converter writes out. */
+/** The source to report for a value that the translation from 0.1.0 sets explicitly. */
 const UNCHANGED = "the default of 0.1.0";
 
-/** Returns a function from a path of 0.1.0 to its defaults, which are none if no current fact corresponds to the path. */
+/** Returns a function that looks up the defaults for a 0.1.0 path, or none if it has no current match. */
 export function defaultsOn(
   { name, storage }: Platform,
   methods: readonly string[],
 ): (path: string) => LegacyDefault[] {
-  const base: Case = { resolved: probe(name, {}) };
+  const base: ProbeCase = { resolved: probe(name, {}) };
   const [store] = Object.keys(storage);
   const withStore = {
     [`${CLUSTER}.storage`]: { [store]: { replicas: 3 } },
     [`${CLUSTER}.instances.vm.storage`]: store,
   };
-  const replicated: Case[] =
+  const replicated: ProbeCase[] =
     store === undefined ? [] : [{ when: "storage.*.replicas is given", resolved: probe(name, withStore) }];
-  const cases: Case[] = [
+  const cases: ProbeCase[] = [
     ...methods.map((method) => ({
       when: `recovery.method is ${method}`,
       resolved: probe(name, { [`${CLUSTER}.recovery`]: { method } }),
@@ -57,15 +57,15 @@ export function defaultsOn(
     const [section, key, storeKey] = path.split(".");
     if (path === "recovery.method") return methodIn(base);
     if (section === "storage")
-      return replicated.flatMap((each) => defaultIn(each, `storage.${store}.${storeKey}`));
+      return replicated.flatMap((probed) => defaultIn(probed, `storage.${store}.${storeKey}`));
     if (Object.hasOwn(RENAMED, path)) return defaultIn(base, RENAMED[path]);
     const usual = policyIn(base, section, key);
-    const others = cases.flatMap((each) => policyIn(each, section, key));
+    const others = cases.flatMap((probed) => policyIn(probed, section, key));
     return [...others.filter(({ text }) => text !== usual[0].text), ...usual];
   };
 }
 
-/** The current paths of settings that are not policies, below the cluster. */
+/** The current paths, relative to the cluster, of the 0.1.0 settings that are not policies. */
 const RENAMED: Readonly<Record<string, string>> = {
   "hosts.network": "hosts.host.network",
   "hosts.boot": "hosts.host.start",
@@ -85,26 +85,28 @@ function probe(platform: string, changes: Readonly<Record<string, unknown>>): Pr
   return { values, raw: parseScenario(JSON.stringify(legacy?.translation), "defaults.yaml").raw };
 }
 
-function methodIn(each: Case): LegacyDefault[] {
-  return each.resolved.values
+function methodIn(probed: ProbeCase): LegacyDefault[] {
+  return probed.resolved.values
     .filter(({ path }) => path === `${CLUSTER}.recovery`)
     .map(({ value, source = UNCHANGED }) =>
-      described(value === "people" ? "operator" : value, each, source, false),
+      described(value === "people" ? "operator" : value, probed, source, false),
     );
 }
 
-/** A policy that the platform does not state has its neutral value. */
-function policyIn(each: Case, section: string, key: string): LegacyDefault[] {
+/** Returns the default of a policy setting, which is its neutral value if the platform does not set it. */
+function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefault[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
-  const neutral = settings[section]?.[key]?.otherwise;
+  const neutral = settings[section]?.[key]?.fallback;
   if (neutral === undefined) return [];
-  const stated = defaultIn(each, `policies.${section}.${key}`, Array.isArray(neutral.value));
-  return stated.length > 0 ? stated : [described(neutral.value, each, "the platform does not set it", false)];
+  const stated = defaultIn(probed, `policies.${section}.${key}`, Array.isArray(neutral.value));
+  return stated.length > 0
+    ? stated
+    : [described(neutral.value, probed, "the platform does not set it", false)];
 }
 
-/** The value at a path below the cluster, if there is one. A map or a list has the sources of all its values. */
-function defaultIn(each: Case, below: string, isList = false): LegacyDefault[] {
-  const { values, raw } = each.resolved;
+/** Returns the default at the path `below` the cluster, if any. A map or list joins all its sources. */
+function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefault[] {
+  const { values, raw } = probed.resolved;
   const path = `${CLUSTER}.${below}`;
   const rows = values.filter(
     (row) => row.path === path || [".", "["].some((next) => row.path.startsWith(path + next)),
@@ -112,14 +114,19 @@ function defaultIn(each: Case, below: string, isList = false): LegacyDefault[] {
   if (rows.length === 0) return [];
   const sources = new Set(rows.map(({ source = UNCHANGED }) => source));
   const isAssumption = rows.some(({ origin }) => origin === "assumption");
-  // The defaults of a store are not in the translation, so they are read from their text.
+  // Datastore defaults are not in the translation, so they are parsed from their explained text.
   const value = valueAt(raw, parsePath(path)) ?? parse(rows[0].value);
   return [
-    described(isList ? Object.values(value as object) : value, each, [...sources].join("; "), isAssumption),
+    described(isList ? Object.values(value as object) : value, probed, [...sources].join("; "), isAssumption),
   ];
 }
 
-function described(current: unknown, { when }: Case, source: string, isAssumption: boolean): LegacyDefault {
+function described(
+  current: unknown,
+  { when }: ProbeCase,
+  source: string,
+  isAssumption: boolean,
+): LegacyDefault {
   const value = legacyValue(current);
   return { value, text: legacyText(value), ...(when !== undefined && { when }), source, isAssumption };
 }

@@ -1,19 +1,19 @@
 /**
- * `methods`, `settings` and `general` of `quorate platforms --json`, which describe the language of 0.1.0.
+ * Adds `methods`, `settings` and `general`, which describe the 0.1.0 language, to `quorate platforms --json`.
  *
- * platform-settings.json describes the settings of 0.1.0. It has `defaults` only for settings to which no
- * single current fact corresponds, such as a clock speed or the threshold of a balancer that is off by default.
+ * platform-settings.json lists the 0.1.0 settings. It has `defaults` only for settings that match no single
+ * current default, such as a clock speed or the threshold of a balancer that is off by default.
  */
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { defaultsOn } from "./platform-defaults.ts";
 import catalog from "./platform-settings.json" with { type: "json" };
 
-interface Entry {
+interface SettingEntry {
   readonly path: string;
-  /** Absent if all platforms have the entry. */
+  /** The platforms that have this setting; absent if all of them do. */
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
-  /** A list of 0.1.0 that is empty now. It follows the current default, with a condition that names that release. */
+  /** List defaults of 0.1.0 that are now empty. They follow the current default and name that release. */
   readonly withdrawn?: readonly object[];
 }
 
@@ -23,7 +23,7 @@ interface Named {
 
 const METHODS: Readonly<Record<string, readonly string[] | undefined>> = catalog.methods;
 
-/** The values of `recovery.method`. A platform that 0.1.0 did not have has none. */
+/** Adds the values of `recovery.method`. The list is empty for a platform that 0.1.0 did not have. */
 export function withMethods({ name, ...others }: Named): object {
   return { name, ...others, methods: METHODS[name] ?? [] };
 }
@@ -32,7 +32,7 @@ export function withSettings(platform: Platform): object {
   const methods = METHODS[platform.name];
   if (methods === undefined) return { ...withMethods(platform), settings: [], general: [] };
   const defaultsOf = defaultsOn(platform, methods);
-  const select = (entries: readonly Entry[]) =>
+  const select = (entries: readonly SettingEntry[]) =>
     entries.flatMap(({ platforms, withdrawn = [], ...entry }) =>
       platforms?.includes(platform.name) === false
         ? []

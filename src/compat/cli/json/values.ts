@@ -1,7 +1,7 @@
-/** Values as the language of 0.1.0 writes them. */
+/** Converts values to the notation of the 0.1.0 scenario language. */
 import { isMap } from "../../../scenario/paths.ts";
 
-/** `10m..15m` becomes `{uniform: {min, max}}` and `{median, p95}` becomes `{lognormal: {median, p95}}`; other values stay. */
+/** Converts to 0.1.0 notation: for example, `10m..15m` becomes `{uniform: {min: 10m, max: 15m}}`. */
 export function legacyValue(value: unknown): unknown {
   if (typeof value === "string") {
     const range = /^(?:(\S+)\.\.|up to )(\S+)$/.exec(value);
@@ -15,7 +15,7 @@ export function legacyValue(value: unknown): unknown {
 
 const FAMILIES = ["uniform", "lognormal", "exponential", "weibull", "gamma"];
 
-/** A value of 0.1.0 on one line: `uniform min 10s, max 15s`. */
+/** Formats a value in 0.1.0 notation on one line, such as `uniform min 10s, max 15s`. */
 export function legacyText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(legacyText).join(", ")}]`;
   if (!isMap(value)) return String(value);

@@ -1,10 +1,10 @@
-/** Applies the settings of a scenario of 0.1.0 that are not translated, while its translation is compiled. */
+/** Applies the untranslated settings of a 0.1.0 scenario while its translation is being compiled. */
 import type { LegacyRunSettings, Model } from "../../../model/model.ts";
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import type { Legacy } from "../open.ts";
-import { applyCommonCauses, flawsOf, mistakesOf } from "./causes.ts";
-import { Context } from "./context.ts";
+import { applyCommonCauses, badChangesOf, operatorErrorsOf } from "./causes.ts";
+import { ApplyContext } from "./context.ts";
 import { costOf } from "./cost.ts";
 import { applyDomains, restoreKinds } from "./domains.ts";
 import { applyFailures, renameJoinedCauses } from "./failures.ts";
@@ -17,20 +17,21 @@ import { tracesOf } from "./traces.ts";
 const REPLICATIONS = 200;
 
 /**
- * To be called once all domains, hosts and instances exist. It connects them at once, because the later steps of the compiler
- * ask which domains a host is in, and returns the function that completes the assembled model. Errors go to the compilation.
+ * Connects domains and hosts, and returns a function that completes the assembled model. Call it as soon as
+ * all domains, hosts and instances exist, because later compiler steps ask which domains a host is in. Errors
+ * are reported to `compilation`.
  */
 export function applyLegacy(
   compilation: Compilation,
   { settings, recordings, expansion }: Legacy,
 ): (model: Model) => Model {
-  // After an error the parts may be incomplete.
-  if (compilation.findings.length > 0) return (model) => model;
-  const context = new Context(compilation, settings);
+  // After an error, the compiled components may be incomplete.
+  if (compilation.diagnostics.length > 0) return (model) => model;
+  const context = new ApplyContext(compilation, settings);
   applyDomains(context);
   applyFailures(context);
   return (model) => {
-    if (compilation.findings.length > 0) return model;
+    if (compilation.diagnostics.length > 0) return model;
     applyPolicies(context);
     applyRules(context);
     applyStores(context);
@@ -41,8 +42,8 @@ export function applyLegacy(
     return {
       ...model,
       services: compilation.services,
-      flaws: flawsOf(context, model.changes),
-      mistakes: mistakesOf(context, model.changes),
+      badChanges: badChangesOf(context, model.changes),
+      operatorErrors: operatorErrorsOf(context, model.changes),
       traces: tracesOf(context, recordings),
       cost: costOf(context),
       legacy: runSettingsOf(settings),

@@ -1,18 +1,18 @@
-/** What sets off failures of hosts and domains: common causes, bad patches, and mistakes during maintenance. */
+/** Applies the triggers of failures in a 0.1.0 scenario: common causes, bad patches and operator errors. */
 import { type Distribution, exponential, mean, mixture } from "../../../kernel/distributions.ts";
-import type { Change, Flaw, Mistake } from "../../../model/changes.ts";
+import type { BadChange, Change, OperatorError } from "../../../model/changes.ts";
 import { NEVER } from "../../../scenario/compile/compilation.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import { log1p } from "../../../statistics/numerics/elementary.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { asOld } from "../positions.ts";
-import { type ClusterEntry, type Context, setsOf, within } from "./context.ts";
+import { type ApplyContext, type ClusterEntry, setsOf, within } from "./context.ts";
 import { processesNamed } from "./failures.ts";
 
 type OldCause = NonNullable<OldScenario["commonCauses"]>[string];
 
-export function applyCommonCauses(context: Context): void {
+export function applyCommonCauses(context: ApplyContext): void {
   const { compilation } = context;
   for (const [name, given] of Object.entries(context.old.commonCauses ?? {})) {
     const { when, hits, probability = 1, spread } = given;
@@ -22,7 +22,7 @@ export function applyCommonCauses(context: Context): void {
     const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
     const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
     const isInstant = spread === undefined || mean(spread) === 0;
-    // Parts that trigger each other would do so for ever without time passing.
+    // Components that trigger each other would loop forever without simulated time advancing.
     if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
       context.report(
         [...path, "when"],
@@ -48,9 +48,9 @@ function intervalOf({ mtbf, afr, fit, lifetime = NEVER }: OldCause): Distributio
 }
 
 function subjectsOf(
-  context: Context,
+  context: ApplyContext,
   { cluster = "", domain, group, in: place }: Partial<OldCause["hits"]>,
-  path: Path,
+  path: KeyPath,
 ): { owner: "host" | "domain"; subjects: readonly number[] } {
   if (domain !== undefined)
     return {
@@ -69,16 +69,16 @@ function subjectsOf(
   return { owner: "host", subjects };
 }
 
-/** The index of the change that the maintenance of a cluster became, or -1 if it has no rounds. */
-function changeOf(context: Context, changes: readonly Change[], { index }: ClusterEntry): number {
+/** Returns the index of the change that represents a cluster's maintenance, or -1 if there is none. */
+function changeOf(context: ApplyContext, changes: readonly Change[], { index }: ClusterEntry): number {
   return changes.findIndex(
     ({ stages }) => context.compilation.hosts[stages[0].subjects[0]].cluster === index,
   );
 }
 
-export function flawsOf(context: Context, changes: readonly Change[]): Flaw[] {
+export function badChangesOf(context: ApplyContext, changes: readonly Change[]): BadChange[] {
   const { compilation } = context;
-  return context.clusters.flatMap((cluster): Flaw[] => {
+  return context.clusters.flatMap((cluster): BadChange[] => {
     const { badPatch } = cluster.given.maintenance ?? {};
     if (badPatch === undefined) return [];
     const { probability, failure, after, share = 1, noticed } = badPatch;
@@ -109,9 +109,9 @@ export function flawsOf(context: Context, changes: readonly Change[]): Flaw[] {
   });
 }
 
-export function mistakesOf(context: Context, changes: readonly Change[]): Mistake[] {
+export function operatorErrorsOf(context: ApplyContext, changes: readonly Change[]): OperatorError[] {
   const { compilation } = context;
-  return context.clusters.flatMap((cluster): Mistake[] => {
+  return context.clusters.flatMap((cluster): OperatorError[] => {
     const { mistake } = cluster.given.maintenance ?? {};
     if (mistake === undefined) return [];
     const { probability, failure, of } = mistake;
@@ -123,16 +123,18 @@ export function mistakesOf(context: Context, changes: readonly Change[]): Mistak
       ["another-host", hosts],
     ]);
     const subjects = context.find(new Map([...context.domains, ...targets]), of, "domain", [...path, "of"]);
-    const all = processesNamed(context, isOfHost ? "host" : "domain", subjects, failure, [
+    const candidates = processesNamed(context, isOfHost ? "host" : "domain", subjects, failure, [
       ...path,
       "failure",
     ]);
     const change = changeOf(context, changes, cluster);
     if (change < 0) return [];
     const cause = compilation.cause("operator error");
-    return hosts.flatMap((subject): Mistake[] => {
+    return hosts.flatMap((subject): OperatorError[] => {
       const processes =
-        of === "host" ? all.filter((one) => compilation.processes[one].subject === subject) : all;
+        of === "host"
+          ? candidates.filter((process) => compilation.processes[process].subject === subject)
+          : candidates;
       const name = `${compilation.hosts[subject].name}|${failure}`;
       const whose = of === "host" ? "itself" : "another";
       return processes.length === 0

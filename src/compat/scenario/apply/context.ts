@@ -1,31 +1,31 @@
-/** What the steps that apply a scenario of 0.1.0 to a compilation share: the old names of its parts, and a way to report errors. */
+/** The state shared by the steps that apply a 0.1.0 scenario: old component names and error reporting. */
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import { suggestion } from "../../../text/nearest.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { asOld } from "../positions.ts";
 
-/** Indices of parts by the names that 0.1.0 gave them. */
+/** The indexes of the components that each 0.1.0 name refers to. */
 export type Sets = ReadonlyMap<string, readonly number[]>;
 
 export interface ClusterEntry {
   readonly name: string;
   readonly index: number;
   readonly given: OldCluster;
-  readonly path: Path;
+  readonly path: KeyPath;
 }
 
-/** All domains, hosts and instances must have been compiled. */
-export class Context {
+/** Resolves 0.1.0 names in a compilation. All domains, hosts and instances must already be compiled. */
+export class ApplyContext {
   readonly compilation: Compilation;
   readonly old: OldScenario;
   readonly clusters: readonly ClusterEntry[];
-  /** `rack` and `rack-1`. */
+  /** The domains by name, such as `rack` or `rack-1`. */
   readonly domains: Sets;
-  /** `prod`, `prod/group` and `prod/group-01`. */
+  /** The hosts by name, such as `prod`, `prod/group` or `prod/group-01`. */
   readonly hosts: Sets;
-  /** `prod/group` and `prod/group-1`. */
+  /** The instances by name, such as `prod/group` or `prod/group-1`. */
   readonly instances: Sets;
 
   constructor(compilation: Compilation, old: OldScenario) {
@@ -48,29 +48,29 @@ export class Context {
     this.instances = setsOf(instances.map(({ name, group }) => [name, groups[group].name]));
   }
 
-  /** `path` is one of the old file. */
-  report(path: Path, message: string, atKey = false): void {
+  /** Reports an error at `path`, which is a path in the 0.1.0 file. */
+  report(path: KeyPath, message: string, atKey = false): void {
     this.compilation.report(asOld(path), message, atKey);
   }
 
-  reportUnknown(path: Path, kind: string, name: string, known: Iterable<string>): void {
+  reportUnknown(path: KeyPath, kind: string, name: string, known: Iterable<string>): void {
     this.report(path, `there is no ${kind} ${JSON.stringify(name)}; ${suggestion(name, [...known])}`);
   }
 
-  /** The parts of a name; none, and an error, if the name is unknown. */
-  find(sets: Sets, name: string, kind: string, path: Path): readonly number[] {
+  /** Returns the components called `name`. If there are none, it reports an error and returns []. */
+  find(sets: Sets, name: string, kind: string, path: KeyPath): readonly number[] {
     const found = sets.get(name);
     if (found === undefined) this.reportUnknown(path, kind, name, sets.keys());
     return found ?? [];
   }
 
-  /** Those of these hosts that are in any of the domains, directly or through other domains. */
+  /** Returns the `hosts` that are in any of `domains`, directly or through other domains. */
   hostsIn(hosts: readonly number[], domains: readonly number[]): number[] {
     return hosts.filter((host) => domains.some((domain) => this.compilation.domainsOfHost[host].has(domain)));
   }
 }
 
-/** `namesOf[i]` are the names that include part i. */
+/** Builds a map from names to component indexes. `namesOf[i]` lists the names that include component i. */
 export function setsOf(namesOf: readonly (readonly string[])[]): Map<string, number[]> {
   const sets = new Map<string, number[]>();
   namesOf.forEach((names, index) => {
@@ -83,7 +83,7 @@ export function setsOf(namesOf: readonly (readonly string[])[]): Map<string, num
   return sets;
 }
 
-/** The names within a cluster, without its prefix. */
+/** Returns the entries of `sets` that belong to `cluster`, without the cluster prefix in their names. */
 export function within(cluster: string, sets: Sets): Sets {
   const prefix = `${cluster}/`;
   return new Map(

@@ -1,8 +1,8 @@
-/** Costs, which 0.1.0 sums over a period of their own instead of the horizon. */
+/** Applies the costs of a 0.1.0 scenario, which are summed over `cost.period` instead of the horizon. */
 import type { Cost } from "../../../model/cost.ts";
-import type { Context } from "./context.ts";
+import type { ApplyContext } from "./context.ts";
 
-export function costOf(context: Context): Cost | undefined {
+export function costOf(context: ApplyContext): Cost | undefined {
   const { cost, services = {} } = context.old;
   if (cost === undefined) return undefined;
   const { period, items = {}, downtime = {} } = cost;

@@ -1,28 +1,29 @@
-/** What hosts and domains are in, and what the loss of a domain does to them. */
+/** Applies the domain memberships of a 0.1.0 scenario, and the effect of losing each domain. */
 import type { Requirement } from "../../../model/domains.ts";
-import { allAround } from "../../../scenario/compile/domains.ts";
+import { ancestorsOf } from "../../../scenario/compile/domains.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import { effectOfDomain } from "../defaults.ts";
 import type { Membership } from "../grammar/clusters.ts";
 import { compact, isSame } from "../old.ts";
 import { asOld } from "../positions.ts";
-import type { Context } from "./context.ts";
+import type { ApplyContext } from "./context.ts";
 
-/** What needing a domain means. */
-type Loss = Pick<Requirement, "effect" | "after" | "slow">;
+/** The effect that the loss of a domain has on the components that depend on it. */
+type DomainLoss = Pick<Requirement, "effect" | "after" | "slow">;
 
-/** Member `index` of `of` that share a list of domains. A domain without a count has no position. */
+/** A component's `index` among the `of` that share an `in` list; undefined for a domain without a count. */
 type Position = { readonly index: number; readonly of: number } | undefined;
 
 /** Sets the effects, levels and requirements of all domains, and the requirements of all hosts. */
-export function applyDomains(context: Context): void {
+export function applyDomains(context: ApplyContext): void {
   const { domains } = context.compilation;
   const declared = Object.entries(context.old.domains ?? {}).flatMap(([name, given]) =>
     (context.domains.get(name) ?? []).map((domain, index) => ({ name, given, domain, index })),
   );
   const losses = declared.map(
-    ({ given }) => compact({ effect: effectOfDomain(given), after: given.after, slow: given.slow }) as Loss,
+    ({ given }) =>
+      compact({ effect: effectOfDomain(given), after: given.after, slow: given.slow }) as DomainLoss,
   );
   for (const { name, given, domain, index } of declared) {
     const path = ["domains", name, "in"];
@@ -36,10 +37,11 @@ export function applyDomains(context: Context): void {
         );
     domains[domain] = { ...domains[domain], level: given.level, effect: losses[domain].effect, requirements };
   }
-  const outerOf = (domain: number) => domains[domain].requirements.flatMap((one) => one.domains);
+  const outerOf = (domain: number) =>
+    domains[domain].requirements.flatMap((requirement) => requirement.domains);
   checkDepth(domains.length, outerOf, (domain) => asOld(["domains", declared[domain].name]));
   for (const { name, domain } of declared)
-    if (allAround(domains, domain).has(domain))
+    if (ancestorsOf(domains, domain).has(domain))
       context.report(
         ["domains", name, "in"],
         "circular dependency: the domain is in itself, directly or indirectly",
@@ -47,10 +49,10 @@ export function applyDomains(context: Context): void {
   placeHosts(context, losses);
 }
 
-/** Groups without an `in` of their own are assigned to domains together, as one list of hosts. */
-function placeHosts(context: Context, losses: readonly Loss[]): void {
+/** Assigns hosts to domains. Groups without a separate `in` are distributed together, as one list. */
+function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;
-  const place = (members: readonly number[], membership: Membership | undefined, path: Path) => {
+  const place = (members: readonly number[], membership: Membership | undefined, path: KeyPath) => {
     members.forEach((host, index) => {
       const requirements = requirementsOf(context, losses, membership, { index, of: members.length }, path);
       hosts[host] = { ...hosts[host], requirements };
@@ -58,10 +60,10 @@ function placeHosts(context: Context, losses: readonly Loss[]): void {
   };
   for (const { name, index, given, path } of context.clusters) {
     const sharing = new Set(clusters[index].hosts);
-    for (const [group, own] of Object.entries(given.hosts.groups ?? {})) {
-      if (own.in === undefined) continue;
+    for (const [group, settings] of Object.entries(given.hosts.groups ?? {})) {
+      if (settings.in === undefined) continue;
       const members = context.hosts.get(`${name}/${group}`) ?? [];
-      place(members, own.in, [...path, "hosts", "groups", group, "in"]);
+      place(members, settings.in, [...path, "hosts", "groups", group, "in"]);
       for (const host of members) sharing.delete(host);
     }
     place([...sharing], given.hosts.in, [...path, "hosts", "in"]);
@@ -69,11 +71,11 @@ function placeHosts(context: Context, losses: readonly Loss[]): void {
 }
 
 function requirementsOf(
-  context: Context,
-  losses: readonly Loss[],
+  context: ApplyContext,
+  losses: readonly DomainLoss[],
   membership: Membership = [],
   position: Position,
-  path: Path,
+  path: KeyPath,
 ): Requirement[] {
   const requirements = membership.flatMap((entry, i): Requirement[] => {
     const at = [...path, i];
@@ -84,7 +86,7 @@ function requirementsOf(
         at,
         `"${entry}" refers to ${set.length} domains; name one (${entry}-1), or write {of: [${entry}], atLeast: 1}`,
       );
-    // The first members are in the first domain, and so on.
+    // Distribute members in contiguous blocks: the first members go in the first domain, and so on.
     const domain = set[position === undefined ? 0 : Math.floor((position.index * set.length) / position.of)];
     if (domain === undefined) return [];
     const { isPlace } = context.compilation.domains[domain];
@@ -96,10 +98,10 @@ function requirementsOf(
 }
 
 function redundancyOf(
-  context: Context,
-  losses: readonly Loss[],
+  context: ApplyContext,
+  losses: readonly DomainLoss[],
   { of, atLeast, after }: Exclude<Membership[number], string>,
-  path: Path,
+  path: KeyPath,
 ): Requirement[] {
   const sets = of.map((name, i) => context.find(context.domains, name, "domain", [...path, "of", i]));
   if (sets.some((set) => set.length === 0)) return [];
@@ -110,7 +112,8 @@ function redundancyOf(
       `"atLeast" is ${atLeast}, but the number of domains is only ${domains.length}`,
     );
   const loss = losses[domains[0]];
-  const differIn = (key: keyof Loss) => domains.some((domain) => !isSame(losses[domain][key], loss[key]));
+  const differIn = (key: keyof DomainLoss) =>
+    domains.some((domain) => !isSame(losses[domain][key], loss[key]));
   if (differIn("effect") || differIn("slow"))
     context.report([...path, "of"], 'redundant domains must have the same "effect" and "slow"');
   if (after === undefined && differIn("after"))
@@ -118,9 +121,9 @@ function redundancyOf(
   return [{ ...loss, ...(after && { after }), need: atLeast, domains }];
 }
 
-/** Results and pictures know the current kinds of domains, whereas rules and stores of the file refer to its levels. */
-export function restoreKinds({ compilation: { domains, givenDomains } }: Context): void {
+/** Replaces 0.1.0 levels, which the file's rules and datastores use, with the kinds that results use. */
+export function restoreKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
   domains.forEach((domain, i) => {
-    domains[i] = { ...domain, level: givenDomains[i].kind };
+    domains[i] = { ...domain, level: domainSpecs[i].kind };
   });
 }

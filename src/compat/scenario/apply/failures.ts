@@ -1,14 +1,14 @@
-/** What the current language cannot say about the failures of hosts and domains. */
+/** Applies the 0.1.0 failure settings that the current language cannot express. */
 import { piecewiseHazard } from "../../../kernel/distributions.ts";
 import { pathText } from "../../../scenario/paths.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import { hostGroupsOf } from "../old.ts";
-import type { Context } from "./context.ts";
+import type { ApplyContext } from "./context.ts";
 
-type Owner = Pick<OldCluster["hosts"], "failures" | "age">;
+type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
 
-/** Must run before shared failures are split. */
-export function applyFailures(context: Context): void {
+/** Amends the compiled failure processes. It must run before the compiler splits off common causes. */
+export function applyFailures(context: ApplyContext): void {
   for (const [name, domain] of Object.entries(context.old.domains ?? {}))
     amend(context, ["domains", name], domain);
   for (const { path, given } of context.clusters) {
@@ -21,11 +21,11 @@ export function applyFailures(context: Context): void {
   }
 }
 
-/** A hazard by calendar age in steps, and disks that are lost in a failure with another effect than `down`. */
+/** Sets stepwise hazards by calendar age, and disk loss in failures whose effect is not `down`. */
 function amend(
-  { compilation }: Context,
+  { compilation }: ApplyContext,
   path: readonly (string | number)[],
-  { failures = {}, age = 0 }: Owner,
+  { failures = {}, age = 0 }: FailureSettings,
 ): void {
   const { processes, processGroups } = compilation;
   for (const [name, { ageing, units = 1, diskLoss }] of Object.entries(failures)) {
@@ -45,8 +45,8 @@ function amend(
   }
 }
 
-/** Groups of hosts that inherit a failure from the common keys share its common cause too. */
-function join({ compilation: { processGroups } }: Context, [first, ...others]: readonly string[]): void {
+/** Merges the process groups of hosts that inherit a failure mode, so that they share its common cause. */
+function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);
   if (joined === undefined) return;
   for (const key of others) {
@@ -55,8 +55,8 @@ function join({ compilation: { processGroups } }: Context, [first, ...others]: r
   }
 }
 
-/** The compiler has named a common cause of joined groups after the first of them, but it belongs to the cluster. */
-export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: Context): void {
+/** Renames the common cause of merged host groups after their cluster instead of after the first group. */
+export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: ApplyContext): void {
   for (const { name, given } of clusters) {
     const [group] = inheritingGroups(given);
     for (const failure of group === undefined ? [] : Object.keys(given.hosts.failures ?? {})) {
@@ -70,14 +70,14 @@ export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: 
 }
 
 function inheritingGroups({ hosts }: OldCluster): string[] {
-  return Object.entries(hosts.groups ?? {}).flatMap(([name, own]) =>
-    own.failures === undefined ? [name] : [],
+  return Object.entries(hosts.groups ?? {}).flatMap(([name, group]) =>
+    group.failures === undefined ? [name] : [],
   );
 }
 
-/** The processes of a named failure of these hosts or domains. It is an error if none of them has it. */
+/** Returns the processes of the mode `failure` on `subjects`. Reports an error if none has that mode. */
 export function processesNamed(
-  context: Context,
+  context: ApplyContext,
   owner: "host" | "domain",
   subjects: readonly number[],
   failure: string,
@@ -85,13 +85,13 @@ export function processesNamed(
 ): number[] {
   const { processes, processGroups } = context.compilation;
   const meant = new Set(subjects);
-  const theirs = [...processGroups.values()].flatMap((group) =>
+  const candidates = [...processGroups.values()].flatMap((group) =>
     group.processes
       .filter((process) => processes[process].owner === owner && meant.has(processes[process].subject))
       .map((process) => ({ process, name: group.failure })),
   );
-  const found = theirs.filter(({ name }) => name === failure).map(({ process }) => process);
+  const found = candidates.filter(({ name }) => name === failure).map(({ process }) => process);
   if (found.length === 0 && subjects.length > 0)
-    context.reportUnknown(path, "failure", failure, new Set(theirs.map(({ name }) => name)));
+    context.reportUnknown(path, "failure", failure, new Set(candidates.map(({ name }) => name)));
   return found.sort((a, b) => a - b);
 }

@@ -1,10 +1,10 @@
-/** The policies of clusters, and the settings of instances that the current language has no keys for. */
+/** Applies 0.1.0 cluster policies, and the instance settings for which the current language has no keys. */
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
 import { clockOf, strategyDefaults } from "../defaults.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
-import type { ClusterEntry, Context } from "./context.ts";
+import type { ApplyContext, ClusterEntry } from "./context.ts";
 
 const POLICIES = [
   "recovery",
@@ -17,13 +17,13 @@ const POLICIES = [
 ] as const;
 export type Policy = (typeof POLICIES)[number];
 
-/** The default clock rate, for which the current default of `slotCpu` is stated in cores. */
+/** The clock rate in hertz that the current default of `slotCpu`, which is in cores, assumes. */
 const CLOCK = 2.5e9;
 
 /** CPU shares per vCPU. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
 
-/** The values of a cluster that are fields of the engine's policies under the same name. */
+/** Returns the settings of a 0.1.0 cluster that match an engine policy field of the same name. */
 export function policyValuesOf(given: OldCluster): { policy: Policy; key: string; value: unknown }[] {
   const rebalancing = {
     ...strategyDefaults(given.platform, given.rebalancing?.strategy),
@@ -40,7 +40,7 @@ export function coresOf({ cores, hertz }: { cores: number; hertz: number }, { ho
   return cores + hertz / clockOf(hosts);
 }
 
-export function applyPolicies(context: Context): void {
+export function applyPolicies(context: ApplyContext): void {
   const { clusters, groups } = context.compilation;
   for (const entry of context.clusters)
     clusters[entry.index] = withPolicies(context, clusters[entry.index], entry);
@@ -49,7 +49,7 @@ export function applyPolicies(context: Context): void {
   });
 }
 
-function withPolicies(context: Context, compiled: Cluster, { given, path }: ClusterEntry): Cluster {
+function withPolicies(context: ApplyContext, compiled: Cluster, { given, path }: ClusterEntry): Cluster {
   let cluster = compiled;
   for (const { policy, key, value } of policyValuesOf(given))
     cluster = { ...cluster, [policy]: { ...cluster[policy], [key]: value } };

@@ -1,13 +1,13 @@
-/** Placement rules. Unlike current ones, they have names and can cover several groups, or single instances. */
+/** Applies 0.1.0 placement rules, which have names and can cover several groups or single instances. */
 import type { Rule } from "../../../model/rules.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldRule } from "../grammar/clusters.ts";
 import { asOld } from "../positions.ts";
-import { type ClusterEntry, type Context, replaceAll, type Sets, within } from "./context.ts";
+import { type ApplyContext, type ClusterEntry, replaceAll, type Sets, within } from "./context.ts";
 
 const NOWHERE = -1;
 
-export function applyRules(context: Context): void {
+export function applyRules(context: ApplyContext): void {
   const rules = context.clusters.flatMap((cluster) => {
     const members = within(cluster.name, context.instances);
     return Object.entries(cluster.given.rules ?? {})
@@ -21,7 +21,13 @@ export function applyRules(context: Context): void {
   );
 }
 
-function ruleOf(context: Context, cluster: ClusterEntry, members: Sets, name: string, rule: OldRule): Rule {
+function ruleOf(
+  context: ApplyContext,
+  cluster: ClusterEntry,
+  members: Sets,
+  name: string,
+  rule: OldRule,
+): Rule {
   const path = [...cluster.path, "rules", name];
   const kind = rule.separate ? "separate" : rule.spread ? "spread" : "pin";
   const { over = "host", strength = "must", maxSkew } = rule;
@@ -54,21 +60,21 @@ function ruleOf(context: Context, cluster: ClusterEntry, members: Sets, name: st
   };
 }
 
-/** A host that no instance of the rule may run on would always be empty, so it does not count as a place. */
+/** Excludes from a spread rule the hosts that pins forbid to all its instances, as they stay empty. */
 function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
   const pinsOf = rule.instances.map((instance) =>
     pins.filter(({ instances }) => instances.includes(instance)),
   );
-  const isOpen = (host: number) => pinsOf.some((own) => own.every(({ allowed }) => allowed[host] === 1));
+  const isOpen = (host: number) => pinsOf.some((list) => list.every(({ allowed }) => allowed[host] === 1));
   return { ...rule, placeOfHost: rule.placeOfHost.map((place, host) => (isOpen(host) ? place : NOWHERE)) };
 }
 
-/** Numbers the places of a cluster from 0: its hosts, or the domains of a level that they are in. */
+/** Numbers the places of a cluster from 0. They are its hosts, or their domains of the level `over`. */
 export function placesOf(
-  context: Context,
+  context: ApplyContext,
   cluster: ClusterEntry,
   over: string,
-  path: Path,
+  path: KeyPath,
 ): Pick<Rule, "placeOfHost" | "places"> {
   const { clusters, domains, domainsOfHost } = context.compilation;
   const { hosts } = clusters[cluster.index];
@@ -94,22 +100,23 @@ export function placesOf(
   return { placeOfHost, places: numbers.size };
 }
 
-/** 1 for each host that is named in `to`, by its name, its group or a domain. */
+/** Returns a mask with 1 for each host that `to` includes by its name, its group or its domain. */
 function allowedHosts(
-  context: Context,
+  context: ApplyContext,
   cluster: ClusterEntry,
   to: readonly string[],
-  path: Path,
+  path: KeyPath,
 ): Uint8Array {
   const { hosts, clusters } = context.compilation;
   const allowed = new Uint8Array(hosts.length);
-  const own = within(cluster.name, context.hosts);
+  const clusterHosts = within(cluster.name, context.hosts);
   to.forEach((place, i) => {
     const domains = context.domains.get(place);
-    const found = own.get(place) ?? (domains && context.hostsIn(clusters[cluster.index].hosts, domains));
+    const found =
+      clusterHosts.get(place) ?? (domains && context.hostsIn(clusters[cluster.index].hosts, domains));
     if (found === undefined)
       context.reportUnknown([...path, i], "host or domain", place, [
-        ...own.keys(),
+        ...clusterHosts.keys(),
         ...context.domains.keys(),
       ]);
     else if (found.length === 0) context.report([...path, i], `no host of the cluster is in "${place}"`);

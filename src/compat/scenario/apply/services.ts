@@ -1,23 +1,23 @@
-/** Quorums, and what services require. A name in 0.1.0 says what kind of part it means, so it is never ambiguous. */
+/** Applies 0.1.0 quorums and service requirements. Each reference states its kind, so none is ambiguous. */
 import type { Part, Term } from "../../../model/services.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
 import { reach } from "../../../scenario/compile/reach.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldTerm } from "../grammar/scenario.ts";
 import { quorumDefaults } from "../inherited.ts";
 import { asOld } from "../positions.ts";
-import { type Context, replaceAll, type Sets, setsOf } from "./context.ts";
+import { type ApplyContext, replaceAll, type Sets, setsOf } from "./context.ts";
 
-type Key = Exclude<keyof OldTerm, "atLeast">;
+type TermKey = Exclude<keyof OldTerm, "atLeast">;
 
-/** By key of a term: the kind of part that it names, and the names there are. */
-type Kinds = Readonly<Record<Key, readonly [Part["kind"], Sets]>>;
+/** For each key of a requirement, the kind of component that it refers to and the known names. */
+type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], Sets]>>;
 
-/** `tenants`: by service of a hosted control plane, the name under which all of them are written. */
-export function applyServices(context: Context, tenants: ReadonlyMap<string, string>): void {
+/** Sets the quorums and service terms. `tenants` maps tenant services to their hosted control plane. */
+export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string, string>): void {
   const { quorums = {}, services = {} } = context.old;
   const { compilation } = context;
-  const numbered = (things: object) => setsOf(Object.keys(things).map((name) => [name]));
+  const numbered = (entries: object) => setsOf(Object.keys(entries).map((name) => [name]));
   const kinds: Kinds = {
     quorum: ["quorum", numbered(quorums)],
     instances: ["instance", groupsOf(context)],
@@ -43,8 +43,8 @@ export function applyServices(context: Context, tenants: ReadonlyMap<string, str
   checkCycles(context);
 }
 
-/** Groups of instances by their full names, and by their short names where these are unique. */
-function groupsOf({ compilation: { groups }, instances }: Context): Sets {
+/** Returns the instances of each group by its full name, and by its short name where that is unique. */
+function groupsOf({ compilation: { groups }, instances }: ApplyContext): Sets {
   const short = setsOf(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
   const members = (group: number) => instances.get(groups[group].name) ?? [];
   return new Map([
@@ -55,8 +55,8 @@ function groupsOf({ compilation: { groups }, instances }: Context): Sets {
   ]);
 }
 
-function partsOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Part[] {
-  return (Object.keys(kinds) as Key[]).flatMap((key) => {
+function partsOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPath): Part[] {
+  return (Object.keys(kinds) as TermKey[]).flatMap((key) => {
     const [kind, sets] = kinds[key];
     return [term[key] ?? []]
       .flat()
@@ -67,7 +67,7 @@ function partsOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Par
   });
 }
 
-function termOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Term {
+function termOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPath): Term {
   const parts = partsOf(context, kinds, term, path);
   checkDistinct(context, parts, path);
   const { atLeast } = term;
@@ -82,13 +82,13 @@ function termOf(context: Context, kinds: Kinds, term: OldTerm, path: Path): Term
   return { need, parts };
 }
 
-function checkDistinct(context: Context, parts: readonly Part[], path: Path): void {
+function checkDistinct(context: ApplyContext, parts: readonly Part[], path: KeyPath): void {
   context.compilation.limits.take("ties", parts.length, asOld(path));
   if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
     context.report(path, "a member is listed twice");
 }
 
-function checkCycles(context: Context): void {
+function checkCycles(context: ApplyContext): void {
   const { services } = context.compilation;
   const required = services.map(({ terms }) =>
     terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),

@@ -1,15 +1,15 @@
-/** Stores. Unlike current ones, they have names, and a cluster can have several of the same product. */
-import type { ReplicatedStore, Store } from "../../../model/stores.ts";
+/** Applies 0.1.0 datastores, which have names, so that a cluster can have several of the same product. */
+import type { Datastore, ReplicatedDatastore } from "../../../model/datastores.ts";
 import { PLATFORMS, storesOf } from "../defaults.ts";
 import type { OldStore } from "../grammar/clusters.ts";
 import { storeDefaults } from "../inherited.ts";
-import { type ClusterEntry, type Context, replaceAll } from "./context.ts";
+import { type ApplyContext, type ClusterEntry, replaceAll } from "./context.ts";
 import { placesOf } from "./rules.ts";
 
-/** What `storage` of an instance can be besides the name of a store. */
+/** The values of an instance's `storage` that do not name a datastore. */
 const WITHOUT_STORE = ["shared", "local", "ephemeral"];
 
-export function applyStores(context: Context): void {
+export function applyStores(context: ApplyContext): void {
   const { groups, stores } = context.compilation;
   replaceAll(
     stores,
@@ -24,7 +24,7 @@ export function applyStores(context: Context): void {
     const key = group.name.slice(name.length + 1);
     const { storage = PLATFORMS[given.platform].storage } = given.instances?.[key] ?? {};
     if (WITHOUT_STORE.includes(storage)) return;
-    const store = stores.findIndex((one) => one.name === `${name}/${storage}`);
+    const store = stores.findIndex((other) => other.name === `${name}/${storage}`);
     const known = [...WITHOUT_STORE, ...Object.keys(given.storage ?? {})];
     if (store < 0) context.reportUnknown([...path, "instances", key, "storage"], "storage", storage, known);
     else
@@ -32,7 +32,7 @@ export function applyStores(context: Context): void {
   });
 }
 
-function storeOf(context: Context, cluster: ClusterEntry, name: string, given: OldStore): Store {
+function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, given: OldStore): Datastore {
   const path = [...cluster.path, "storage", name];
   const common = { name: `${cluster.name}/${name}`, cluster: cluster.index };
   const { platform, maintenance } = cluster.given;
@@ -68,10 +68,13 @@ function storeOf(context: Context, cluster: ClusterEntry, name: string, given: O
   };
 }
 
-type Maintenance = ReplicatedStore["maintenance"];
+type StoreMaintenance = ReplicatedDatastore["maintenance"];
 
-/** `keepsVolumes` of a cluster is now a policy of each store. */
-export function maintenanceOf(byDefault: Maintenance, keepsVolumes: boolean | undefined): Maintenance {
+/** Converts a cluster's 0.1.0 `keepsVolumes` setting to the maintenance policy of a datastore. */
+export function maintenanceOf(
+  byDefault: StoreMaintenance,
+  keepsVolumes: boolean | undefined,
+): StoreMaintenance {
   if (keepsVolumes === false) return "anytime";
   return keepsVolumes && byDefault === "anytime" ? "while-available" : byDefault;
 }

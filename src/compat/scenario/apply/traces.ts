@@ -1,21 +1,26 @@
-/** Traces. Unlike the current `script`, a file can have several, and scripted events beside them. */
+/** Applies 0.1.0 outage traces. Unlike a current file, an old one can combine several with a script. */
 import type { Trace } from "../../../model/traces.ts";
-import type { Path } from "../../../scenario/paths.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
 import { DAY } from "../../../text/units.ts";
 import type { OldTrace } from "../grammar/scenario.ts";
 import { rounded } from "../old.ts";
 import { asOld } from "../positions.ts";
 import type { Recording } from "../tables.ts";
-import type { Context } from "./context.ts";
+import type { ApplyContext } from "./context.ts";
 
-export function tracesOf(context: Context, recordings: ReadonlyMap<string, Recording>): Trace[] {
+export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, Recording>): Trace[] {
   return Object.entries(context.old.traces ?? {}).flatMap(([name, given]) => {
     const recording = recordings.get(name);
     return recording === undefined ? [] : [traceOf(context, name, given, recording)];
   });
 }
 
-function traceOf(context: Context, name: string, given: OldTrace, { length, outages }: Recording): Trace {
+function traceOf(
+  context: ApplyContext,
+  name: string,
+  given: OldTrace,
+  { length, outages }: Recording,
+): Trace {
   const { compilation } = context;
   const path = ["traces", name];
   const block = given.mode === "bootstrap" ? (given.block ?? 7 * DAY) : Infinity;
@@ -36,7 +41,7 @@ function traceOf(context: Context, name: string, given: OldTrace, { length, outa
     const part = partOf(context, given, component, line, path);
     byComponent.set(component, -1);
     if (part === undefined) continue;
-    // Two names in the file may be mapped to one part.
+    // Two names in the trace may map to the same component, and then share one process.
     const called = `${compilation.nameOf(part.owner, part.subject)} trace ${name}`;
     const process =
       byPart.get(called) ?? compilation.addProcess(asOld(path), { name: called, ...part, cause });
@@ -55,11 +60,11 @@ function traceOf(context: Context, name: string, given: OldTrace, { length, outa
 }
 
 function partOf(
-  context: Context,
+  context: ApplyContext,
   { file, map = {} }: OldTrace,
   component: string,
   line: number,
-  path: Path,
+  path: KeyPath,
 ): { owner: "host" | "domain"; subject: number } | undefined {
   const isMapped = Object.hasOwn(map, component);
   const name = isMapped ? map[component] : component;

@@ -1,4 +1,4 @@
-/** Clusters in the grammar of 0.1.0: hosts, instances, rules and stores. */
+/** The 0.1.0 grammar of clusters: hosts, instances, placement rules and datastores. */
 import { HOUR } from "../../../text/units.ts";
 import { PLATFORMS } from "../defaults.ts";
 import { hostFailures } from "./failures.ts";
@@ -10,7 +10,7 @@ import {
   map,
   named,
   oneOrMore,
-  type Parsed,
+  type ParsedBy,
   refined,
   removed,
   section,
@@ -44,7 +44,7 @@ const redundancy = map(
 
 /** The domains that a host or domain is in. */
 export const membership = applied(list(either(isText, text, redundancy), 0));
-export type Membership = Parsed<typeof membership>;
+export type Membership = ParsedBy<typeof membership>;
 
 const hostFields = {
   count: translated(count()),
@@ -172,6 +172,6 @@ export const cluster = section(
   { required: ["platform", "hosts"] },
 );
 
-export type OldCluster = Parsed<typeof cluster>;
-export type OldRule = Parsed<typeof rule>;
-export type OldStore = Parsed<typeof store>;
+export type OldCluster = ParsedBy<typeof cluster>;
+export type OldRule = ParsedBy<typeof rule>;
+export type OldStore = ParsedBy<typeof store>;

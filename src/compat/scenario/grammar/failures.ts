@@ -1,6 +1,16 @@
-/** Failures and common causes in the grammar of 0.1.0. */
+/** The 0.1.0 grammar of failure modes and common causes. */
 import { isMap, mapOf } from "../old.ts";
-import { applied, either, list, map, named, type Rule, refined, removal, translated } from "./rules.ts";
+import {
+  applied,
+  either,
+  type GrammarRule,
+  list,
+  map,
+  named,
+  refined,
+  removal,
+  translated,
+} from "./rules.ts";
 import {
   amount,
   count,
@@ -40,7 +50,7 @@ const shared = map(
 
 const process = {
   ...lifetimes,
-  // The translation has the right hazard by age; apply/failures.ts makes it follow the calendar.
+  // The translation has the right hazard by age, and apply/failures.ts ties it to calendar age.
   ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
   units: count(),
   mttr: duration,
@@ -65,14 +75,17 @@ const ofHost = {
   ),
 };
 
-/** The name of field data, or failures by name. With `from`, a failure may state only what differs from the field data. */
-function failures<T>(whole: Rule<T>, partial: Rule<T>): Rule<Readonly<Record<string, T>>> {
+/** Accepts a field data set's name or a map of failure modes, which may be `partial` if it has `from`. */
+function failures<T>(
+  whole: GrammarRule<T>,
+  partial: GrammarRule<T>,
+): GrammarRule<Readonly<Record<string, T>>> {
   return either(
     isMap,
     (written, path, checked) => {
-      const { from, ...own } = mapOf(written);
+      const { from, ...modes } = mapOf(written);
       if (from !== undefined) text(from, [...path, "from"], checked);
-      return named(from === undefined ? whole : partial)(own, path, checked);
+      return named(from === undefined ? whole : partial)(modes, path, checked);
     },
     refined(text, () => ({})),
   );
@@ -114,7 +127,7 @@ const commonCause = map(
 export const commonCauses = applied(
   named(
     refined(commonCause, (cause, _, path, checked) => {
-      // Without a spread every part is hit at once, and nothing is left to spare.
+      // Without `spread`, all components fail at once, so there are no pending failures to cancel.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
           removal(

@@ -1,4 +1,4 @@
-/** The policies of a cluster in the grammar of 0.1.0. */
+/** The 0.1.0 grammar of cluster policies. */
 import { applied, list, map, refined, removed, section, translated } from "./rules.ts";
 import {
   amount,

@@ -1,39 +1,44 @@
 /**
- * Building blocks of the grammar of 0.1.0. A rule checks a value and returns it in SI units. A section accepts only keys that
- * are classified as translated, applied or removed, so the grammar cannot accept a key and leave its fate open.
+ * The building blocks of the 0.1.0 grammar. A rule checks a value and returns it in SI units. A section
+ * accepts only keys that are classified as translated, applied or removed, so no key is silently ignored.
  */
 
-import type { Path } from "../../../scenario/paths.ts";
-import { type Finding, Given, type Reader, Reading } from "../../../scenario/schema/given.ts";
-import { nameProblem, shown } from "../../../scenario/schema/type.ts";
+import type { KeyPath } from "../../../scenario/paths.ts";
+import {
+  ConfigNode,
+  type Diagnostic,
+  ReadContext,
+  type Reader,
+} from "../../../scenario/schema/config-node.ts";
+import { describeValue, nameProblem } from "../../../scenario/schema/type.ts";
 import { suggestion } from "../../../text/nearest.ts";
 import { isMap } from "../old.ts";
 
-/** What checking a scenario finds. */
+/** The errors and the classified keys that checking a 0.1.0 scenario collects. */
 export class Checked {
-  readonly reading = new Reading();
-  /** Keys that are set on the compiled model instead of being translated. */
-  readonly applied: Path[] = [];
-  /** Keys that ask for a mechanism which the engine no longer has. */
-  readonly removed: Finding[] = [];
+  readonly reading = new ReadContext();
+  /** The keys that are set on the compiled model instead of being translated. */
+  readonly applied: KeyPath[] = [];
+  /** The keys that ask for a mechanism that the engine no longer has. */
+  readonly removed: Diagnostic[] = [];
 
-  get errors(): readonly Finding[] {
-    return this.reading.findings;
+  get errors(): readonly Diagnostic[] {
+    return this.reading.diagnostics;
   }
 
-  report(path: Path, message: string, atKey = false): void {
-    this.reading.findings.push({ path, message, atKey });
+  report(path: KeyPath, message: string, atKey = false): void {
+    this.reading.diagnostics.push({ path, message, atKey });
   }
 }
 
-/** The returned value is meaningless once an error has been reported. */
-export type Rule<T> = (written: unknown, path: Path, checked: Checked) => T;
-type Classified<T> = Rule<T> & { readonly isClassified: true };
-export type Parsed<R> = R extends Rule<infer T> ? T : never;
+/** Checks and parses the value at `path`. The result is meaningless if it reported an error. */
+export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: Checked) => T;
+type Classified<T> = GrammarRule<T> & { readonly isClassified: true };
+export type ParsedBy<R> = R extends GrammarRule<infer T> ? T : never;
 
-type Fields = Readonly<Record<string, Rule<unknown>>>;
-type Values<F extends Fields, R extends keyof F> = { readonly [K in R]: Parsed<F[K]> } & {
-  readonly [K in Exclude<keyof F, R>]?: Parsed<F[K]>;
+type FieldRules = Readonly<Record<string, GrammarRule<unknown>>>;
+type FieldValues<F extends FieldRules, R extends keyof F> = { readonly [K in R]: ParsedBy<F[K]> } & {
+  readonly [K in Exclude<keyof F, R>]?: ParsedBy<F[K]>;
 };
 
 interface Constraints<F, R> {
@@ -44,21 +49,21 @@ interface Constraints<F, R> {
   readonly exclusive?: readonly (readonly (keyof F & string)[])[];
 }
 
-/** A single value that both languages write in the same way. */
-export function scalar<T>(type: Reader<T>): Rule<T> {
-  return (written, path, { reading }) => new Given(reading, path, written).read(type);
+/** Returns a rule for a single value that has the same syntax in 0.1.0 and in the current language. */
+export function scalar<T>(type: Reader<T>): GrammarRule<T> {
+  return (written, path, { reading }) => new ConfigNode(reading, path, written).read(type);
 }
 
-export function map<F extends Fields, R extends keyof F & string = never>(
+export function map<F extends FieldRules, R extends keyof F & string = never>(
   fields: F,
   { required = [], oneOf = [], exclusive = [] }: Constraints<F, R> = {},
-): Rule<Values<F, R>> {
+): GrammarRule<FieldValues<F, R>> {
   return (written, path, checked) => {
     const values: Record<string, unknown> = {};
     const keys = Object.keys(fields);
     if (!isMap(written)) {
-      checked.report(path, `${shown(written)} is not a map with the keys ${keys.join(", ")}`);
-      return values as Values<F, R>;
+      checked.report(path, `${describeValue(written)} is not a map with the keys ${keys.join(", ")}`);
+      return values as FieldValues<F, R>;
     }
     for (const [key, value] of Object.entries(written)) {
       if (Object.hasOwn(fields, key)) values[key] = fields[key](value, [...path, key], checked);
@@ -77,13 +82,13 @@ export function map<F extends Fields, R extends keyof F & string = never>(
       else if (given.length === 0 && oneOf.includes(alternatives))
         checked.report(path, `one of ${alternatives.join(", ")} is required`);
     }
-    return values as Values<F, R>;
+    return values as FieldValues<F, R>;
   };
 }
 
-export function named<T>(rule: Rule<T>): Rule<Readonly<Record<string, T>>> {
+export function named<T>(rule: GrammarRule<T>): GrammarRule<Readonly<Record<string, T>>> {
   return (written, path, checked) => {
-    if (!isMap(written)) checked.report(path, `${shown(written)} is not a map of named entries`);
+    if (!isMap(written)) checked.report(path, `${describeValue(written)} is not a map of named entries`);
     const entries = Object.entries(isMap(written) ? written : {}).map(([name, value]) => {
       const problem = nameProblem(name);
       if (problem !== undefined) checked.report([...path, name], problem, true);
@@ -93,33 +98,34 @@ export function named<T>(rule: Rule<T>): Rule<Readonly<Record<string, T>>> {
   };
 }
 
-export function list<T>(rule: Rule<T>, least = 1): Rule<readonly T[]> {
+export function list<T>(rule: GrammarRule<T>, least = 1): GrammarRule<readonly T[]> {
   return (written, path, checked) => {
-    if (!Array.isArray(written)) checked.report(path, `${shown(written)} is not a list; enclose it in [ ]`);
+    if (!Array.isArray(written))
+      checked.report(path, `${describeValue(written)} is not a list; enclose it in [ ]`);
     else if (written.length < least) checked.report(path, "the list must not be empty");
     return Array.isArray(written) ? written.map((item, i) => rule(item, [...path, i], checked)) : [];
   };
 }
 
-/** One value, or a list of values. */
-export function oneOrMore<T>(rule: Rule<T>): Rule<readonly T[]> {
+/** Returns a rule that accepts one value or a list of values. */
+export function oneOrMore<T>(rule: GrammarRule<T>): GrammarRule<readonly T[]> {
   return (written, path, checked) =>
     Array.isArray(written) ? list(rule)(written, path, checked) : [rule(written, path, checked)];
 }
 
 export function either<A, B>(
   isFirst: (written: unknown) => boolean,
-  first: Rule<A>,
-  second: Rule<B>,
-): Rule<A | B> {
+  first: GrammarRule<A>,
+  second: GrammarRule<B>,
+): GrammarRule<A | B> {
   return (written, path, checked) => (isFirst(written) ? first : second)(written, path, checked);
 }
 
-/** Goes on with a value in which `rule` found no error. */
+/** Returns a rule that passes the result of `rule` to `next`, unless `rule` reported an error. */
 export function refined<A, B>(
-  rule: Rule<A>,
-  next: (value: A, written: unknown, path: Path, checked: Checked) => B,
-): Rule<B> {
+  rule: GrammarRule<A>,
+  next: (value: A, written: unknown, path: KeyPath, checked: Checked) => B,
+): GrammarRule<B> {
   return (written, path, checked) => {
     const before = checked.errors.length;
     const value = rule(written, path, checked);
@@ -127,40 +133,46 @@ export function refined<A, B>(
   };
 }
 
-function classified<T>(rule: Rule<T>): Classified<T> {
-  return Object.assign<Rule<T>, { isClassified: true }>((...input) => rule(...input), { isClassified: true });
+function classified<T>(rule: GrammarRule<T>): Classified<T> {
+  return Object.assign<GrammarRule<T>, { isClassified: true }>((...input) => rule(...input), {
+    isClassified: true,
+  });
 }
 
-/** The current language has a key for it; see translate.ts. */
+/** Classifies a key as having an equivalent in the current language; see translate.ts. */
 export const translated = classified;
 
-/** When the file is run, it is set on the compiled model; see apply/. */
-export function applied<T>(rule: Rule<T>): Classified<T> {
+/** Classifies a key as being set directly on the compiled model when the file is run; see apply/. */
+export function applied<T>(rule: GrammarRule<T>): Classified<T> {
   return classified((written, path, checked) => {
     checked.applied.push(path);
     return rule(written, path, checked);
   });
 }
 
-/** Its mechanism is gone. A value is refused unless `isInForce` says that the engine behaves that way anyway. */
-export function removed<T>(rule: Rule<T>, isInForce: (value: T) => boolean, remedy: string): Classified<T> {
+/** Classifies a key as no longer simulated. It is rejected unless `isInForce` finds its value harmless. */
+export function removed<T>(
+  rule: GrammarRule<T>,
+  isInForce: (value: T) => boolean,
+  advice: string,
+): Classified<T> {
   return classified(
     refined(rule, (value, _, path, checked) => {
-      if (!isInForce(value)) checked.removed.push(removal(path, remedy));
+      if (!isInForce(value)) checked.removed.push(removal(path, advice));
       return value;
     }),
   );
 }
 
-export function removal(path: Path, remedy: string): Finding {
-  return { path, message: `this version 0.1.0 setting is no longer simulated: ${remedy}`, atKey: true };
+export function removal(path: KeyPath, advice: string): Diagnostic {
+  return { path, message: `this version 0.1.0 setting is no longer simulated: ${advice}`, atKey: true };
 }
 
-/** A map whose keys have different fates. */
+/** Returns a rule for a map whose keys are each classified as translated, applied or removed. */
 export function section<
   F extends Readonly<Record<string, Classified<unknown>>>,
   R extends keyof F & string = never,
->(fields: F, constraints?: Constraints<F, R>): Classified<Values<F, R>> {
+>(fields: F, constraints?: Constraints<F, R>): Classified<FieldValues<F, R>> {
   return classified(map(fields, constraints));
 }
 

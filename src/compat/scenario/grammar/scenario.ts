@@ -1,4 +1,4 @@
-/** The grammar of 0.1.0, from the top of a file. It is frozen: it lists every key of that release, and no other. */
+/** The top level of the 0.1.0 grammar. It is frozen: it lists exactly the keys of that release. */
 import { money } from "../../../scenario/schema/money.ts";
 import { nearest } from "../../../text/nearest.ts";
 import { HOUR } from "../../../text/units.ts";
@@ -9,12 +9,12 @@ import { commonCauses, domainFailures } from "./failures.ts";
 import {
   applied,
   either,
+  type GrammarRule,
   list,
   map,
   named,
   oneOrMore,
-  type Parsed,
-  type Rule,
+  type ParsedBy,
   refined,
   removed,
   scalar,
@@ -40,7 +40,7 @@ import {
   word,
 } from "./values.ts";
 
-/** A misspelled level would silently give the domain another effect. */
+/** A domain level. Near misses are rejected, because a typo would silently change the domain's effect. */
 const level = refined(name, (value, _, path, checked) => {
   const meant = LEVELS.includes(value) ? undefined : nearest(value, LEVELS);
   if (meant !== undefined)
@@ -62,7 +62,7 @@ const domain = section(
   { required: ["level"] },
 );
 
-/** It is expanded into plain instances, rules, quorums and services, which are then checked again; see hosted.ts. */
+/** A hosted control plane, which hosted.ts expands into plain settings that are then checked again. */
 const hostedControlPlane = map(
   {
     count: count(1, 1000),
@@ -105,8 +105,8 @@ const script = list(
 
 const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
 
-/** Names in a log can hold any character, unlike the names of a scenario. */
-const renaming: Rule<Readonly<Record<string, string>>> = (written, path, checked) =>
+/** Maps names in a trace to components. Unlike scenario names, its keys can contain any character. */
+const renaming: GrammarRule<Readonly<Record<string, string>>> = (written, path, checked) =>
   map(Object.fromEntries(Object.keys(mapOf(written)).map((key) => [key, text])))(
     written,
     path,
@@ -180,7 +180,7 @@ const cost = map(
   { required: ["period"] },
 );
 
-/** Without `variants`, which the loader takes out first. */
+/** A whole 0.1.0 scenario, except for `variants`, which the loader removes first. */
 export const scenario = section(
   {
     name: translated(name),
@@ -188,7 +188,7 @@ export const scenario = section(
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
     replications: applied(count(1, 1_000_000_000)),
-    // A longer step only traded resolution for speed. The engine uses its finer step, and the loader warns about it.
+    // A longer step only traded accuracy for speed, so it is ignored with a warning.
     demandStep: removed(
       positiveDuration,
       (step) => step >= HOUR,
@@ -209,7 +209,7 @@ export const scenario = section(
   { required: ["name", "clusters"] },
 );
 
-/** A scenario of 0.1.0 in SI units, without defaults. */
-export type OldScenario = Parsed<typeof scenario>;
-export type OldTrace = Parsed<typeof trace>;
-export type OldTerm = Parsed<typeof term>;
+/** A parsed 0.1.0 scenario in SI units, without defaults. */
+export type OldScenario = ParsedBy<typeof scenario>;
+export type OldTrace = ParsedBy<typeof trace>;
+export type OldTerm = ParsedBy<typeof term>;

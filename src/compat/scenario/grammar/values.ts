@@ -1,20 +1,22 @@
-/** Values of 0.1.0: numbers with units, and distributions. */
+/** The 0.1.0 grammar of values: numbers with units, and distributions. */
 import type { Distribution } from "../../../kernel/distributions.ts";
-import { Wrong } from "../../../scenario/schema/given.ts";
+import { InvalidValueError } from "../../../scenario/schema/config-node.ts";
 import { quantity } from "../../../scenario/schema/quantities.ts";
 import { time } from "../../../scenario/schema/time.ts";
 import * as current from "../../../scenario/schema/type.ts";
 import { timeOf, withoutRepetition } from "../failures.ts";
 import { hertzOf, isMap, type Old } from "../old.ts";
-import { either, list, map, type Rule, refined, scalar } from "./rules.ts";
+import { either, type GrammarRule, list, map, refined, scalar } from "./rules.ts";
 
 export const text = scalar(current.text);
 export const flag = scalar(current.flag);
-export const count = (least = 1, most = 100_000): Rule<number> => scalar(current.count(least, most));
-export const number = (least: number, most?: number): Rule<number> => scalar(current.number(least, most));
-export const word = <const W extends string>(...words: readonly W[]): Rule<W> =>
+export const count = (least = 1, most = 100_000): GrammarRule<number> => scalar(current.count(least, most));
+export const number = (least: number, most?: number): GrammarRule<number> =>
+  scalar(current.number(least, most));
+export const word = <const W extends string>(...words: readonly W[]): GrammarRule<W> =>
   scalar(current.word(...words));
-export const amount = (...kind: Parameters<typeof quantity>): Rule<number> => scalar(quantity(...kind));
+export const amount = (...kind: Parameters<typeof quantity>): GrammarRule<number> =>
+  scalar(quantity(...kind));
 
 export const duration = amount("duration");
 export const positiveDuration = amount("duration", { isPositive: true });
@@ -26,8 +28,8 @@ export const bandwidthOrUnlimited = amount("bandwidth", { isPositive: true, infi
 
 export const isText = (written: unknown): boolean => typeof written === "string";
 
-/** A value, or one word in its place. */
-export function orWord<T, const W extends string>(rule: Rule<T>, alternative: W): Rule<T | W> {
+/** Returns a rule that accepts either a value of `rule` or the keyword `alternative`. */
+export function orWord<T, const W extends string>(rule: GrammarRule<T>, alternative: W): GrammarRule<T | W> {
   return either((written) => written === alternative, word(alternative), rule);
 }
 
@@ -37,16 +39,18 @@ export const name = refined(text, (value, _, path, checked) => {
   return value;
 });
 
-/** Hz. */
+/** A clock rate such as `2.5GHz`, parsed into hertz. */
 export const frequency = scalar({
   read: ({ written }): number => {
     const hertz = hertzOf(written);
     if (hertz !== undefined) return hertz;
-    throw new Wrong(`${current.shown(written)} is not a clock rate such as 2.5GHz or 500MHz`);
+    throw new InvalidValueError(
+      `${current.describeValue(written)} is not a clock rate such as 2.5GHz or 500MHz`,
+    );
   },
 });
 
-/** Cores as a number, or a clock rate that the clock of the hosts turns into cores. */
+/** A CPU amount: a number of cores, or a clock rate that is later divided by the hosts' clock rate. */
 export const cpuAmount = either(
   isText,
   refined(frequency, (hertz) => ({ cores: 0, hertz })),
@@ -87,7 +91,7 @@ const FAMILIES = {
     },
   ),
   uniform: map({ min: duration, max: duration }, { required: ["min", "max"] }),
-  // The values of a file have been read by now.
+  // If `file` is set, its column has already been read into `values`.
   empirical: map({ values: list(duration), file: text, column: text, unit: text }, { required: ["values"] }),
   hazard: map({ steps: hazardSteps }, { required: ["steps"] }),
 };
@@ -105,8 +109,8 @@ const family = refined(
   (_, written, path, checked) => scalar(time)(timeOf(written), path, checked),
 );
 
-/** A distribution of times, s. */
-export const distribution: Rule<Distribution> = either(
+/** A distribution of durations, in seconds. */
+export const distribution: GrammarRule<Distribution> = either(
   isMap,
   (written, path, checked) => family(withoutRepetition(written as Old), path, checked),
   scalar(time),
@@ -120,7 +124,9 @@ export const slowness = refined(
 );
 
 /** Adds the check that `slow` is given with `effect: slow`, and only with it. */
-export function withSlowness<T extends { effect?: string; slow?: unknown }>(rule: Rule<T>): Rule<T> {
+export function withSlowness<T extends { effect?: string; slow?: unknown }>(
+  rule: GrammarRule<T>,
+): GrammarRule<T> {
   return refined(rule, (value, _, path, checked) => {
     if (value.effect === "slow" && value.slow === undefined)
       checked.report(

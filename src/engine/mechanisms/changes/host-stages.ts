@@ -1,10 +1,11 @@
 /**
- * Stages of changes that work on hosts: each in turn is given to maintenance. Nothing is begun outside of the change's hours, while
- * management is down, the cluster is degraded, admission control cannot spare a host, or volumes lack copies that the store waits for.
- * A cluster has one stage at a time; others wait.
+ * Runs the stages of a rollout that work on hosts, by handing each host in turn to `Maintenance`. No drain
+ * starts outside the change's hours, or while the management plane is down, the cluster is degraded,
+ * admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs one stage
+ * at a time, and other changes wait.
  *
- * What happens elsewhere only wakes a timer for the same instant: what is done here then never interrupts the mechanism that told it,
- * and many changes at once are looked at once.
+ * Events from other mechanisms only schedule a timer for the same instant. This mechanism therefore never
+ * interrupts its caller, and handles simultaneous events in one pass.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
@@ -13,28 +14,30 @@ import type { Context } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import type { Maintenance } from "./maintenance.ts";
-import type { Worker } from "./rounds.ts";
+import type { StageRunner } from "./rollouts.ts";
 
-interface Uses {
+interface HostStagesDeps {
   readonly maintenance: Maintenance;
   readonly admission: AdmissionControl;
   readonly volumes: Pick<Volumes, "canSpare" | "areWholeFor">;
 }
 
-export class HostStages implements Worker {
+export class HostStages implements StageRunner {
   private readonly context: Context;
-  private readonly uses: Uses;
+  private readonly deps: HostStagesDeps;
   private readonly nextTimer: number;
-  /** By cluster: the change that works on it, or NONE. */
+  /** For each cluster, the change that is working on its hosts, or `NONE`. */
   private readonly change: Int32Array;
-  /** By change: its stage, the cluster that this waits for or NONE, and hosts begun. */
+  /** For each change, the index of its current stage. */
   private readonly stage: Int32Array;
+  /** For each change, the cluster that it is waiting to work on, or `NONE`. */
   private readonly awaited: Int32Array;
+  /** For each change, the number of hosts of its current stage that have been started or skipped. */
   private readonly begun: Int32Array;
 
-  constructor(context: Context, uses: Uses) {
+  constructor(context: Context, deps: HostStagesDeps) {
     this.context = context;
-    this.uses = uses;
+    this.deps = deps;
     const { clusters, changes } = context.model;
     const { timers, arrays } = context.engine;
     this.nextTimer = timers.block(clusters.length, (cluster) => this.next(cluster));
@@ -52,7 +55,10 @@ export class HostStages implements Worker {
     if (this.change[cluster] === NONE) this.admitAfter(change, cluster);
   }
 
-  /** It ends with the hosts that are at work; what is being emptied stays in service. */
+  /**
+   * Stops the current stage of `change`. Hosts that are already out of service finish their maintenance, and
+   * hosts that are draining stay in service.
+   */
   stopStage(change: number): void {
     const hosts = this.hostsOf(change);
     this.begun[change] = hosts.length;
@@ -60,11 +66,11 @@ export class HostStages implements Worker {
     if (this.change[cluster] !== change) return;
     this.context.engine.queue.cancel(this.nextTimer + cluster);
     this.wake(cluster);
-    for (const host of hosts) this.uses.maintenance.callOff(host);
+    for (const host of hosts) this.deps.maintenance.cancelDrain(host);
   }
 
-  /** A host could not be emptied. */
-  hostLeftOut(host: number): void {
+  /** Handles a host that could not be drained. On some platforms, this ends the stage of a serial rollout. */
+  hostSkipped(host: number): void {
     const { hosts, clusters, changes } = this.context.model;
     const { cluster } = hosts[host];
     const change = this.change[cluster];
@@ -72,18 +78,23 @@ export class HostStages implements Worker {
       this.begun[change] = this.hostsOf(change).length;
   }
 
+  /** Returns whether a change is working on the hosts of `cluster`. */
   isAtWorkIn(cluster: number): boolean {
     return this.change[cluster] !== NONE;
   }
 
-  /** Hosts, instances, room or management of a cluster are not what they were. A timer that waits for the hours stays. */
+  /**
+   * Schedules a check of whether the next host can be drained, after the hosts, instances, capacity or
+   * management plane of `cluster` have changed. A timer that is waiting for the maintenance window is left as
+   * it is.
+   */
   wake(cluster: number): void {
     const { queue } = this.context.engine;
     if (this.change[cluster] !== NONE && !queue.isPending(this.nextTimer + cluster))
       queue.schedule(this.nextTimer + cluster, queue.now);
   }
 
-  /** Changes that wait take turns. */
+  /** Gives `cluster` to the next waiting change after `last`, in round-robin order. */
   private admitAfter(last: number, cluster: number): void {
     const later = this.awaited.indexOf(cluster, last + 1);
     const change = later === NONE ? this.awaited.indexOf(cluster) : later;
@@ -94,12 +105,15 @@ export class HostStages implements Worker {
     this.next(cluster);
   }
 
-  /** Begins with as many hosts as may be begun with now; ends the stage after the last. */
+  /**
+   * Starts draining as many hosts of `cluster` as are allowed now, and ends the stage once the last host is
+   * done.
+   */
   private next(cluster: number): void {
     const change = this.change[cluster];
     if (change === NONE) return;
     const { model, engine, state, events } = this.context;
-    const { maintenance } = this.uses;
+    const { maintenance } = this.deps;
     const { hours, atOnce } = model.changes[change];
     const hosts = this.hostsOf(change);
     while (this.begun[change] < hosts.length) {
@@ -108,7 +122,7 @@ export class HostStages implements Worker {
       if (open > engine.queue.now) engine.queue.schedule(this.nextTimer + cluster, open);
       if (open > engine.queue.now || !this.isReady(cluster)) return;
       const host = hosts[this.begun[change]];
-      // A host that is down or out of touch is left out of this round.
+      // A host that is down or disconnected does not block the rollout: `maintain` skips it.
       if (state.isOpen(host) && !this.canSpare(host)) return;
       this.begun[change]++;
       maintenance.maintain(host, change);
@@ -123,17 +137,20 @@ export class HostStages implements Worker {
     return this.context.state.isManaged(cluster) && !(pauseWhenDegraded && this.isDegraded(cluster));
   }
 
-  /** Whether the rest of the cluster has room enough without a host, and its volumes the copies they need. */
+  /** Returns whether the cluster has enough free capacity without `host`, and its volumes enough replicas. */
   private canSpare(host: number): boolean {
-    const { admission, volumes } = this.uses;
+    const { admission, volumes } = this.deps;
     return volumes.areWholeFor(host) && admission.admitsWithout(host) && volumes.canSpare(host);
   }
 
-  /** A host is down or out of touch, or an instance is lost or just starting. */
+  /**
+   * Returns whether a host of `cluster` is unexpectedly down or disconnected, or an instance is lost or
+   * starting.
+   */
   private isDegraded(cluster: number): boolean {
     const { totals } = this.context.state;
-    // Those under maintenance are closed for its sake.
-    if (totals.closed[cluster] > this.uses.maintenance.busyIn(cluster)) return true;
+    // Hosts under maintenance are closed deliberately, so they do not count.
+    if (totals.closed[cluster] > this.deps.maintenance.busyIn(cluster)) return true;
     return totals.ofCluster(cluster, STARTING) + totals.ofCluster(cluster, LOST) > 0;
   }
 

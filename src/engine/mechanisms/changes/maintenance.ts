@@ -1,10 +1,10 @@
 /**
- * Maintenance of a host: it is emptied by live migration, taken out of service for the work, and put back. One that cannot be emptied
- * is tried again some times; then what is still on it is powered off, or it is left out. Each host's maintenance is an incident of
- * its own.
+ * Host maintenance: the host is drained by live migration, taken out of service for the work, and put back. A
+ * blocked drain is retried a limited number of times, after which the remaining instances are powered off or
+ * the host is skipped. The maintenance of each host is a separate incident.
  *
- * What happens elsewhere only wakes a timer for the same instant: what maintenance does then never interrupts the
- * mechanism that told it, and many changes at once are looked at once.
+ * Events from other mechanisms only schedule a timer for the same instant. Maintenance therefore never
+ * interrupts its caller, and handles simultaneous events in one pass.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -18,12 +18,12 @@ import type { Hosts } from "../hosts.ts";
 import type { Instances } from "../instances.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { MAINTENANCE } from "../migration/outcomes.ts";
-import { ANY_HOST, ORDINARY, type Placement } from "../placement/placement.ts";
+import { ANY_HOST, DEFAULT_PLACEMENT, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
 import type { Volumes } from "../storage/volumes.ts";
 
-/** The mechanisms that maintenance makes use of. */
-interface Uses {
+/** The mechanisms that `Maintenance` calls directly. */
+interface MaintenanceDeps {
   readonly migrations: Migrations;
   readonly placement: Placement;
   readonly instances: Pick<Instances, "powerOff">;
@@ -32,100 +32,112 @@ interface Uses {
   readonly volumes: Pick<Volumes, "canSpare">;
 }
 
-/** What is done with a host. */
-const NOTHING = 0;
-const EMPTYING = 1;
+/** The maintenance stages of a host: not in maintenance, draining, or out of service for the work. */
+const IDLE = 0;
+const DRAINING = 1;
 const WORK = 2;
 
 export class Maintenance {
   private readonly context: Context;
-  private readonly uses: Uses;
+  private readonly deps: MaintenanceDeps;
   private readonly cause: number;
-  private readonly lookTimer: number;
+  private readonly drainTimer: number;
   private readonly retryTimer: number;
   private readonly workTimer: number;
   private readonly stream: Int32Array;
 
-  /** By cluster: hosts at it now. */
+  /** For each cluster, the number of hosts that are draining or being worked on. */
   private readonly busy: Int32Array;
-  /** By cluster, the hosts that are being emptied. */
-  private readonly emptying: ShortLists;
-  /** By host: what is done with it, for which change or NONE, retries used, and the incident. */
+  /** For each cluster, the hosts that are draining. */
+  private readonly draining: ShortLists;
+  /** For each host in maintenance, the change that the maintenance belongs to, or `NONE`. */
   private readonly change: Int32Array;
+  /** For each host, its maintenance stage: `IDLE`, `DRAINING` or `WORK`. */
   private readonly stage: Uint8Array;
+  /** For each host, the number of times that its current drain has been retried. */
   private readonly retries: Int32Array;
+  /** For each host, the incident of its current maintenance. */
   private readonly incident: Int32Array;
 
-  constructor(context: Context, uses: Uses) {
+  constructor(context: Context, deps: MaintenanceDeps) {
     this.context = context;
-    this.uses = uses;
+    this.deps = deps;
     const { model, engine } = context;
     const { timers, arrays } = engine;
     const clusterCount = model.clusters.length;
     const hostCount = model.hosts.length;
     this.cause = engineCause(model, "maintenance");
-    this.lookTimer = timers.block(hostCount, (host) => this.look(host));
+    this.drainTimer = timers.block(hostCount, (host) => this.continueDrain(host));
     this.retryTimer = timers.block(hostCount, (host) => this.retry(host));
     this.workTimer = timers.block(hostCount, (host) => this.workDone(host));
     this.stream = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|maintenance`));
     this.busy = arrays.int32(clusterCount);
-    this.emptying = new ShortLists(arrays, clusterCount, hostCount);
+    this.draining = new ShortLists(arrays, clusterCount, hostCount);
     this.stage = arrays.uint8(hostCount);
     this.change = arrays.int32(hostCount);
     this.retries = arrays.int32(hostCount);
     this.incident = arrays.int32(hostCount);
   }
 
-  /** Begins with a host, unless it is down or out of touch. Outside of any round it goes as with the first change of its cluster. */
-  maintain(host: number, change = this.usualChange(host)): void {
-    if (this.stage[host] !== NOTHING || !this.context.state.isOpen(host)) return;
+  /**
+   * Starts draining `host`, unless it is down, disconnected or already in maintenance. Outside a rollout,
+   * `change` defaults to the first change that works on the hosts of its cluster.
+   */
+  maintain(host: number, change = this.defaultChange(host)): void {
+    if (this.stage[host] !== IDLE || !this.context.state.isOpen(host)) return;
     this.change[host] = change;
     this.begin(host);
   }
 
-  /** A host that is being emptied stays in service. */
-  callOff(host: number): void {
-    if (this.stage[host] === EMPTYING) this.leaveOut(host);
+  /** Cancels the drain of `host`, if one is in progress, and leaves the host in service. */
+  cancelDrain(host: number): void {
+    if (this.stage[host] === DRAINING) this.skip(host);
   }
 
-  /** Hosts that are being emptied or worked on. */
+  /** Returns the number of hosts of `cluster` that are draining or being worked on. */
   busyIn(cluster: number): number {
     return this.busy[cluster];
   }
 
-  /** Whether a host is being emptied: what was powered off there stays off. */
-  isEmptying(host: number): boolean {
-    return this.stage[host] === EMPTYING;
+  /**
+   * Returns whether `host` is draining. Instances that were powered off for the drain must stay off
+   * meanwhile.
+   */
+  isBeingDrained(host: number): boolean {
+    return this.stage[host] === DRAINING;
   }
 
-  /** Hosts, instances, room or management of a cluster are not what they were: whoever waits may go on. */
+  /**
+   * Rechecks the draining hosts of `cluster` after its hosts, instances, capacity or management plane have
+   * changed.
+   */
   capacityOrHealthChanged(cluster: number): void {
     this.wakeHosts(cluster);
   }
 
-  /** A running instance has left `source`, perhaps for a host that is being emptied too. */
+  /** Rechecks both ends of a completed migration. The target may have started draining too. */
   instanceMoved(instance: number, source: number): void {
     const { departing, countOn, hostOf } = this.context.state;
-    // While all others are on their way there is nothing to do but wait for the last.
+    // If all remaining instances are already migrating, only the last one to leave needs to trigger a check.
     if (departing[source] === 0 || departing[source] < countOn[source]) this.wakeHost(source);
     this.wakeHost(hostOf[instance]);
   }
 
-  /** An instance stays where it is; from a host being emptied it is tried again after the policy's time. */
+  /** Schedules a retry after the policy's delay if `instance` failed to migrate off a draining host. */
   migrationFailed(instance: number): void {
     const { state } = this.context;
     const host = state.hostOf[instance];
-    if (this.stage[host] === EMPTYING) this.scheduleRetry(host);
-    // It may have been the last one on its way to a host being emptied.
+    if (this.stage[host] === DRAINING) this.scheduleRetry(host);
+    // The migration may have been the last inbound one that a draining host was waiting for.
     this.wakeHosts(state.clusterOf(instance));
   }
 
-  /** A host went down while it was being emptied: its repair takes the place of its maintenance. */
+  /** Abandons the maintenance of a host that has failed during its drain. The host is repaired instead. */
   hostLost(host: number): void {
-    if (this.stage[host] === EMPTYING) this.release(host);
+    if (this.stage[host] === DRAINING) this.release(host);
   }
 
-  private usualChange(host: number): number {
+  private defaultChange(host: number): number {
     const { changes, hosts } = this.context.model;
     return changes.findIndex(({ stages }) =>
       stages.some(
@@ -143,30 +155,30 @@ export class Maintenance {
     events.incidentOpened(this.cause, host);
     this.incident[host] = engine.queue.incident;
     this.busy[model.hosts[host].cluster]++;
-    this.emptying.add(model.hosts[host].cluster, host);
-    this.stage[host] = EMPTYING;
+    this.draining.add(model.hosts[host].cluster, host);
+    this.stage[host] = DRAINING;
     this.retries[host] = 0;
     state.beginDraining(host);
     events.maintenanceBegan(host);
-    this.uses.migrations.cancelQueuedTo(host);
-    this.look(host);
+    this.deps.migrations.cancelQueuedTo(host);
+    this.continueDrain(host);
   }
 
   /**
-   * Asks for the migration of all that still runs on a host being emptied, unless it has to wait for another try;
-   * takes the host out when nothing is left.
+   * Requests the migration of every instance that still runs on a draining host, unless a retry delay is in
+   * progress. Takes the host out of service once it is empty.
    */
-  private look(host: number): void {
-    if (this.stage[host] !== EMPTYING) return;
+  private continueDrain(host: number): void {
+    if (this.stage[host] !== DRAINING) return;
     const { state, engine } = this.context;
     const isWaiting = engine.queue.isPending(this.retryTimer + host);
     let isEmpty =
-      this.uses.migrations.headingFor(host) === 0 && this.uses.migrations.fetchingFrom(host) === 0;
+      this.deps.migrations.headingFor(host) === 0 && this.deps.migrations.fetchingFrom(host) === 0;
     let isBlocked = false;
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (state.phase[instance] === RUNNING && this.isEvicted(instance)) this.uses.restart.evict(instance);
+      if (state.phase[instance] === RUNNING && this.isEvicted(instance)) this.deps.restart.evict(instance);
       else if (state.phase[instance] >= STARTING) {
         isEmpty = false;
         if (state.phase[instance] === RUNNING && !isWaiting && !this.migrate(instance)) isBlocked = true;
@@ -174,13 +186,14 @@ export class Maintenance {
       instance = next;
     }
     if (isEmpty) {
-      // Volumes may have lost other pieces meanwhile: then it serves on until they are rebuilt.
-      if (this.uses.volumes.canSpare(host)) this.beginWork(host);
+      // Volumes may have lost other replicas during the drain. If so, the host stays in service until those
+      // are rebuilt.
+      if (this.deps.volumes.canSpare(host)) this.beginWork(host);
       else this.scheduleRetry(host);
     } else if (isBlocked) this.scheduleRetry(host);
   }
 
-  /** Whether an instance is restarted elsewhere instead of being migrated. */
+  /** Returns whether a drain restarts `instance` on another host instead of migrating it. */
   private isEvicted(instance: number): boolean {
     const { model, state } = this.context;
     const { eviction, migratable, restartsElsewhere, cluster } = state.groupOf(instance);
@@ -188,11 +201,14 @@ export class Maintenance {
     return eviction === "restart" || !migratable || !model.clusters[cluster].migration.enabled;
   }
 
-  /** Whether an instance is on its way now. */
+  /**
+   * Requests a migration of `instance` unless it is already migrating. Returns false if none could be
+   * requested.
+   */
   private migrate(instance: number): boolean {
-    if (this.uses.migrations.isMigrating(instance)) return true;
-    const target = this.uses.placement.choose(instance, ORDINARY, ANY_HOST);
-    return target >= 0 && this.uses.migrations.request(instance, target, MAINTENANCE);
+    if (this.deps.migrations.isMigrating(instance)) return true;
+    const target = this.deps.placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
+    return target >= 0 && this.deps.migrations.request(instance, target, MAINTENANCE);
   }
 
   private scheduleRetry(host: number): void {
@@ -202,42 +218,45 @@ export class Maintenance {
     this.scheduleFor(host, this.retryTimer + host, engine.queue.now + retryAfter);
   }
 
-  /** Time for another try, or for the end of trying. */
+  /**
+   * Retries a blocked drain. Once the retries are used up, powers off the remaining instances or skips the
+   * host.
+   */
   private retry(host: number): void {
     const { cluster } = this.context.model.hosts[host];
     const { maintenance } = this.context.model.clusters[cluster];
     const whenBlocked = this.changeOf(host)?.whenBlocked ?? maintenance.whenBlocked;
-    // Without management no try was made.
+    // Without the management plane no attempt was possible, so the retry does not count.
     if (this.context.state.isManaged(cluster)) this.retries[host]++;
-    if (this.retries[host] <= maintenance.retries) this.look(host);
-    else if (whenBlocked === "power-off" && this.uses.volumes.canSpare(host)) {
+    if (this.retries[host] <= maintenance.retries) this.continueDrain(host);
+    else if (whenBlocked === "power-off" && this.deps.volumes.canSpare(host)) {
       this.powerOffRest(host);
     } else {
-      this.context.events.hostLeftOut(host);
-      this.leaveOut(host);
+      this.context.events.hostSkipped(host);
+      this.skip(host);
     }
   }
 
-  /** Powers off all that is not on its way to another host. */
+  /** Powers off the instances on `host` that are running and not migrating. */
   private powerOffRest(host: number): void {
     const { state } = this.context;
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      const runsOn = state.phase[instance] === RUNNING && !this.uses.migrations.isMigrating(instance);
-      if (runsOn) this.uses.instances.powerOff(instance);
+      const runsOn = state.phase[instance] === RUNNING && !this.deps.migrations.isMigrating(instance);
+      if (runsOn) this.deps.instances.powerOff(instance);
       instance = next;
     }
-    this.look(host);
+    this.continueDrain(host);
   }
 
-  private leaveOut(host: number): void {
+  private skip(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      this.uses.migrations.cancelQueued(instance);
+      this.deps.migrations.cancelQueued(instance);
     }
     this.release(host);
-    this.uses.restart.hostReturned(host);
+    this.deps.restart.hostReturned(host);
   }
 
   private beginWork(host: number): void {
@@ -245,12 +264,12 @@ export class Maintenance {
     const { queue, streams } = engine;
     const { cluster } = model.hosts[host];
     const work = this.changeOf(host)?.takes ?? model.clusters[cluster].maintenance.work;
-    this.emptying.remove(cluster, host);
+    this.draining.remove(cluster, host);
     this.stage[host] = WORK;
     queue.cancel(this.retryTimer + host);
     const duration = sample(work, streams, this.stream[host]);
     this.scheduleFor(host, this.workTimer + host, queue.now + duration);
-    this.uses.hosts.takeOut(host);
+    this.deps.hosts.takeOut(host);
     this.context.events.workBegan(this.change[host], host);
   }
 
@@ -258,16 +277,16 @@ export class Maintenance {
     const { events } = this.context;
     events.workDone(this.change[host], host);
     this.release(host);
-    this.uses.hosts.putBack(host);
+    this.deps.hosts.putBack(host);
     events.changeApplied(this.change[host], host);
   }
 
-  /** Maintenance of a host is over, done or not. */
+  /** Ends the maintenance of `host`, whether or not the work was done. */
   private release(host: number): void {
     const { model, state, engine, events } = this.context;
     const { cluster } = model.hosts[host];
-    if (this.stage[host] === EMPTYING) this.emptying.remove(cluster, host);
-    this.stage[host] = NOTHING;
+    if (this.stage[host] === DRAINING) this.draining.remove(cluster, host);
+    this.stage[host] = IDLE;
     engine.queue.cancel(this.retryTimer + host);
     this.busy[cluster]--;
     state.endDraining(host);
@@ -276,17 +295,17 @@ export class Maintenance {
   }
 
   private wakeHosts(cluster: number): void {
-    const emptying = this.emptying;
-    for (let host = emptying.first(cluster); host !== NONE; host = emptying.next(host)) this.wakeHost(host);
+    const draining = this.draining;
+    for (let host = draining.first(cluster); host !== NONE; host = draining.next(host)) this.wakeHost(host);
   }
 
   private wakeHost(host: number): void {
-    if (this.stage[host] !== EMPTYING) return;
+    if (this.stage[host] !== DRAINING) return;
     const { queue } = this.context.engine;
-    if (!queue.isPending(this.lookTimer + host)) this.scheduleFor(host, this.lookTimer + host, queue.now);
+    if (!queue.isPending(this.drainTimer + host)) this.scheduleFor(host, this.drainTimer + host, queue.now);
   }
 
-  /** Schedules what belongs to the incident of a host's maintenance, whoever causes it. */
+  /** Schedules `timer` within the incident of the host's maintenance, regardless of the current incident. */
   private scheduleFor(host: number, timer: number, time: number): void {
     const { queue } = this.context.engine;
     const current = queue.incident;

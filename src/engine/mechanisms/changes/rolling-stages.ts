@@ -1,14 +1,15 @@
 /**
- * Stages of changes that work on instances, domains or services where they are. An instance is shut down in good order and started
- * again; the others are out for as long as the work takes. As in a rolling update of Kubernetes (maxUnavailable), the next is begun
- * while fewer than `atOnce` of the stage, or of its instances' group, are down, but for their hidden faults;
- * one that is down at its turn is left out.
+ * Runs the stages of a rollout that work on instances, domains or services in place. An instance is shut down
+ * gracefully and restarted, and a domain or service is down while the work lasts. As with maxUnavailable in a
+ * Kubernetes rolling update, the next target starts while fewer than `atOnce` components of the stage, or of
+ * its instance group, are down, not counting hidden faults. A target that is down when its turn comes is
+ * skipped.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Stage } from "../../../model/changes.ts";
 import { nextOpen } from "../../../model/hours.ts";
-import { isRollout } from "../../../model/infrastructure.ts";
+import { isSoftwareStage } from "../../../model/infrastructure.ts";
 import type { Model } from "../../../model/model.ts";
 import { engineCause } from "../../../model/parts.ts";
 import type { Context } from "../context.ts";
@@ -16,35 +17,39 @@ import type { Failures } from "../failures/failures.ts";
 import type { HiddenFaults } from "../failures/hidden-faults.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Restart } from "../recovery/restart.ts";
-import type { Worker } from "./rounds.ts";
+import type { StageRunner } from "./rollouts.ts";
 
-interface Uses {
+interface RollingStagesDeps {
   readonly failures: Failures;
   readonly hiddenFaults: HiddenFaults;
   readonly restart: Restart;
   readonly isUp: IsUp;
 }
 
-export class RollingStages implements Worker {
+export class RollingStages implements StageRunner {
   private readonly context: Context;
-  private readonly uses: Uses;
+  private readonly deps: RollingStagesDeps;
   private readonly nextTimer: number;
   private readonly openTimer: number;
-  /** By change and stage: the parts that count as down. */
+  /** For each change and stage, the parts that count against the `atOnce` limit while they are down. */
   private readonly partsOf: readonly (readonly ReadonlySet<number>[])[];
   private readonly stream: Int32Array;
-  /** By change: its stage, or NONE; of that how many are begun, not back from the work yet, and down. */
+  /** For each change, its current stage if this mechanism is running it, or `NONE`. */
   private readonly stage: Int32Array;
+  /** For each change, the number of targets of its current stage that have been started or skipped. */
   private readonly begun: Int32Array;
+  /** For each change, the number of targets that are not yet back from the work. */
   private readonly busy: Int32Array;
+  /** For each change, the number of parts in `partsOf` that are down, for any reason. */
   private readonly down: Int32Array;
-  /** By part: the change that it is not back from, or NONE; and a timer for when it is. */
+  /** For each part, the change that is working on it, or `NONE`. */
   private readonly outFor: Int32Array;
+  /** The block of timers, one per part, that fire when a part is back from the work. */
   private readonly backTimer: number;
 
-  constructor(context: Context, uses: Uses) {
+  constructor(context: Context, deps: RollingStagesDeps) {
     this.context = context;
-    this.uses = uses;
+    this.deps = deps;
     const { model, engine, parts } = context;
     const { timers, arrays } = engine;
     const isUsed = model.changes.some(({ stages }) => stages.some(({ kind }) => kind !== "host"));
@@ -69,7 +74,7 @@ export class RollingStages implements Worker {
     this.stage[change] = stage;
     this.begun[change] = 0;
     this.down[change] = 0;
-    for (const part of this.partsOf[change][stage]) if (!this.uses.isUp(part)) this.down[change]++;
+    for (const part of this.partsOf[change][stage]) if (!this.deps.isUp(part)) this.down[change]++;
     this.next(change);
   }
 
@@ -89,21 +94,24 @@ export class RollingStages implements Worker {
     }
   }
 
-  /** One in an event, so that each has its own chance of a mistake. */
+  /**
+   * Starts work on the next target if allowed, or ends the stage. Only one target starts per event, so that
+   * each has a separate chance of an operator error.
+   */
   private next(change: number): void {
     const stage = this.stage[change];
     if (stage === NONE) return;
     const { model, engine, events } = this.context;
     const { hours, atOnce, stages } = model.changes[change];
     const parts = this.partsOf[change][stage];
-    this.uses.hiddenFaults.lookBehind(parts);
+    this.deps.hiddenFaults.inspectDependencies(parts);
     if (this.begun[change] === stages[stage].subjects.length) {
       if (this.busy[change] > 0) return;
       this.stage[change] = NONE;
       events.stageEnded(change);
       return;
     }
-    const down = this.down[change] - this.uses.hiddenFaults.countAmong(parts);
+    const down = this.down[change] - this.deps.hiddenFaults.countAmong(parts);
     if (Math.max(down, this.busy[change]) >= atOnce) return;
     const open = nextOpen(hours, engine.queue.now);
     if (open > engine.queue.now) engine.queue.schedule(this.openTimer + change, open);
@@ -112,23 +120,23 @@ export class RollingStages implements Worker {
 
   private begin(change: number, position: number): void {
     const { model, engine, parts, events } = this.context;
-    const { failures, hiddenFaults, restart, isUp } = this.uses;
+    const { failures, hiddenFaults, restart, isUp } = this.deps;
     const { stages, takes } = model.changes[change];
     const stage = stages[this.stage[change]];
     const subject = stage.subjects[position];
     const part = parts.of({ kind: stage.kind, index: subject });
     const duration = takes === undefined ? 0 : sample(takes, engine.streams, this.stream[change]);
-    // Another change is done with it at this very instant.
+    // Another change finishes with this part at this same instant, so complete that work first.
     if (this.outFor[part] !== NONE && isUp(part)) this.done(part);
     if (isUp(part)) {
-      events.incidentOpened(engineCause(model, isRollout(stage) ? "rollout" : "maintenance"), part);
+      events.incidentOpened(engineCause(model, isSoftwareStage(stage) ? "rollout" : "maintenance"), part);
       this.outFor[part] = change;
       this.busy[change]++;
       if (stage.kind === "instance") restart.reboot(subject, duration);
-      else if (stage.work !== undefined) failures.strikeFor(stage.work[position], duration);
+      else if (stage.work !== undefined) failures.injectFor(stage.work[position], duration);
       else engine.queue.schedule(this.backTimer + part, engine.queue.now);
       events.workBegan(change, part);
-    } else hiddenFaults.lookAt(part);
+    } else hiddenFaults.inspect(part);
     this.wake(change);
   }
 
@@ -143,14 +151,17 @@ export class RollingStages implements Worker {
     this.wake(change);
   }
 
-  /** After all that is to happen at this instant so far. */
+  /** Schedules a check for the next target, after the events that are already queued for this instant. */
   private wake(change: number): void {
     const { queue } = this.context.engine;
     queue.schedule(this.nextTimer + change, queue.now);
   }
 }
 
-/** A canary that is down holds up the rest of its group. */
+/**
+ * Returns the components that count against the `atOnce` limit of a stage. For instances, that is their whole
+ * group, so that a canary that is down holds up the rest.
+ */
 function watchedIn({ instances }: Model, { kind, subjects }: Stage): readonly number[] {
   if (kind !== "instance") return subjects;
   return [...instances.keys()].filter(

@@ -1,12 +1,14 @@
 /**
- * Who gets CPU on a host that has too little: each instance first what is reserved for it, then what is left by shares,
- * nobody more than it asks for (water-filling: what one does not need goes to the others, again by shares).
+ * Divides the CPU of an overloaded host by weighted max-min fairness (water-filling). Each instance first
+ * gets its reservation, and the rest is divided by shares. No instance gets more than it demands, and its
+ * surplus goes to the others, again by shares.
  */
 
 /**
- * Divides `cores` among the first `count` entries: fills `granted` (cores) from `demand` (cores, >= 0), `reserved`
- * (cores, >= 0) and `shares` (> 0). Reservations that together exceed the host are cut in proportion. The sum granted
- * is min(cores, sum of demand) up to rounding. Cost: at most count^2, usually two or three passes. No allocation.
+ * Divides `cores` among the first `count` instances and writes the result to `granted`. `demand` and
+ * `reserved` are in cores and non-negative, and `shares` are positive. If the reservations exceed `cores`,
+ * they are scaled down proportionally. The total granted is min(cores, total demand), up to rounding. This
+ * takes O(count^2) time at worst, usually two or three passes, and allocates nothing.
  */
 export function grantCpu(
   cores: number,
@@ -23,19 +25,20 @@ export function grantCpu(
   }
   let left = cores - guaranteed;
   while (left > 0) {
-    const hungryShares = sharesOfHungry(count, demand, shares, granted);
-    if (hungryShares === 0) return;
-    // Whoever needs no more than its part by shares gets what it needs; that only raises the parts of the others.
-    const perShare = left / hungryShares;
-    let isAnyoneFilled = false;
+    const unsatisfiedShares = sharesOfUnsatisfied(count, demand, shares, granted);
+    if (unsatisfiedShares === 0) return;
+    // Fully satisfy each instance that needs no more than its fair share. This can only raise the others'
+    // shares.
+    const perShare = left / unsatisfiedShares;
+    let isAnySatisfied = false;
     for (let i = 0; i < count; i++) {
       const need = demand[i] - granted[i];
       if (need <= 0 || need > perShare * shares[i]) continue;
       granted[i] = demand[i];
       left -= need;
-      isAnyoneFilled = true;
+      isAnySatisfied = true;
     }
-    if (isAnyoneFilled) continue;
+    if (isAnySatisfied) continue;
     for (let i = 0; i < count; i++) {
       if (demand[i] > granted[i]) granted[i] += perShare * shares[i];
     }
@@ -57,7 +60,7 @@ function grantReserved(
   return sum;
 }
 
-function sharesOfHungry(
+function sharesOfUnsatisfied(
   count: number,
   demand: Float64Array,
   shares: Float64Array,

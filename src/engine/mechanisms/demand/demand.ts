@@ -1,9 +1,10 @@
 /**
- * What CPU instances ask for, and what they do not get. Demand is another every hour (profiles.ts); a host asked
- * for more than it has divides what it has (cpu-contention.ts).
+ * Tracks the CPU that instances demand and how much of it is unmet. Demand changes in hourly steps
+ * (profiles.ts), and an overloaded host divides its cores among its instances (cpu-contention.ts).
  *
- * Most hours change nothing but demand. A cluster rests through those in which no host will be overloaded and its rebalancer would
- * find it even: they are no events, and are told when it wakes, by its timer or because something else has changed there.
+ * In most hours nothing but demand changes. A cluster therefore "rests" through hours in which no host will
+ * be overloaded and its rebalancer would not act. Those hours need no events. Their demand is reported when
+ * the cluster wakes, either by its timer or because something else in it has changed.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
@@ -11,38 +12,46 @@ import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import { grantCpu } from "./cpu-contention.ts";
 import { Forecast } from "./forecast.ts";
-import { STEP, STEPS_A_DAY } from "./profiles.ts";
+import { STEP, STEPS_PER_DAY } from "./profiles.ts";
 
-/** Cores by which sums of the same demands may differ. */
+/** The tolerance, in cores, for rounding errors in sums of CPU demand. */
 const ROUNDING = 1e-9;
 
 export class Demand {
   readonly forecast: Forecast;
-  /** Cores asked for by the running instances on each host. */
+  /** The cores that the running instances on each host currently demand. */
   readonly demandOn: Float64Array;
 
   private readonly context: Context;
   private readonly timer: number;
-  /** By cluster. */
+  /** The hosts of each cluster. */
   private readonly hosts: readonly Int32Array[];
-  /** By host: what it can give now, and what it denies. */
+  /** The cores that each host can currently supply, after any slowdown. */
   private readonly cores: Float64Array;
+  /** The unmet CPU demand on each host, in cores. */
   private readonly unmetOn: Float64Array;
-  /** By cluster: now, and as last reported. */
+  /** The current CPU demand of each cluster, in cores. `unmet` holds the part that is not granted. */
   private readonly demanded: Float64Array;
   private readonly unmet: Float64Array;
-  private readonly toldDemanded: Float64Array;
-  private readonly toldUnmet: Float64Array;
+  /** The demand of each cluster in its last `demandChanged` event. `reportedUnmet` holds the unmet part. */
+  private readonly reportedDemanded: Float64Array;
+  private readonly reportedUnmet: Float64Array;
 
-  /** By cluster: 1 while it rests; then by step, what it asks for in those it rests through. */
+  /**
+   * 1 for each cluster that is resting, which means skipping hourly demand events that would have no effect.
+   */
   private readonly isResting: Uint8Array;
+  /**
+   * For each cluster and skipped hour of the day, the demand in cores that is reported when the cluster
+   * wakes.
+   */
   private readonly demandedAt: Float64Array;
-  /** By cluster: 1 when something else has changed since the last step. */
+  /** 1 for each cluster in which something other than demand has changed since its last hourly step. */
   private readonly wasWoken: Uint8Array;
   private readonly noLoads: Float64Array;
 
-  // The host being divided; filled anew each time.
-  private readonly asked: Float64Array;
+  // These scratch arrays hold the inputs and output of `grantCpu` for one host at a time.
+  private readonly instanceDemand: Float64Array;
   private readonly reserved: Float64Array;
   private readonly shares: Float64Array;
   private readonly granted: Float64Array;
@@ -61,20 +70,22 @@ export class Demand {
     this.unmetOn = arrays.float64(model.hosts.length);
     this.demanded = arrays.float64(model.clusters.length);
     this.unmet = arrays.float64(model.clusters.length);
-    this.toldDemanded = arrays.float64(model.clusters.length);
-    this.toldUnmet = arrays.float64(model.clusters.length);
+    this.reportedDemanded = arrays.float64(model.clusters.length);
+    this.reportedUnmet = arrays.float64(model.clusters.length);
     this.isResting = arrays.uint8(model.clusters.length);
-    this.demandedAt = arrays.float64(STEPS_A_DAY * model.clusters.length);
+    this.demandedAt = arrays.float64(STEPS_PER_DAY * model.clusters.length);
     this.wasWoken = arrays.uint8(model.clusters.length);
     this.noLoads = new Float64Array(model.hosts.length);
     context.state.clusterChanged = (cluster) => this.wake(cluster);
-    this.asked = new Float64Array(instances);
+    this.instanceDemand = new Float64Array(instances);
     this.reserved = new Float64Array(instances);
     this.shares = new Float64Array(instances);
     this.granted = new Float64Array(instances);
   }
 
-  /** To be called when the first instances have been placed: counts what they ask for and starts the clock. */
+  /**
+   * Adds up the initial CPU demand and schedules the hourly updates. Call this after the initial placement.
+   */
   start(): void {
     const { model, engine, state } = this.context;
     this.forecast.start();
@@ -92,17 +103,17 @@ export class Demand {
     this.countOn(instance, this.context.state.hostOf[instance]);
   }
 
-  /** An instance stopped running, for whatever reason. */
+  /** Stops counting the CPU demand of an instance that has stopped running for any reason. */
   instanceLost(instance: number): void {
     this.countOn(instance, NONE);
   }
 
-  /** A running instance is now on another host. */
+  /** Moves the CPU demand of a migrated instance to its new host. */
   instanceMoved(instance: number): void {
     if (this.forecast.countedOn[instance] !== NONE) this.instanceRunning(instance);
   }
 
-  /** A host has another part of its cores than before. */
+  /** Updates the usable cores and the unmet demand of `host` after a slowdown has begun or ended. */
   hostSlowed(host: number): void {
     const { cluster, cores } = this.context.model.hosts[host];
     this.wake(cluster);
@@ -113,8 +124,9 @@ export class Demand {
   }
 
   /**
-   * Lets a cluster rest for as long as its loads keep a standard deviation below `deviation`. They are those of `count` hosts:
-   * demand times `perCore`, by position, which is 0 for the others.
+   * Skips the coming hourly events of `cluster`, at most to the end of the day, while no host will be
+   * overloaded and the standard deviation of host loads stays below `deviation`. A host's load is its demand
+   * times `perCore`, which is indexed by position in the cluster and is nonzero for only `count` hosts.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;
@@ -122,12 +134,12 @@ export class Demand {
     if (this.unmet[cluster] > 0 || !engine.queue.isPending(this.timer + cluster)) return;
     const hosts = this.hosts[cluster];
     const { cores } = this;
-    const { lines } = forecast;
-    // What is imported would be fetched in each turn.
-    const steps = STEPS_A_DAY | 0;
+    const { hourly } = forecast;
+    // Copy the imported constant, which the JIT compiler would otherwise reload in every iteration.
+    const steps = STEPS_PER_DAY | 0;
     const next = forecast.steps[cluster] + 1;
     const first = forecast.stepOf(cluster) + 1;
-    const end = Math.min(STEPS_A_DAY, first + Math.floor(model.horizon / STEP) - next);
+    const end = Math.min(STEPS_PER_DAY, first + Math.floor(model.horizon / STEP) - next);
     let step = first;
     for (; step < end; step++) {
       let demanded = 0;
@@ -135,22 +147,22 @@ export class Demand {
       let squares = 0;
       for (let i = 0; i < hosts.length; i++) {
         const host = hosts[i];
-        const asked = lines[steps * host + step];
-        const load = asked * perCore[i];
-        demanded += asked;
+        const demand = hourly[steps * host + step];
+        const load = demand * perCore[i];
+        demanded += demand;
         sum += load;
         squares += load * load;
-        if (asked > cores[host]) squares += Infinity;
+        if (demand > cores[host]) squares += Infinity;
       }
       if (!(squares - (sum * sum) / count < count * deviation * deviation)) break;
-      this.demandedAt[STEPS_A_DAY * cluster + step] = demanded;
+      this.demandedAt[STEPS_PER_DAY * cluster + step] = demanded;
     }
     if (step === first) return;
     this.isResting[cluster] = 1;
     engine.queue.schedule(this.timer + cluster, (next + step - first) * STEP);
   }
 
-  /** If a cluster rests it does so no more, and its demand is that of now. */
+  /** Brings the demand of `cluster` up to date and resumes its hourly events, if it was skipping them. */
   wake(cluster: number): void {
     this.wasWoken[cluster] = 1;
     if (this.isResting[cluster] === 0) return;
@@ -164,35 +176,39 @@ export class Demand {
     for (const host of this.hosts[cluster]) this.demandOn[host] = forecast.ofHost(host, step);
   }
 
-  /** Tells of the steps that a cluster has rested through. */
+  /** Reports the demand of each hour that `cluster` skipped while it was resting, and ends the rest. */
   private catchUp(cluster: number): void {
     const { engine } = this.context;
     const { forecast } = this;
     this.isResting[cluster] = 0;
     while ((forecast.steps[cluster] + 1) * STEP < engine.queue.now) {
       forecast.step(cluster);
-      this.demanded[cluster] = this.demandedAt[STEPS_A_DAY * cluster + forecast.stepOf(cluster)];
+      this.demanded[cluster] = this.demandedAt[STEPS_PER_DAY * cluster + forecast.stepOf(cluster)];
       this.report(cluster, forecast.steps[cluster] * STEP);
     }
   }
 
   private step(cluster: number): void {
     const { model, engine, path } = this.context;
-    // What is denied in a branch is not recorded: there demand matters only if somebody moves instances by it.
-    const own = model.clusters[cluster];
-    if (path.branch !== NONE && !isRebalanced(own)) {
+    // Unmet demand is not recorded in a rare-event branch, so there demand matters only to a rebalancer.
+    const spec = model.clusters[cluster];
+    if (path.branch !== NONE && !isRebalanced(spec)) {
       this.isResting[cluster] = 0;
       return;
     }
     this.catchUp(cluster);
     engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * STEP);
     this.recompute(cluster);
-    // Where something happens in every hour, looking ahead would be in vain.
-    if (!isRebalanced(own) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
+    // Do not try to skip hours if the cluster changed in the last hour, because the lookahead would likely be
+    // wasted.
+    if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
     this.wasWoken[cluster] = 0;
   }
 
-  /** New demand of all instances of a cluster, and all that follows from it. */
+  /**
+   * Advances `cluster` to its next hour, recomputes the demand and unmet demand of its hosts, and reports
+   * them.
+   */
   private recompute(cluster: number): void {
     const { forecast, demandOn } = this;
     const hosts = this.hosts[cluster];
@@ -203,16 +219,16 @@ export class Demand {
     let demanded = 0;
     for (let i = 0; i < hosts.length; i++) {
       const host = hosts[i];
-      const asked = forecast.ofHost(host, step);
-      demandOn[host] = asked;
-      demanded += asked;
-      if (wasAnyDenied || asked > cores[host]) this.hostChanged(host, cluster);
+      const demand = forecast.ofHost(host, step);
+      demandOn[host] = demand;
+      demanded += demand;
+      if (wasAnyDenied || demand > cores[host]) this.hostChanged(host, cluster);
     }
     this.demanded[cluster] = demanded;
     this.report(cluster);
   }
 
-  /** Finds out again what is unmet on a host, which is nothing for nearly all. */
+  /** Recomputes the unmet demand of `host` if it is or was overloaded, which is rare. */
   private hostChanged(host: number, cluster: number): void {
     const isOverloaded = this.demandOn[host] > this.cores[host] + ROUNDING;
     if (isOverloaded || this.unmetOn[host] > 0) this.divide(host, cluster);
@@ -224,38 +240,41 @@ export class Demand {
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (this.forecast.countedOn[instance] !== host) continue;
       const group = state.groupOf(instance);
-      this.asked[count] = this.forecast.ofInstance(instance, cluster);
+      this.instanceDemand[count] = this.forecast.ofInstance(instance, cluster);
       this.reserved[count] = group.reservedCpu;
       this.shares[count] = group.shares;
       count++;
     }
-    grantCpu(this.cores[host], count, this.asked, this.reserved, this.shares, this.granted);
+    grantCpu(this.cores[host], count, this.instanceDemand, this.reserved, this.shares, this.granted);
     let unmet = 0;
-    for (let i = 0; i < count; i++) unmet += this.asked[i] - this.granted[i];
+    for (let i = 0; i < count; i++) unmet += this.instanceDemand[i] - this.granted[i];
     const inCluster = this.unmet[cluster] + unmet - this.unmetOn[host];
     this.unmet[cluster] = inCluster > ROUNDING ? inCluster : 0;
     this.unmetOn[host] = unmet;
   }
 
-  /** Tells what a cluster asks for and is denied since a time, s, if that is news. */
+  /**
+   * Emits `demandChanged` for `cluster` if its demand or unmet demand differs from the last report. `since`
+   * is the time in seconds from which the values apply.
+   */
   private report(cluster: number, since = this.context.engine.queue.now): void {
     const demanded = this.demanded[cluster];
     const unmet = this.unmet[cluster];
-    if (demanded === this.toldDemanded[cluster] && unmet === this.toldUnmet[cluster]) return;
-    this.toldDemanded[cluster] = demanded;
-    this.toldUnmet[cluster] = unmet;
+    if (demanded === this.reportedDemanded[cluster] && unmet === this.reportedUnmet[cluster]) return;
+    this.reportedDemanded[cluster] = demanded;
+    this.reportedUnmet[cluster] = unmet;
     this.context.events.demandChanged(cluster, demanded, unmet, since);
   }
 
-  /** Counts what an instance asks for on a host from now on, or with -1 nowhere. */
+  /** Counts the CPU demand of `instance` on `host` from now on, or on no host if `host` is -1. */
   private countOn(instance: number, host: number): void {
     const { cluster, demand } = this.context.state.groupOf(instance);
     const source = this.forecast.countedOn[instance];
     if (source === host || demand.mean === 0) return;
     this.forecast.move(instance, host, cluster);
-    const asked = this.forecast.ofInstance(instance, cluster);
-    if (source !== NONE) this.add(source, cluster, -asked);
-    if (host !== NONE) this.add(host, cluster, asked);
+    const cores = this.forecast.ofInstance(instance, cluster);
+    if (source !== NONE) this.add(source, cluster, -cores);
+    if (host !== NONE) this.add(host, cluster, cores);
     this.report(cluster);
   }
 

@@ -1,30 +1,35 @@
 /**
- * What all instances that run on a host ask for together, run a day ahead. Nothing that happens changes what an instance asks for
- * (profiles.ts), only where: it takes the rest of its day along when it moves.
+ * Precomputes the total CPU demand on each host for every hour of the current day. Events change only where
+ * an instance runs, never what it demands (profiles.ts), so a move transfers the instance's remaining hours
+ * from one host to the other.
  */
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import { Profiles, STEPS_A_DAY } from "./profiles.ts";
+import { Profiles, STEPS_PER_DAY } from "./profiles.ts";
 
-/** 2^this hosts are one row of the journal. */
+/** Each row of the undo journal covers 2^ROW_SHIFT hosts. */
 const ROW_SHIFT = 2;
 
 export class Forecast {
-  /** By cluster: number of the present step, from 0. */
+  /** For each cluster, the index of the current hourly step, counted from time 0. */
   readonly steps: Int32Array;
-  /** Host where an instance's demand is counted, or -1. */
+  /** The host on which each instance's CPU demand is counted, or -1. */
   readonly countedOn: Int32Array;
-  /** For each host a line of the steps of the day; cores. */
-  readonly lines: Float64Array;
+  /**
+   * The CPU demand on each host in each hour of the day, in cores, with one row of `STEPS_PER_DAY` values per
+   * host.
+   */
+  readonly hourly: Float64Array;
 
   private readonly context: Context;
   private readonly profiles: Profiles;
   private readonly journal: Journal;
-  /** By cluster: 1 if it asks for anything; if that changes. */
-  private readonly asks: Uint8Array;
-  private readonly changes: Uint8Array;
-  /** Those of the host under way. */
+  /** 1 for each cluster that has any CPU demand. */
+  private readonly hasAnyDemand: Uint8Array;
+  /** 1 for each cluster whose CPU demand varies over time. */
+  private readonly isVarying: Uint8Array;
+  /** A scratch list of the instances on the host whose demand is being summed. */
   private readonly instances: Int32Array;
 
   constructor(context: Context) {
@@ -32,81 +37,88 @@ export class Forecast {
     const { model, engine } = context;
     const { arrays } = engine;
     this.profiles = new Profiles(context);
-    this.asks = new Uint8Array(model.clusters.length);
-    this.changes = new Uint8Array(model.clusters.length);
+    this.hasAnyDemand = new Uint8Array(model.clusters.length);
+    this.isVarying = new Uint8Array(model.clusters.length);
     for (const { group } of model.instances) {
       const { cluster, demand } = model.groups[group];
       if (demand.mean === 0) continue;
-      this.asks[cluster] = 1;
-      if (demand.noise > 0 || demand.daily !== 0) this.changes[cluster] = 1;
+      this.hasAnyDemand[cluster] = 1;
+      if (demand.noise > 0 || demand.daily !== 0) this.isVarying[cluster] = 1;
     }
-    this.journal = arrays.journal((model.hosts.length >> ROW_SHIFT) + 1, STEPS_A_DAY << ROW_SHIFT);
-    this.lines = this.journal.float64();
+    this.journal = arrays.journal((model.hosts.length >> ROW_SHIFT) + 1, STEPS_PER_DAY << ROW_SHIFT);
+    this.hourly = this.journal.float64();
     this.steps = arrays.int32(model.clusters.length).fill(NONE);
     this.countedOn = arrays.int32(model.instances.length).fill(NONE);
     this.instances = new Int32Array(model.instances.length);
   }
 
-  /** A replication begins. */
+  /** Draws the random demand offsets for a new replication. */
   start(): void {
     this.profiles.start();
   }
 
   hasDemand(cluster: number): boolean {
-    return this.asks[cluster] === 1;
+    return this.hasAnyDemand[cluster] === 1;
   }
 
   varies(cluster: number): boolean {
-    return this.changes[cluster] === 1;
+    return this.isVarying[cluster] === 1;
   }
 
-  /** Cores that an instance of a cluster asks for now, running or not. */
+  /** Returns the cores that `instance`, a member of `cluster`, demands in the current hour if it runs. */
   ofInstance(instance: number, cluster: number): number {
     return this.profiles.at(instance, this.steps[cluster]);
   }
 
-  /** Cores asked for by all that are counted on a host as a step of the day begins. */
+  /** Returns the cores demanded on `host` at the start of hour `step` of the current day. */
   ofHost(host: number, step: number): number {
-    return this.lines[STEPS_A_DAY * host + step];
+    return this.hourly[STEPS_PER_DAY * host + step];
   }
 
-  /** Goes on to the next step of a cluster. */
+  /** Advances `cluster` by one hour, and precomputes the demand of the new day if one begins. */
   step(cluster: number): void {
     this.steps[cluster]++;
-    if (this.stepOf(cluster) === 0) this.runAhead(cluster);
+    if (this.stepOf(cluster) === 0) this.computeDay(cluster);
   }
 
-  /** In the steps to come an instance counts on another host of its cluster, or with -1 on none. */
+  /**
+   * Counts the demand of `instance` on `host` for the remaining hours of the day, or on no host if `host` is
+   * -1.
+   */
   move(instance: number, host: number, cluster: number): void {
     const source = this.countedOn[instance];
     this.countedOn[instance] = host;
     const next = this.steps[cluster] + 1;
-    if (next % STEPS_A_DAY === 0) return;
-    if (source !== NONE) this.profiles.addRest(instance, next, -1, this.lines, this.changing(source));
-    if (host !== NONE) this.profiles.addRest(instance, next, 1, this.lines, this.changing(host));
+    if (next % STEPS_PER_DAY === 0) return;
+    if (source !== NONE)
+      this.profiles.addRestOfDay(instance, next, -1, this.hourly, this.writableRow(source));
+    if (host !== NONE) this.profiles.addRestOfDay(instance, next, 1, this.hourly, this.writableRow(host));
   }
 
-  /** Where the present step stands in its day. */
+  /** Returns the current hour of the day in `cluster`, from 0 to 23. */
   stepOf(cluster: number): number {
-    return (this.steps[cluster] + STEPS_A_DAY) % STEPS_A_DAY;
+    return (this.steps[cluster] + STEPS_PER_DAY) % STEPS_PER_DAY;
   }
 
-  /** Computes the day of a cluster that begins now. */
-  private runAhead(cluster: number): void {
+  /** Computes the hourly demand on every host of `cluster` for the day that begins now. */
+  private computeDay(cluster: number): void {
     const { model, state } = this.context;
     const instances = this.instances;
     for (const host of model.clusters[cluster].hosts) {
       let count = 0;
-      for (let one = state.firstOn[host]; one !== NONE; one = state.nextOn[one]) {
-        if (this.countedOn[one] === host) instances[count++] = one;
+      for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
+        if (this.countedOn[instance] === host) instances[count++] = instance;
       }
-      this.profiles.sumDay(instances, count, this.steps[cluster], this.lines, this.changing(host));
+      this.profiles.sumDay(instances, count, this.steps[cluster], this.hourly, this.writableRow(host));
     }
   }
 
-  /** Where the line of a host begins, which is about to change. */
-  private changing(host: number): number {
+  /**
+   * Saves the demand row of `host` for rollback before it is changed, and returns the row's offset in
+   * `hourly`.
+   */
+  private writableRow(host: number): number {
     this.journal.changing(host >> ROW_SHIFT);
-    return STEPS_A_DAY * host;
+    return STEPS_PER_DAY * host;
   }
 }

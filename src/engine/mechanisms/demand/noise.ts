@@ -1,59 +1,76 @@
 /**
- * The noise of demand, as one long record that closes to a ring. Each instance reads it from a place of its own, drawn at random, so
- * instances are independent of each other and none has to draw a number for each hour: the circular bootstrap of Politis and Romano (1992).
+ * Generates CPU demand noise by the circular bootstrap of Politis and Romano (1992). All instances read one
+ * long circular series from independent random offsets, so they are independent without drawing a number per
+ * instance and hour.
  *
- * The record is 1 + noise * x, at least 0. x is a first-order autoregressive series: x' = r x + e with uniform e. Its second half
- * mirrors the first, and it is scaled: its mean is 0 and its variance 1 without error.
+ * The series is max(0, 1 + noise * x), where x is a first-order autoregressive (AR(1)) process, x' = r x + e,
+ * with uniform innovations e. The second half of x is the negated first half, and x is rescaled, so its mean
+ * is exactly 0 and its variance 1.
  */
 import { StateArrays } from "../../../kernel/arrays.ts";
 import { Streams } from "../../../kernel/streams.ts";
 import type { DemandProfile } from "../../../model/instances.ts";
 
-/** Hours of the ring, seven and a half years; its correlations are right to about 0.01. */
-export const RING = 1 << 16;
+/**
+ * The length of the circular noise series, in hours (7.5 years). Its autocorrelations are accurate to about
+ * 0.01.
+ */
+export const SERIES_HOURS = 1 << 16;
 
-/** The record has multiples of this. */
-export const GRAIN = 2 ** -14;
+/**
+ * The resolution of the noise series. Every factor is a multiple of this value, so sums of demand are exact.
+ */
+export const NOISE_RESOLUTION = 2 ** -14;
 
-export interface NoiseRecord {
-  /** By what demand is multiplied in each hour of the ring; the largest of them. */
+export interface NoiseSeries {
+  /** The factor by which CPU demand is multiplied in each hour of the circular series. */
   readonly factors: Float32Array;
-  readonly loudest: number;
+  readonly maxFactor: number;
 }
 
-/** They are the same for all scenarios and seeds, and take some milliseconds. */
-const RECORDS = new Map<string, NoiseRecord>();
+/**
+ * A cache of noise series, which take a few milliseconds to generate and do not depend on the scenario's
+ * seed.
+ */
+const CACHE = new Map<string, NoiseSeries>();
 
-/** Not to be changed. The correlation is from 0 to 0.999. */
-export function recordOf({ noise, correlation }: Pick<DemandProfile, "noise" | "correlation">): NoiseRecord {
+/**
+ * Returns the noise series for a `noise` level and an hour-to-hour `correlation` from 0 to 0.999. The result
+ * is shared and must not be modified.
+ */
+export function noiseSeriesOf({
+  noise,
+  correlation,
+}: Pick<DemandProfile, "noise" | "correlation">): NoiseSeries {
   const key = `${noise} ${correlation}`;
-  const known = RECORDS.get(key);
+  const known = CACHE.get(key);
   if (known !== undefined) return known;
-  const factors = noise === 0 ? new Float32Array(RING).fill(1) : noisy(noise, correlation);
-  const record = { factors, loudest: factors.reduce((a, b) => Math.max(a, b)) };
-  RECORDS.set(key, record);
-  return record;
+  const factors = noise === 0 ? new Float32Array(SERIES_HOURS).fill(1) : generateFactors(noise, correlation);
+  const series = { factors, maxFactor: factors.reduce((a, b) => Math.max(a, b)) };
+  CACHE.set(key, series);
+  return series;
 }
 
-function noisy(noise: number, correlation: number): Float32Array {
-  const half = RING / 2;
+function generateFactors(noise: number, correlation: number): Float32Array {
+  const half = SERIES_HOURS / 2;
   const streams = new Streams(new StateArrays(), ["noise"]);
   streams.reseed("demand", 0);
-  const steps = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
+  const innovations = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
   const series = new Float64Array(half);
-  // The first lap only finds where the second begins: at the mirror image of its end.
+  // The first pass only finds the starting value of the second, so that the series joins its negated half
+  // smoothly.
   let x = 0;
   for (let lap = 0; lap < 2; lap++) {
     for (let hour = 0; hour < half; hour++) {
-      x = correlation * x + steps[hour];
+      x = correlation * x + innovations[hour];
       series[hour] = x;
     }
     x = -x;
   }
-  const scale = noise / Math.sqrt(series.reduce((sum, one) => sum + one * one, 0) / half);
-  const factors = new Float32Array(RING);
-  series.forEach((one, hour) => {
-    const deviation = GRAIN * Math.round((scale * one) / GRAIN);
+  const scale = noise / Math.sqrt(series.reduce((sum, value) => sum + value * value, 0) / half);
+  const factors = new Float32Array(SERIES_HOURS);
+  series.forEach((value, hour) => {
+    const deviation = NOISE_RESOLUTION * Math.round((scale * value) / NOISE_RESOLUTION);
     factors[hour] = Math.max(0, 1 + deviation);
     factors[half + hour] = Math.max(0, 1 - deviation);
   });

@@ -1,131 +1,152 @@
 /**
- * What each instance asks for in any hour, running or not: cpu * mean * (1 + daily * cos(2 pi (t - peak) / 24 h)) times its noise
- * (noise.ts), at most its vCPUs. Nothing that happens changes that, so variants see the same demand.
+ * Computes the CPU demand of each instance in any hour, whether or not it runs. Demand is cpu * mean * (1 +
+ * daily * cos(2 pi (t - peak) / 24 h)) times a noise factor (noise.ts), capped at the instance's vCPUs.
+ * Events never change it, so compared variants see the same demand.
  *
- * All demands are multiples of 2^-40 cores, whose sums are exact up to 8,192 cores: the load of a host does not depend on the order in
- * which instances came and went, and hosts with the same instances tie.
+ * All demands are multiples of 2^-40 cores, so sums up to 8,192 cores are exact. A host's load therefore does
+ * not depend on the order in which instances came and went, and hosts with equal instances tie exactly.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import { numbered } from "../../../model/lists.ts";
+import { denseIds } from "../../../model/lists.ts";
 import { cosineOfTurns } from "../../../statistics/numerics/elementary.ts";
 import type { Context } from "../context.ts";
-import { GRAIN, RING, recordOf } from "./noise.ts";
+import { NOISE_RESOLUTION, noiseSeriesOf, SERIES_HOURS } from "./noise.ts";
 
-/** Time between changes of demand, s; and how many of them a day has. */
+/** The interval between changes of CPU demand, in seconds. */
 export const STEP = 3600;
-export const STEPS_A_DAY = 24;
+export const STEPS_PER_DAY = 24;
 
-// What modules export and import is no constant to the compiler, and is fetched and checked in each turn of a loop.
-const STEPS = STEPS_A_DAY;
-const MASK = RING - 1;
+// These are local copies, because the JIT compiler does not treat exported or imported values as constants
+// and would reload them in every loop iteration.
+const STEPS = STEPS_PER_DAY;
+const MASK = SERIES_HOURS - 1;
 
-/** A record of noise is followed by its first day once more, so that no day is cut in two. */
-const RECORD = RING + STEPS;
-/** More than any index: what is masked by it need not be checked for overflow. */
-const SMALL = 0xfffffff;
+/** The stored length of a noise series. Its first day is repeated at the end, so that no day wraps around. */
+const PADDED_LENGTH = SERIES_HOURS + STEPS;
+/** A mask larger than any array index. Applying it lets the JIT compiler omit integer overflow checks. */
+const INDEX_MASK = 0xfffffff;
 
-/** Cores. */
-const EXACT = 2 ** -40;
+/** The unit to which CPU demand is rounded so that its sums are exact, in cores. */
+const RESOLUTION = 2 ** -40;
 
 export class Profiles {
   private readonly context: Context;
-  /** Records of noise one after the other. */
+  /** All distinct noise series, concatenated. */
   private readonly noise: Float32Array;
-  /** By profile, which groups with the same size and demand share: where its record begins; its vCPUs; 1 if noise can take it beyond them; for each step of a day, cores without noise. */
-  private readonly record: Int32Array;
-  private readonly most: Float64Array;
+  /**
+   * For each demand profile, the offset of its series in `noise`. Instance groups with equal vCPUs and demand
+   * settings share a profile.
+   */
+  private readonly seriesStart: Int32Array;
+  /** For each demand profile, its vCPUs, which cap the demand. */
+  private readonly maxCores: Float64Array;
+  /** 1 for each demand profile whose noise can push the demand above its vCPUs. */
   private readonly isCapped: Uint8Array;
-  private readonly usual: Float64Array;
-  /** By instance: its profile; its stream, if it has noise; its place in the ring at time 0. */
+  /** For each demand profile and hour of the day, the demand without noise, in cores. */
+  private readonly baseDemand: Float64Array;
+  /** The demand profile of each instance. */
   private readonly profile: Int32Array;
+  /** The random stream of each instance, or -1 if its demand has no noise. */
   private readonly stream: Int32Array;
-  private readonly place: Int32Array;
-  /** Of the instances being added up: where their day begins in `noise`. */
+  /** Each instance's random offset into its circular noise series at time 0. */
+  private readonly offset: Int32Array;
+  /** A scratch list with the index in `noise` at which the day starts for each instance being summed. */
   private readonly noiseAt: Int32Array;
 
   constructor(context: Context) {
     this.context = context;
     const { model, engine } = context;
     const { instances } = model;
-    const profileOf = numbered(model.groups.map(({ cpu, demand }) => JSON.stringify([cpu, demand])));
-    // One group for each profile.
+    const profileOf = denseIds(model.groups.map(({ cpu, demand }) => JSON.stringify([cpu, demand])));
+    // Pick one representative instance group per profile.
     const groups = [...new Map(model.groups.map((group, index) => [profileOf[index], group])).values()];
-    const records = groups.map(({ demand }) => recordOf(demand));
-    const different = [...new Set(records)];
-    this.noise = new Float32Array(different.length * RECORD);
-    different.forEach(({ factors }, index) => {
-      this.noise.set(factors, index * RECORD);
-      this.noise.set(factors.subarray(0, STEPS), index * RECORD + RING);
+    const seriesByProfile = groups.map(({ demand }) => noiseSeriesOf(demand));
+    const distinct = [...new Set(seriesByProfile)];
+    this.noise = new Float32Array(distinct.length * PADDED_LENGTH);
+    distinct.forEach(({ factors }, index) => {
+      this.noise.set(factors, index * PADDED_LENGTH);
+      this.noise.set(factors.subarray(0, STEPS), index * PADDED_LENGTH + SERIES_HOURS);
     });
-    const days = groups.map(usualDay);
-    this.record = Int32Array.from(records, (record) => different.indexOf(record) * RECORD);
-    this.most = Float64Array.from(groups, ({ cpu }) => rounded(cpu, EXACT));
+    const days = groups.map(baseDay);
+    this.seriesStart = Int32Array.from(seriesByProfile, (series) => distinct.indexOf(series) * PADDED_LENGTH);
+    this.maxCores = Float64Array.from(groups, ({ cpu }) => rounded(cpu, RESOLUTION));
     this.isCapped = Uint8Array.from(days, (day, group) =>
-      Math.max(...day) * records[group].loudest > this.most[group] ? 1 : 0,
+      Math.max(...day) * seriesByProfile[group].maxFactor > this.maxCores[group] ? 1 : 0,
     );
-    this.usual = Float64Array.from(days.flat());
+    this.baseDemand = Float64Array.from(days.flat());
     this.profile = Int32Array.from(instances, ({ group }) => profileOf[group]);
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // It never changes after a mark.
-    this.place = engine.arrays.journal(instances.length).int32();
+    // A journaled array is not copied at each mark. The offsets never change after a mark, so they need no
+    // logging.
+    this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
 
-  /** Draws the places for a replication. */
+  /** Draws each instance's random offset into its noise series for a new replication. */
   start(): void {
     const { streams } = this.context.engine;
     this.stream.forEach((stream, instance) => {
-      if (stream !== NONE) this.place[instance] = Math.floor(RING * streams.uniform(stream));
+      if (stream !== NONE) this.offset[instance] = Math.floor(SERIES_HOURS * streams.uniform(stream));
     });
   }
 
-  /** Cores that an instance asks for in a step, counted from time 0. */
+  /** Returns the cores that `instance` demands in hour `step`, counted from time 0. */
   at(instance: number, step: number): number {
     const profile = this.profile[instance];
-    const asked = this.usual[STEPS * profile + (step % STEPS)] * this.noise[this.placeOf(instance, step)];
-    return Math.min(asked, this.most[profile]);
+    const demand =
+      this.baseDemand[STEPS * profile + (step % STEPS)] * this.noise[this.noiseIndex(instance, step)];
+    return Math.min(demand, this.maxCores[profile]);
   }
 
-  /** Adds what an instance asks for in the rest of a day, from a step on, to the day's line that begins at `line` of `sums`; or takes it away. */
-  addRest(instance: number, step: number, sign: 1 | -1, sums: Float64Array, line: number): void {
+  /**
+   * Adds the demand of `instance` from hour `step` to the end of that day to the 24 hourly values that start
+   * at index `row` of `sums`. A `sign` of -1 subtracts it instead.
+   */
+  addRestOfDay(instance: number, step: number, sign: 1 | -1, sums: Float64Array, row: number): void {
     const noise = this.noise;
-    const usual = this.usual;
+    const baseDemand = this.baseDemand;
     const profile = this.profile[instance];
-    const most = this.most[profile];
-    for (let hour = step % STEPS, at = this.placeOf(instance, step); hour < STEPS; hour++, at++) {
-      const asked = usual[STEPS * profile + hour] * noise[at];
-      sums[line + hour] += sign * Math.min(asked, most);
+    const maxCores = this.maxCores[profile];
+    for (let hour = step % STEPS, at = this.noiseIndex(instance, step); hour < STEPS; hour++, at++) {
+      const demand = baseDemand[STEPS * profile + hour] * noise[at];
+      sums[row + hour] += sign * Math.min(demand, maxCores);
     }
   }
 
   /**
-   * Sets such a line to what the first `count` of the instances ask for together in the day that begins with a step. Much of a quiet year
-   * is spent here. Instances of one profile differ by their noise alone, which is added up first. `instances` is used up.
+   * Sets the 24 hourly values that start at index `row` of `sums` to the total demand of the first `count`
+   * entries of `instances`, for the day that begins at hour `step`. Overwrites `instances`.
+   *
+   * This dominates the run time of an uneventful year. Instances with the same profile differ only in their
+   * noise, so their noise factors are summed first.
    */
-  sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, line: number): void {
+  sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, row: number): void {
     const { profile, noiseAt } = this;
-    for (let hour = 0; hour < STEPS; hour++) sums[line + hour] = 0;
+    for (let hour = 0; hour < STEPS; hour++) sums[row + hour] = 0;
     for (let left = count; left > 0; ) {
-      const own = profile[instances[0]];
-      let alike = 0;
+      const current = profile[instances[0]];
+      let matches = 0;
       let others = 0;
       for (let i = 0; i < left; i++) {
         const instance = instances[i];
-        if (profile[instance] !== own) instances[others++] = instance;
-        else if (this.isCapped[own] === 1) this.addRest(instance, step, 1, sums, line);
-        else noiseAt[alike++] = this.placeOf(instance, step);
+        if (profile[instance] !== current) instances[others++] = instance;
+        else if (this.isCapped[current] === 1) this.addRestOfDay(instance, step, 1, sums, row);
+        else noiseAt[matches++] = this.noiseIndex(instance, step);
       }
-      if (alike > 0) this.addAlike(own, alike, sums, line);
+      if (matches > 0) this.addSameProfile(current, matches, sums, row);
       left = others;
     }
   }
 
-  /** With the sums of six hours in registers it takes half as long. */
-  private addAlike(profile: number, count: number, sums: Float64Array, line: number): void {
-    const { noise, usual, noiseAt } = this;
+  /**
+   * Adds a day's demand of the first `count` instances in `noiseAt`, which share `profile`, to `sums`.
+   * Keeping six hourly sums in registers halves the run time.
+   */
+  private addSameProfile(profile: number, count: number, sums: Float64Array, row: number): void {
+    const { noise, baseDemand, noiseAt } = this;
     for (let hour = 0; hour < STEPS; hour += 6) {
       let a = 0;
       let b = 0;
@@ -134,7 +155,7 @@ export class Profiles {
       let e = 0;
       let f = 0;
       for (let i = 0; i < count; i++) {
-        const n = (noiseAt[i] + hour) & SMALL;
+        const n = (noiseAt[i] + hour) & INDEX_MASK;
         a += noise[n];
         b += noise[n + 1];
         c += noise[n + 2];
@@ -142,29 +163,32 @@ export class Profiles {
         e += noise[n + 4];
         f += noise[n + 5];
       }
-      const at = (line + hour) & SMALL;
-      const u = (STEPS * profile + hour) & SMALL;
-      sums[at] += a * usual[u];
-      sums[at + 1] += b * usual[u + 1];
-      sums[at + 2] += c * usual[u + 2];
-      sums[at + 3] += d * usual[u + 3];
-      sums[at + 4] += e * usual[u + 4];
-      sums[at + 5] += f * usual[u + 5];
+      const at = (row + hour) & INDEX_MASK;
+      const u = (STEPS * profile + hour) & INDEX_MASK;
+      sums[at] += a * baseDemand[u];
+      sums[at + 1] += b * baseDemand[u + 1];
+      sums[at + 2] += c * baseDemand[u + 2];
+      sums[at + 3] += d * baseDemand[u + 3];
+      sums[at + 4] += e * baseDemand[u + 4];
+      sums[at + 5] += f * baseDemand[u + 5];
     }
   }
 
-  private placeOf(instance: number, step: number): number {
-    return this.record[this.profile[instance]] + ((this.place[instance] + step) & MASK);
+  private noiseIndex(instance: number, step: number): number {
+    return this.seriesStart[this.profile[instance]] + ((this.offset[instance] + step) & MASK);
   }
 }
 
-/** Cores without noise in each step of a day; so coarse that they are exact with it too. */
-function usualDay({ cpu, demand }: InstanceGroup): number[] {
+/**
+ * Returns the noise-free demand of an instance in each hour of the day, in cores. The values are rounded
+ * coarsely enough that multiplying them by a noise factor is exact.
+ */
+function baseDay({ cpu, demand }: InstanceGroup): number[] {
   return Array.from({ length: STEPS }, (_, step) => {
     const curve = cosineOfTurns((step - demand.peak / STEP) / STEPS);
     return rounded(
       cpu * demand.mean * Math.max(0, 1 + demand.daily * curve),
-      demand.noise > 0 ? EXACT / GRAIN : EXACT,
+      demand.noise > 0 ? RESOLUTION / NOISE_RESOLUTION : RESOLUTION,
     );
   });
 }

@@ -1,17 +1,26 @@
 /**
- * Common causes: events that fail many failure processes, all at one instant or each after a delay of its own. What was hit
- * is then repaired process by process, or all by one repair: then the event is a failure of its own, as in fault trees, that does not
- * come again before it is repaired, whatever else has failed. Which are hit is drawn for each with a probability, or as many as are drawn first.
+ * Common-cause failures and cascades: events that fail several failure processes, either simultaneously or
+ * each after its own delay. There are two models:
+ * - Shocks (binomial failure rate) hit each process independently, and the processes are repaired
+ *   individually.
+ * - Joint failures (beta factor, alpha factor, multiple Greek letter) hit a random subset of a randomly drawn
+ *   size, which shares one repair. As in a fault tree, the event is a failure in its own right and cannot
+ *   recur until it is repaired, whatever else has failed.
  *
- * An event comes on its own clock and opens an incident; or it follows when a host, instance or domain goes down, belongs to the
- * incident of that, and hits only what is still up, or goes down with it. If what went down is back before a delay has run out, that part is
- * spared. With several things that can set it off, all must be back.
+ * A spontaneous event runs on its own clock and opens an incident. A cascade is triggered when a host,
+ * instance or domain goes down, and joins that incident. It hits only components that are still up or that
+ * went down with the trigger, and its delayed hits are canceled once all of its triggers are back.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { type AsOne, type CommonCause, isOnDemand, type Trigger } from "../../../model/common-causes.ts";
+import {
+  type CommonCause,
+  isOnDemand,
+  type JointFailure,
+  type Trigger,
+} from "../../../model/common-causes.ts";
 import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
 import { HOST_UP } from "../../state/state.ts";
 import type { Context } from "../context.ts";
@@ -29,27 +38,41 @@ export class CommonCauses {
   private readonly hitTimer: number;
   private readonly streams: Int32Array;
   private readonly repairStreams: Int32Array;
-  /** Streams per cause and process, so that adding a host leaves the luck of the others alone. */
+  /**
+   * The random streams that decide which processes are hit, one per cause and process, so that adding a host
+   * does not change the draws of the others.
+   */
   private readonly hitStreams: readonly Int32Array[];
   private readonly spreadStreams: readonly Int32Array[];
-  /** Of causes that hit a drawn number: the stream of the number, and what the processes have drawn. */
-  private readonly numberStream: Int32Array;
+  /** For each joint failure, the random stream that draws how many processes are hit. */
+  private readonly hitCountStream: Int32Array;
+  /**
+   * Scratch space for each joint failure: one uniform draw per process. `sorted` holds the same draws in
+   * order.
+   */
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
-  /** Causes' processes that are hit after a delay are numbered through all causes; of each, the time it will be hit. */
+  /**
+   * For each cause, the index of its first delayed hit. Delayed hits, one per process of a cause that has a
+   * delay, are numbered consecutively across all causes.
+   */
   private readonly firstHit: Int32Array;
   private readonly hitCause: Int32Array;
+  /** For each delayed hit, the time for which it is scheduled, in seconds. */
   private readonly hitTime: Float64Array;
-  /** Things that set off causes, numbered through all causes: their cause, and 1 while they are down. */
+  /** For each trigger, the cause that it sets off. Triggers are numbered consecutively across all causes. */
   private readonly triggerCause: Int32Array;
+  /** For each trigger, 1 while its component is down. */
   private readonly isDown: Uint8Array;
   private readonly triggersOf: Lists;
-  /** By part, if anything is set off: when it last went down, s. By cause: when it last struck, s, and in which incident. */
+  /** For each part, the time at which it last went down, in seconds. Empty if the model has no cascades. */
   private readonly wentDownAt: Float64Array;
-  private readonly struckAt: Float64Array;
-  private readonly struckIn: Int32Array;
-  /** By cause: how many of the things that set it off are down. */
-  private readonly down: Int32Array;
+  /** For each cause, the time of its most recent event, in seconds. */
+  private readonly firedAt: Float64Array;
+  /** For each cause, the incident of its most recent event. */
+  private readonly firedIn: Int32Array;
+  /** For each cause, the number of its triggers that are down. */
+  private readonly triggersDown: Int32Array;
 
   constructor(context: Context, failures: Failures, isUp: IsUp) {
     this.context = context;
@@ -58,14 +81,14 @@ export class CommonCauses {
     const { model, engine, parts } = context;
     const { timers, arrays } = engine;
     const causes = model.commonCauses;
-    this.clockTimer = timers.troubles(causes.length, (cause) => {
+    this.clockTimer = timers.initiatingEvents(causes.length, (cause) => {
       context.events.sourceFailing(context.sources.firstCommonCause + cause);
       this.occur(cause);
     });
     this.occurredAt = arrays.float64(causes.length);
     this.streams = Int32Array.from(causes, ({ name }) => engine.stream(`${name}|interval`));
-    this.repairStreams = Int32Array.from(causes, ({ name, asOne }) =>
-      asOne === undefined ? NONE : engine.stream(`${name}|repair`),
+    this.repairStreams = Int32Array.from(causes, ({ name, jointFailure }) =>
+      jointFailure === undefined ? NONE : engine.stream(`${name}|repair`),
     );
     const streams = ({ name, processes }: CommonCause, purpose: string) =>
       Int32Array.from(processes, (process) =>
@@ -75,18 +98,20 @@ export class CommonCauses {
     this.spreadStreams = causes.map((cause) =>
       cause.spread === undefined ? new Int32Array(0) : streams(cause, "spread"),
     );
-    this.numberStream = Int32Array.from(causes, ({ name, asOne }) =>
-      asOne === undefined ? NONE : engine.stream(`${name}|number`),
+    this.hitCountStream = Int32Array.from(causes, ({ name, jointFailure }) =>
+      jointFailure === undefined ? NONE : engine.stream(`${name}|number`),
     );
     const scratch = () =>
-      causes.map(({ processes, asOne }) => new Float64Array(asOne === undefined ? 0 : processes.length));
+      causes.map(
+        ({ processes, jointFailure }) => new Float64Array(jointFailure === undefined ? 0 : processes.length),
+      );
     this.drawn = scratch();
     this.sorted = scratch();
 
     const delayed = flatten(causes.map(({ processes, spread }) => (spread === undefined ? [] : processes)));
     this.firstHit = delayed.start;
     this.hitCause = ownersOf(delayed);
-    this.hitTimer = timers.block(delayed.items.length, (hit) => this.reach(hit));
+    this.hitTimer = timers.block(delayed.items.length, (hit) => this.applyDelayedHit(hit));
     this.hitTime = arrays.float64(delayed.items.length);
 
     const triggers = flatten(
@@ -96,12 +121,12 @@ export class CommonCauses {
     );
     this.triggerCause = ownersOf(triggers);
     this.triggerTimer = timers.block(triggers.items.length, (trigger) =>
-      this.hit(this.triggerCause[trigger]),
+      this.fire(this.triggerCause[trigger]),
     );
     this.isDown = arrays.uint8(triggers.items.length);
-    this.down = arrays.int32(causes.length);
-    this.struckAt = arrays.float64(causes.length);
-    this.struckIn = arrays.int32(causes.length);
+    this.triggersDown = arrays.int32(causes.length);
+    this.firedAt = arrays.float64(causes.length);
+    this.firedIn = arrays.int32(causes.length);
     this.wentDownAt = arrays.float64(triggers.items.length > 0 ? parts.count : 0).fill(NONE);
     this.triggersOf = listsBy(parts.count, triggers.items);
   }
@@ -110,7 +135,10 @@ export class CommonCauses {
     for (let cause = 0; cause < this.streams.length; cause++) this.schedule(cause);
   }
 
-  /** A host is lost or back; another part is unavailable or not. */
+  /**
+   * Sets off or cancels the cascades that `part` triggers. A host counts as down when it is lost, and any
+   * other part when it is unavailable.
+   */
   partChanged(part: number, up: boolean): void {
     if (this.wentDownAt.length === 0) return;
     if (up) this.cameBack(part);
@@ -124,27 +152,33 @@ export class CommonCauses {
     engine.queue.schedule(this.clockTimer + cause, engine.queue.now + interval);
   }
 
-  /** Whether an event is still to reach something. */
+  /** Whether any delayed hit is still pending. */
   get isSpreading(): boolean {
     const { queue } = this.context.engine;
     return this.hitTime.some((_, hit) => queue.isPending(this.hitTimer + hit));
   }
 
-  /** Events per second to be expected of a cause now, by its own clock; its interval must have a hazard. */
+  /**
+   * Returns the current rate of spontaneous events of `cause`, per second. The distribution of its interval
+   * must have a hazard function.
+   */
   hazard(cause: number): number {
     const { model, engine } = this.context;
     return hazard(model.commonCauses[cause].interval, engine.queue.now - this.occurredAt[cause]);
   }
 
-  /** A cause strikes now, and its clock begins anew. */
+  /** Starts a spontaneous event of `cause` now, as a new incident, and restarts the cause's clock. */
   occur(cause: number): void {
     const { model, parts, events } = this.context;
     this.schedule(cause);
     events.incidentOpened(model.commonCauses[cause].cause, parts.firstCommonCause + cause);
-    this.hit(cause);
+    this.fire(cause);
   }
 
-  /** What follows waits until all that happens at this instant has happened: many things may be going down at once. */
+  /**
+   * Schedules the cascades that `part` triggers. They run after the other events of this instant, because
+   * many components may be going down together.
+   */
   private wentDown(part: number): void {
     const { start, items } = this.triggersOf;
     const { queue } = this.context.engine;
@@ -154,7 +188,7 @@ export class CommonCauses {
       if (this.isDown[trigger] === 1) continue;
       this.isDown[trigger] = 1;
       const cause = this.triggerCause[trigger];
-      if (this.down[cause]++ > 0 && this.context.model.commonCauses[cause].trigger?.isOnce) continue;
+      if (this.triggersDown[cause]++ > 0 && this.context.model.commonCauses[cause].trigger?.isOnce) continue;
       queue.schedule(this.triggerTimer + trigger, queue.now);
     }
   }
@@ -166,25 +200,28 @@ export class CommonCauses {
       if (this.isDown[trigger] === 0) continue;
       this.isDown[trigger] = 0;
       const cause = this.triggerCause[trigger];
-      if (--this.down[cause] === 0) this.spare(cause);
+      if (--this.triggersDown[cause] === 0) this.cancelDelayedHits(cause);
     }
   }
 
-  /** Whatever set it off is back. */
-  private spare(cause: number): void {
+  /** Cancels the pending hits of a cascade whose triggers are all back. */
+  private cancelDelayedHits(cause: number): void {
     for (let hit = this.firstHit[cause]; hit < this.firstHit[cause + 1]; hit++) {
       this.context.engine.queue.cancel(this.hitTimer + hit);
     }
   }
 
-  /** An event: everybody draws, whether it matters or not, so that in every variant it is the same draw. */
-  private hit(cause: number): void {
+  /**
+   * Draws which processes an event of `cause` hits, and fails them. Every process draws even if the outcome
+   * cannot matter, so that all variants see the same draws (common random numbers).
+   */
+  private fire(cause: number): void {
     const { model, engine } = this.context;
-    const { processes, probability, asOne, spread } = model.commonCauses[cause];
-    this.struckAt[cause] = engine.queue.now;
-    this.struckIn[cause] = engine.queue.incident;
-    if (asOne !== undefined) {
-      this.failAsOne(cause, asOne);
+    const { processes, probability, jointFailure, spread } = model.commonCauses[cause];
+    this.firedAt[cause] = engine.queue.now;
+    this.firedIn[cause] = engine.queue.incident;
+    if (jointFailure !== undefined) {
+      this.failJointly(cause, jointFailure);
       return;
     }
     if (isOnDemand(model.commonCauses[cause])) {
@@ -194,39 +231,45 @@ export class CommonCauses {
       return;
     }
     for (let i = 0; i < processes.length; i++) {
-      const isStruck = engine.streams.uniform(this.hitStreams[cause][i]) < probability;
+      const isSelected = engine.streams.uniform(this.hitStreams[cause][i]) < probability;
       if (spread === undefined) {
-        if (isStruck) this.fail(cause, processes[i]);
+        if (isSelected) this.fail(cause, processes[i]);
         continue;
       }
       const delay = sample(spread, engine.streams, this.spreadStreams[cause][i]);
-      if (isStruck) this.hitLater(this.firstHit[cause] + i, engine.queue.now + delay);
+      if (isSelected) this.hitLater(this.firstHit[cause] + i, engine.queue.now + delay);
     }
   }
 
-  /** The one process of a cause that has just been set off fails. */
+  /**
+   * Fails the single process of an on-demand cause that has just been triggered, within the trigger's
+   * incident.
+   */
   failOnDemand(cause: number): void {
-    this.context.engine.queue.incident = this.struckIn[cause];
+    this.context.engine.queue.incident = this.firedIn[cause];
     this.fail(cause, this.context.model.commonCauses[cause].processes[0]);
   }
 
-  /** So many as are drawn fail, and are repaired, together. */
-  private failAsOne(cause: number, { weights, noticed, repair }: AsOne): void {
+  /** Fails a random subset of the cause's processes, which then share one repair. */
+  private failJointly(cause: number, { weights, noticed, repair }: JointFailure): void {
     const { model, engine } = this.context;
     const { processes } = model.commonCauses[cause];
-    const most = this.drawNumber(cause, weights);
+    const threshold = this.drawThreshold(cause, weights);
     const drawn = this.drawn[cause];
     const duration = sample(repair, engine.streams, this.repairStreams[cause]);
     const delay = noticed && sample(noticed, engine.streams, this.repairStreams[cause]);
-    const isNew = processes.some((process, i) => drawn[i] <= most && !this.failures.isFailed(process));
+    const isNew = processes.some((process, i) => drawn[i] <= threshold && !this.failures.isFailed(process));
     if (!isNew) return;
     for (let i = 0; i < processes.length; i++) {
-      if (drawn[i] <= most) this.failures.strikeWithOthers(processes[i], duration, delay);
+      if (drawn[i] <= threshold) this.failures.injectWithSharedRepair(processes[i], duration, delay);
     }
   }
 
-  /** Draws how many processes are hit and a number for each; those up to the number returned are hit. */
-  private drawNumber(cause: number, weights: readonly number[]): number {
+  /**
+   * Chooses the processes that a joint failure hits. Draws their count from `weights` and a uniform number
+   * for each process, and returns a threshold: a process is hit if its number does not exceed it.
+   */
+  private drawThreshold(cause: number, weights: readonly number[]): number {
     const { streams } = this.context.engine;
     const drawn = this.drawn[cause];
     const sorted = this.sorted[cause];
@@ -235,13 +278,13 @@ export class CommonCauses {
     sorted.sort();
     let total = 0;
     for (let i = 0; i < weights.length; i++) total += weights[i];
-    let left = total * streams.uniform(this.numberStream[cause]);
+    let left = total * streams.uniform(this.hitCountStream[cause]);
     let number = 0;
     while (number < weights.length - 1 && left >= weights[number]) left -= weights[number++];
     return sorted[number];
   }
 
-  /** Of two events that reach a part, the first to reach it counts. */
+  /** Schedules a delayed hit for `time`, in seconds, unless an earlier hit on the same process is pending. */
   private hitLater(hit: number, time: number): void {
     const { queue } = this.context.engine;
     if (queue.isPending(this.hitTimer + hit) && this.hitTime[hit] <= time) return;
@@ -249,23 +292,27 @@ export class CommonCauses {
     queue.schedule(this.hitTimer + hit, time);
   }
 
-  private reach(hit: number): void {
+  private applyDelayedHit(hit: number): void {
     const cause = this.hitCause[hit];
     this.fail(cause, this.context.model.commonCauses[cause].processes[hit - this.firstHit[cause]]);
   }
 
   private fail(cause: number, process: number): void {
     const { trigger } = this.context.model.commonCauses[cause];
-    if (trigger === undefined || this.isInReach(process, cause, trigger)) this.failures.strike(process);
+    if (trigger === undefined || this.isInReach(process, cause, trigger)) this.failures.inject(process);
   }
 
-  /** Whether what a process is of is up, or went down with what set off the cause; not one of those that set each other off. */
+  /**
+   * Returns whether a cascade can hit `process`. Its component must be up, or have gone down no earlier than
+   * the cascade fired. In the latter case it must not itself be a trigger, so that components do not trip
+   * each other repeatedly.
+   */
   private isInReach(process: number, cause: number, trigger: Trigger): boolean {
     const { model, state, parts } = this.context;
     const { owner, subject } = model.processes[process];
     const part = parts.ownerOf(model.processes[process]);
     const isUp = owner === "host" ? state.hostPhase[part] === HOST_UP : this.isUp(part);
-    if (isUp || this.wentDownAt[part] < this.struckAt[cause]) return isUp;
+    if (isUp || this.wentDownAt[part] < this.firedAt[cause]) return isUp;
     return owner !== trigger.owner || !trigger.subjects.includes(subject);
   }
 }

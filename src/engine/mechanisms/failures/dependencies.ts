@@ -1,13 +1,15 @@
 /**
- * Failure domains as a graph: a domain fails when one of its own processes has failed or a requirement of its own is
- * unmet (fewer than `need` of the domains in it are up); a host then suffers the requirement's effect. Each requirement
- * keeps a count of the domains that are up, so a change costs as much as there are requirements it touches.
+ * Propagates failures through the graph of failure domains. A domain is down while one of its processes has
+ * failed or one of its k-of-n requirements is unmet. A host with an unmet requirement suffers that
+ * requirement's effect. Each requirement counts its domains that are up, so the cost of a change is
+ * proportional to the number of requirements that it touches.
  *
- * A domain that has again what it needs takes its time to start (a switch, an array), and only then is there for what needs it:
- * so things come back in the order of their needs. A repair includes the start.
+ * A domain whose requirements are met again, such as a switch or an array, takes its start time before its
+ * dependents can use it, so recovery follows dependency order. A repair already includes the start.
  *
- * A requirement can be unmet for a while before anything follows (a battery, a room that warms up); if it is met again
- * in time, nothing does. How long a full reserve lasts is drawn anew each time, for each host or domain by itself.
+ * A requirement can have a ride-through time, as with a battery or a room that slowly heats up. It has no
+ * effect if it is met again within that time. The duration of a full reserve is drawn separately for each
+ * loss and for each host or domain.
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
@@ -22,38 +24,47 @@ import { Slowdowns } from "./slowdowns.ts";
 
 export class Dependencies {
   private readonly context: Context;
-  /** Requirements of all domains, then of all hosts. */
+  /**
+   * For each requirement, the number of domains that must be up. The requirements of all domains are numbered
+   * first, followed by those of all hosts.
+   */
   private readonly need: Int32Array;
   private readonly ownerIsHost: Uint8Array;
   private readonly owner: Int32Array;
-  /** Place among the requirements of its owner. */
+  /** For each requirement, its index among the requirements of its host or domain. */
   private readonly position: Int32Array;
-  /** The first requirement of each domain, and of each host. */
+  /** For each domain and each host, the index of its first requirement. */
   private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
   private readonly effects: readonly Effect[];
   private readonly slow: readonly (Slowness | undefined)[];
-  /** Requirements each domain is named in. */
+  /** For each domain, the requirements that refer to it. */
   private readonly requirementsOn: Lists;
+  /** For each requirement, the number of its domains that are up. */
   private readonly up: Int32Array;
-  /** How long each may be unmet. */
+  /** For each requirement, its ride-through time: how long it may be unmet before its effect applies. */
   private readonly after: readonly (Distribution | undefined)[];
   private readonly afterTimer: number;
   private readonly afterStream: Int32Array;
-  /** Whether what runs on the owner is shut down in good order first. */
-  private readonly isInOrder: readonly boolean[];
-  /** The batteries that carry each; by domain, the requirements that it carries, and its own failed processes. */
+  /**
+   * For each requirement, whether the host's instances are shut down gracefully before the effect applies.
+   */
+  private readonly isGraceful: readonly boolean[];
+  /** For each requirement, the battery domains that provide its ride-through time, if any. */
   private readonly batteries: readonly (readonly number[] | undefined)[];
-  private readonly carriedBy: Lists;
+  /** For each battery domain, the requirements that it backs up. */
+  private readonly backedUpBy: Lists;
+  /** For each domain, the number of its own processes that have failed. */
   private readonly faults: Int32Array;
   private readonly reserves: Reserves;
-  /** 1 while the owner suffers because the requirement is unmet. */
-  private readonly hasStruck: Uint8Array;
-  /** Why a domain is down: failed processes and unmet requirements; or none is left, and it starts. */
+  /** For each requirement, 1 while it is unmet and its effect applies to its host or domain. */
+  private readonly inEffect: Uint8Array;
+  /** For each domain, the number of reasons for it to be down: failed processes plus unmet requirements. */
   private readonly reasons: Int32Array;
+  /** For each domain, 1 while it is starting after its last reason to be down has ended. */
   private readonly isStarting: Uint8Array;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;
-  /** How many reasons each host has to suffer an effect. */
+  /** For each effect and each host, the number of reasons for the host to suffer that effect. */
   private readonly reasonsFor: ReadonlyMap<Effect, Int32Array>;
   private readonly slowdowns: Slowdowns;
 
@@ -66,41 +77,41 @@ export class Dependencies {
     const ofHosts = model.hosts.flatMap((host, owner) =>
       host.requirements.map((requirement, position) => ({ ...requirement, isHost: 1, owner, position })),
     );
-    const all = [...ofDomains, ...ofHosts];
-    this.need = Int32Array.from(all, ({ need }) => need);
-    this.ownerIsHost = Uint8Array.from(all, ({ isHost }) => isHost);
-    this.owner = Int32Array.from(all, ({ owner }) => owner);
-    this.position = Int32Array.from(all, ({ position }) => position);
+    const requirements = [...ofDomains, ...ofHosts];
+    this.need = Int32Array.from(requirements, ({ need }) => need);
+    this.ownerIsHost = Uint8Array.from(requirements, ({ isHost }) => isHost);
+    this.owner = Int32Array.from(requirements, ({ owner }) => owner);
+    this.position = Int32Array.from(requirements, ({ position }) => position);
     this.firstOf = { domain: new Int32Array(model.domains.length), host: new Int32Array(model.hosts.length) };
-    all.forEach(({ isHost, owner, position }, requirement) => {
+    requirements.forEach(({ isHost, owner, position }, requirement) => {
       if (position === 0) this.firstOf[isHost === 1 ? "host" : "domain"][owner] = requirement;
     });
-    this.effects = all.map(({ effect }) => effect);
-    this.slow = all.map(({ slow }) => slow);
-    this.up = engine.arrays.int32(all.length);
-    this.after = all.map(({ after }) => after);
-    this.isInOrder = all.map(({ inOrder = false, isHost }) => inOrder && isHost === 1);
-    this.afterTimer = engine.timers.block(all.length, (requirement) => {
-      this.strike(requirement);
+    this.effects = requirements.map(({ effect }) => effect);
+    this.slow = requirements.map(({ slow }) => slow);
+    this.up = engine.arrays.int32(requirements.length);
+    this.after = requirements.map(({ after }) => after);
+    this.isGraceful = requirements.map(({ inOrder = false, isHost }) => inOrder && isHost === 1);
+    this.afterTimer = engine.timers.block(requirements.length, (requirement) => {
+      this.applyEffect(requirement);
       context.events.reserveExhausted();
     });
-    this.afterStream = Int32Array.from(all, (requirement) => {
+    this.afterStream = Int32Array.from(requirements, (requirement) => {
       const owners = requirement.isHost === 1 ? model.hosts : model.domains;
       if (requirement.after === undefined) return NONE;
       return engine.stream(`${owners[requirement.owner].name}|without ${this.nameOf(requirement)}`);
     });
-    this.reserves = new Reserves(engine, all);
-    this.hasStruck = engine.arrays.uint8(all.length);
+    this.reserves = new Reserves(engine, requirements);
+    this.inEffect = engine.arrays.uint8(requirements.length);
     const requirementsOn: number[][] = model.domains.map(() => []);
-    const carriedBy: number[][] = model.domains.map(() => []);
-    all.forEach(({ domains, batteries = [] }, requirement) => {
-      for (const battery of batteries) carriedBy[battery].push(requirement);
+    const backedUpBy: number[][] = model.domains.map(() => []);
+    requirements.forEach(({ domains, batteries = [] }, requirement) => {
+      for (const battery of batteries) backedUpBy[battery].push(requirement);
       this.up[requirement] = domains.length;
       for (const domain of domains) requirementsOn[domain].push(requirement);
     });
     this.requirementsOn = flatten(requirementsOn);
-    this.batteries = all.map(({ batteries }) => batteries);
-    this.carriedBy = flatten(carriedBy);
+    this.batteries = requirements.map(({ batteries }) => batteries);
+    this.backedUpBy = flatten(backedUpBy);
     this.faults = engine.arrays.int32(model.domains.length);
     this.reasons = engine.arrays.int32(model.domains.length);
     this.isStarting = engine.arrays.uint8(model.domains.length);
@@ -114,22 +125,27 @@ export class Dependencies {
     return this.reasons[domain] === 0 && this.isStarting[domain] === 0;
   }
 
-  /** Whether a host or domain suffers now because this requirement is unmet. */
-  isFelt({ owner, subject, position }: Dependent): boolean {
-    return this.hasStruck[this.firstOf[owner][subject] + position] === 1;
+  /**
+   * Returns whether the given requirement is unmet and its effect currently applies to its host or domain.
+   */
+  isInEffect({ owner, subject, position }: Dependent): boolean {
+    return this.inEffect[this.firstOf[owner][subject] + position] === 1;
   }
 
-  /** A process of a domain has failed: if it is the last battery of something that is being carried, that is over. */
+  /**
+   * Takes `domain` down because one of its processes has failed. If it was the last working battery of an
+   * unmet requirement, that requirement's effect applies immediately.
+   */
   processFailed(domain: number): void {
     this.faults[domain]++;
     this.domainFault(domain);
-    const { start, items } = this.carriedBy;
+    const { start, items } = this.backedUpBy;
     for (let i = start[domain]; i < start[domain + 1]; i++) {
       const requirement = items[i];
-      const isCarried = this.up[requirement] < this.need[requirement] && this.hasStruck[requirement] === 0;
-      if (!isCarried || !this.isFlat(requirement)) continue;
+      const isOnBattery = this.up[requirement] < this.need[requirement] && this.inEffect[requirement] === 0;
+      if (!isOnBattery || !this.haveBatteriesFailed(requirement)) continue;
       this.context.engine.queue.cancel(this.afterTimer + requirement);
-      this.strike(requirement);
+      this.applyEffect(requirement);
     }
   }
 
@@ -138,11 +154,11 @@ export class Dependencies {
     this.domainRepaired(domain, false);
   }
 
-  private isFlat(requirement: number): boolean {
+  private haveBatteriesFailed(requirement: number): boolean {
     return this.batteries[requirement]?.every((battery) => this.faults[battery] > 0) ?? false;
   }
 
-  /** One more reason for a domain to be down: a process of its own, or a domain it needs. */
+  /** Adds a reason for `domain` to be down: a failed process or an unmet requirement. */
   domainFault(domain: number): void {
     if (++this.reasons[domain] > 1) return;
     if (this.isStarting[domain] === 1) {
@@ -158,9 +174,12 @@ export class Dependencies {
     }
   }
 
-  /** One reason less: a process of its own, whose repair includes the start; or it `starts`, having what it needs again. */
+  /**
+   * Removes a reason for `domain` to be down. `starts` is true if a requirement is met again, in which case
+   * the domain takes its start time, and false after a repair, which includes the start.
+   */
   domainRepaired(domain: number, starts: boolean): void {
-    // What fails as the power comes back keeps it down.
+    // Emit this before removing the last reason, so that a failure on power-up keeps the domain down.
     if (starts && this.reasons[domain] === 1) this.context.events.domainSupplied(domain);
     if (--this.reasons[domain] > 0) return;
     const { model, engine, events } = this.context;
@@ -189,12 +208,13 @@ export class Dependencies {
     }
   }
 
-  /** One more reason for a host to suffer an effect: an unmet requirement, or something of the host that failed. */
+  /** Adds a reason for `host` to suffer `effect`: an unmet requirement or one of the host's own failures. */
   hostAffected(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.begin(host, slow);
     if (++this.reasonsOf(effect)[host] === 1) this.context.events.effectBegan(host, effect);
   }
 
+  /** Removes a reason for `host` to suffer `effect`. */
   hostReleased(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.end(host, slow);
     if (--this.reasonsOf(effect)[host] === 0) this.context.events.effectEnded(host, effect);
@@ -203,45 +223,48 @@ export class Dependencies {
   private becameUnmet(requirement: number): void {
     const after = this.after[requirement];
     if (after === undefined) {
-      this.strike(requirement);
+      this.applyEffect(requirement);
       return;
     }
     const { queue, streams } = this.context.engine;
     const lasts = sample(after, streams, this.afterStream[requirement]);
     const duration = this.reserves.begin(requirement, lasts);
-    if (duration === 0 || this.isFlat(requirement)) this.strike(requirement);
+    if (duration === 0 || this.haveBatteriesFailed(requirement)) this.applyEffect(requirement);
     else queue.schedule(this.afterTimer + requirement, queue.now + duration);
   }
 
-  private strike(requirement: number): void {
-    this.hasStruck[requirement] = 1;
-    if (this.after[requirement] !== undefined) this.tellFelt(requirement, true);
+  private applyEffect(requirement: number): void {
+    this.inEffect[requirement] = 1;
+    if (this.after[requirement] !== undefined) this.notifyEffectChanged(requirement, true);
     const owner = this.owner[requirement];
-    if (this.isInOrder[requirement]) this.context.events.hostShuttingDown(owner);
+    if (this.isGraceful[requirement]) this.context.events.hostShuttingDown(owner);
     if (this.ownerIsHost[requirement] === 0) this.domainFault(owner);
     else this.hostAffected(owner, this.effects[requirement], this.slow[requirement]);
   }
 
   private becameMet(requirement: number): void {
-    const hasStruck = this.hasStruck[requirement] === 1;
+    const wasInEffect = this.inEffect[requirement] === 1;
     this.context.engine.queue.cancel(this.afterTimer + requirement);
-    if (this.after[requirement] !== undefined) this.reserves.end(requirement, hasStruck);
-    if (!hasStruck) return;
-    this.hasStruck[requirement] = 0;
-    if (this.after[requirement] !== undefined) this.tellFelt(requirement, false);
+    if (this.after[requirement] !== undefined) this.reserves.end(requirement, wasInEffect);
+    if (!wasInEffect) return;
+    this.inEffect[requirement] = 0;
+    if (this.after[requirement] !== undefined) this.notifyEffectChanged(requirement, false);
     const owner = this.owner[requirement];
     if (this.ownerIsHost[requirement] === 0) this.domainRepaired(owner, true);
     else this.hostReleased(owner, this.effects[requirement], this.slow[requirement]);
   }
 
-  private tellFelt(requirement: number, isFelt: boolean): void {
+  private notifyEffectChanged(requirement: number, isInEffect: boolean): void {
     const { parts, events } = this.context;
     const owner = this.owner[requirement];
     const part = this.ownerIsHost[requirement] === 1 ? owner : parts.firstDomain + owner;
-    events.requirementFelt(part, this.position[requirement], isFelt);
+    events.requirementEffectChanged(part, this.position[requirement], isInEffect);
   }
 
-  /** What is required, as a name: "1 of feed-a, feed-b". */
+  /**
+   * Returns a description of a requirement, such as "1 of feed-a, feed-b", which is part of the name of its
+   * random stream.
+   */
   private nameOf({ need, domains }: Requirement): string {
     return `${need} of ${domains.map((domain) => this.context.model.domains[domain].name).join(", ")}`;
   }

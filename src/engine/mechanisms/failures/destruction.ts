@@ -1,6 +1,7 @@
 /**
- * A failure that destroys a domain destroys the disks of the hosts that it takes down, at the moment when each goes down.
- * `Dependencies` decides which hosts those are, so redundancy and batteries protect a host as in any other failure.
+ * Destructive domain failures, such as a fire, which destroy the disks of each host at the moment when they
+ * take it down. `Dependencies` decides which hosts go down, so redundancy and batteries protect a host as in
+ * any other failure.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../../../model/dependents.ts";
@@ -10,14 +11,19 @@ import type { Dependencies } from "./dependencies.ts";
 export class Destruction {
   private readonly context: Context;
   private readonly dependencies: Dependencies;
-  /** The processes of domains that can destroy disks, and the position of each in that list. */
+  /** The failure processes of domains that can destroy disks. */
   private readonly processes: readonly number[];
+  /** Maps each destructive process to its index in `processes`. */
   private readonly positions: ReadonlyMap<number, number>;
   private readonly dependents: readonly (readonly Dependent[])[];
-  /** By position: the incident of the destructive failure under way, or NONE. */
+  /** For each entry of `processes`, the incident of its ongoing destructive failure, or `NONE`. */
   private readonly incident: Int32Array;
+  /** The number of ongoing destructive failures, in a one-element array so that snapshots include it. */
   private readonly underWay: Int32Array;
-  /** By host: the last incident that reached it. An incident reaches a host once, however many paths lead there. */
+  /**
+   * For each host, the last destructive incident that reached it. This ensures that an incident reaches a
+   * host only once, however many dependency paths lead there.
+   */
   private readonly reachedIn: Int32Array;
   private readonly streams: Int32Array;
 
@@ -37,7 +43,10 @@ export class Destruction {
     this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|destroyed with a domain`));
   }
 
-  /** The failure of a domain's process, which belongs to the current incident, is destructive. */
+  /**
+   * Marks the failure of a domain's `process` as destructive, within the current incident, and destroys the
+   * disks of the hosts that it has taken down.
+   */
   begin(process: number): void {
     const position = this.positions.get(process) as number;
     if (this.incident[position] === NONE) this.underWay[0]++;
@@ -52,7 +61,10 @@ export class Destruction {
     if (--this.underWay[0] === 0) this.reachedIn.fill(NONE);
   }
 
-  /** A reserve has run out. That destroys hosts only if a destructive failure drained it. */
+  /**
+   * Destroys the disks of hosts whose ride-through reserve has just run out, if a destructive failure drained
+   * it.
+   */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;
     const { incident } = this.context.engine.queue;
@@ -68,7 +80,7 @@ export class Destruction {
     for (const domain of affected)
       for (const dependent of this.dependents[domain]) {
         const { owner, subject, requirement } = dependent;
-        if (requirement.effect !== "down" || !this.dependencies.isFelt(dependent)) continue;
+        if (requirement.effect !== "down" || !this.dependencies.isInEffect(dependent)) continue;
         if (!passesEffect(model.domains[failed], model.domains[domain], requirement)) continue;
         if (owner === "domain") affected.add(subject);
         else if (this.reachedIn[subject] !== incident && state.hasJoined(subject)) {

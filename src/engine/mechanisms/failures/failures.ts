@@ -1,13 +1,15 @@
 /**
- * Failure processes: each alternates between working for a lifetime and being failed until it is repaired, on a clock
- * of its own that only renewal.ts stops. Its owner (a host, an instance, a domain or a service) is down while any of its processes
- * is failed; a process of a host may have another effect. Lifetimes and repair times come from streams of the process,
- * so a process fails at the same moments in every variant that contains it.
+ * Simulates each failure process as an alternating renewal process: it works for a lifetime, fails, and is
+ * repaired. Its clock is independent of the others, and only rejuvenation (renewal.ts) stops it. A host,
+ * instance, domain or service is down while any of its processes has failed, although a host's process may
+ * have a milder effect. Each process has its own random streams, so it fails at the same times in every
+ * variant that contains it.
  *
- * A process can fail with some probability as its host or domain gets its power back, or some time after: some machines do not start again.
+ * A process can also fail with some probability when its host or domain regains power, or some time
+ * afterward, because some machines do not survive a power cycle.
  *
- * A process of a host can announce some of its failures: a warning comes a while before the failure, or at the
- * beginning of the lifetime if that is shorter. A failure by a common cause comes without any.
+ * A host's process can announce some of its failures. The warning comes a random time before the failure, but
+ * no earlier than the start of the lifetime. Common-cause failures give no warning.
  */
 
 import { type Distribution, sample, sampleFromAge } from "../../../kernel/distributions.ts";
@@ -27,30 +29,35 @@ export class Failures {
   private readonly context: Context;
   private readonly failTimer: number;
   private readonly warningTimer: number;
-  /** Of what may fail when power returns: it fails some time later. */
-  private readonly lateTimer: number;
+  /** The block of timers for failures that the return of power causes after a delay. */
+  private readonly powerUpFailureTimer: number;
   private readonly lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
-  /** Age at time 0 of what ages, which a host that joins later has when it joins; NaN for what a repair makes new. */
+  /**
+   * For each aging process, its age at time 0, in seconds, offset so that a host added later has its
+   * configured age when it joins. NaN for a process that every repair makes as good as new.
+   */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;
-  /** As a part. */
+  /** For each process, the part number of its component. */
   private readonly owner: Int32Array;
   private readonly ofPart: Lists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
   private readonly diskStream: Int32Array;
   private readonly warningStream: Int32Array;
-  /** Processes of each part that may fail when its power returns. */
+  /** For each part, its processes that may fail when its power returns. */
   private readonly atStart: Lists;
   private readonly startStream: Int32Array;
   private readonly failed: Uint8Array;
-  /** 1 while a failure of the process is announced. */
+  /** For each process, 1 between a warning and the failure that it announces. */
   private readonly isAnnounced: Uint8Array;
-  /** When a failure of a given time ends, s. */
-  private readonly givenEnd: Times;
-  /** When the lifetime under way began, s; NaN while the clock stands still. */
-  private readonly livesSince: Times;
+  /**
+   * For each process that was failed for a fixed duration, the time at which that failure ends, in seconds.
+   */
+  private readonly fixedEnd: Times;
+  /** For each process, the start of its current lifetime, in seconds, or NaN while its clock is stopped. */
+  private readonly lifetimeStart: Times;
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
@@ -58,8 +65,8 @@ export class Failures {
     const { timers } = engine;
     const count = model.processes.length;
     this.repairs = new Repairs(context, responders, (process) => this.repaired(process));
-    this.failTimer = engine.timers.troubles(count, (process) => this.lifeEnded(process));
-    this.warningTimer = engine.timers.troubles(count, (process) => this.warn(process));
+    this.failTimer = engine.timers.initiatingEvents(count, (process) => this.lifetimeEnded(process));
+    this.warningTimer = engine.timers.initiatingEvents(count, (process) => this.warn(process));
     this.lifetime = model.processes.map(({ lifetime }) => lifetime);
     this.aged = model.processes.map(({ aged }) => aged);
     this.age = Float64Array.from(model.processes, ({ owner, subject, age = Number.NaN }) =>
@@ -70,8 +77,8 @@ export class Failures {
     this.ofPart = listsBy(context.parts.count, this.owner);
     this.isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string, isUsed: (process: FailureProcess) => boolean) =>
-      Int32Array.from(model.processes, (one) =>
-        isUsed(one) ? engine.stream(`${one.name}|${purpose}`) : NONE,
+      Int32Array.from(model.processes, (process) =>
+        isUsed(process) ? engine.stream(`${process.name}|${purpose}`) : NONE,
       );
     this.lifetimeStream = streams("lifetime", () => true);
     this.diskStream = streams("disk", ({ diskLoss }) => diskLoss > 0);
@@ -80,27 +87,32 @@ export class Failures {
       context.parts.count,
       model.processes.map(({ atStart }, process) => (atStart === undefined ? NONE : this.owner[process])),
     );
-    this.lateTimer = timers.block(this.atStart.items.length, (i) => this.strike(this.atStart.items[i]));
+    this.powerUpFailureTimer = timers.block(this.atStart.items.length, (i) =>
+      this.inject(this.atStart.items[i]),
+    );
     this.startStream = streams("at start", ({ atStart }) => atStart !== undefined);
     this.failed = engine.arrays.uint8(count);
     this.isAnnounced = engine.arrays.uint8(count);
-    this.givenEnd = engine.arrays.times(count);
-    this.livesSince = engine.arrays.times(count);
+    this.fixedEnd = engine.arrays.times(count);
+    this.lifetimeStart = engine.arrays.times(count);
   }
 
   start(): void {
     for (let process = 0; process < this.failed.length; process++) {
-      if (this.isOfHost[process] === 0 || this.isThere(process)) this.scheduleFailure(process);
+      if (this.isOfHost[process] === 0 || this.canFail(process)) this.scheduleFailure(process);
     }
   }
 
-  /** A host is there from now on; so its clocks begin. */
+  /** Starts the failure clocks of a host that has just joined its cluster. */
   hostJoined(host: number): void {
     const { start, items } = this.ofPart;
     for (let i = start[host]; i < start[host + 1]; i++) this.scheduleFailure(items[i]);
   }
 
-  /** A host or domain has its power back: everything that may fail then draws, whatever becomes of it. */
+  /**
+   * Draws the failures that the return of power causes in `part`, a host or domain. Every process makes all
+   * its draws whatever the outcome, to keep the random streams aligned across variants.
+   */
   powerReturned(part: number): void {
     const { model, engine } = this.context;
     const { queue, streams } = engine;
@@ -108,117 +120,138 @@ export class Failures {
     for (let i = start[part]; i < start[part + 1]; i++) {
       const process = items[i];
       const { chance = 0, after } = model.processes[process].atStart ?? {};
-      const isHit = streams.uniform(this.startStream[process]) < chance;
+      const fails = streams.uniform(this.startStream[process]) < chance;
       const delay = after === undefined ? 0 : sample(after, streams, this.startStream[process]);
-      if (isHit && delay === 0) this.strike(process);
-      else if (isHit) queue.schedule(this.lateTimer + i, queue.now + delay);
+      if (fails && delay === 0) this.inject(process);
+      else if (fails) queue.schedule(this.powerUpFailureTimer + i, queue.now + delay);
     }
   }
 
-  /** Whether something is still to fail because power came back. */
-  get isAnyLate(): boolean {
+  /** Whether any delayed failure caused by the return of power is still pending. */
+  get isPowerUpFailurePending(): boolean {
     const { queue } = this.context.engine;
-    return this.atStart.items.some((_, i) => queue.isPending(this.lateTimer + i));
+    return this.atStart.items.some((_, i) => queue.isPending(this.powerUpFailureTimer + i));
   }
 
   isFailed(process: number): boolean {
     return this.failed[process] === 1;
   }
 
-  /** Failures per second to be expected of a process now, by its own clock; its lifetime must have a hazard. */
+  /**
+   * Returns the current rate of spontaneous failures of `process`, per second. Its lifetime distribution must
+   * have a hazard function.
+   */
   hazard(process: number): number {
-    if (this.failed[process] === 1 || !this.isThere(process) || this.standsStill(process)) return 0;
+    if (this.failed[process] === 1 || !this.canFail(process) || this.isClockStopped(process)) return 0;
     const { now } = this.context.engine.queue;
     const age = this.age[process];
-    return hazard(this.lifetime[process], Number.isNaN(age) ? now - this.livesSince.of(process) : age + now);
+    return hazard(
+      this.lifetime[process],
+      Number.isNaN(age) ? now - this.lifetimeStart.of(process) : age + now,
+    );
   }
 
-  /** Fails a process, unless it is failed, as if its clock had run out; its repair takes so long, s, or is drawn if that is NaN. */
+  /**
+   * Fails `process` as if its lifetime had ended, opening a new incident, unless it has already failed. The
+   * repair takes `repair` seconds, or a random time if that is NaN.
+   */
   failNow(process: number, repair: number): void {
     if (this.failed[process] === 1) return;
     const { queue } = this.context.engine;
     queue.cancel(this.failTimer + process);
-    this.repairs.given.set(process, repair);
+    this.repairs.presetDuration.set(process, repair);
     this.fail(process);
   }
 
-  /** Fails a process at once, as a part of the current incident; one that is failed already, or not yet there, stays so. */
-  strike(process: number): void {
-    if (this.failed[process] === 1 || !this.isThere(process)) return;
+  /**
+   * Fails `process` immediately, within the current incident. Does nothing if the process has already failed
+   * or cannot fail at present, as when its host has not joined yet.
+   */
+  inject(process: number): void {
+    if (this.failed[process] === 1 || !this.canFail(process)) return;
     const { queue } = this.context.engine;
     queue.cancel(this.failTimer + process);
     queue.cancel(this.warningTimer + process);
-    this.break(process);
+    this.markFailed(process);
   }
 
   /**
-   * Fails a process for a given time, s, as a part of the current incident; it must be one that nothing repairs of itself.
-   * One that is failed already stays so until the later of both ends.
+   * Fails `process` for `duration` seconds, within the current incident. The process must have no repair of
+   * its own. If it has already failed, it stays failed until the later of the two ends.
    */
-  strikeFor(process: number, duration: number): void {
-    this.strikeUntil(process, this.context.engine.queue.now + duration);
+  injectFor(process: number, duration: number): void {
+    this.injectUntil(process, this.context.engine.queue.now + duration);
   }
 
-  /** The same until a given time, s. */
-  strikeUntil(process: number, end: number): void {
-    if (this.failed[process] === 1 && end <= this.givenEnd.of(process)) return;
-    this.givenEnd.set(process, end);
-    this.strike(process);
+  /**
+   * Fails `process` until the time `end`, in seconds, within the current incident. The process must have no
+   * repair of its own. If it has already failed, it stays failed until the later of the two ends.
+   */
+  injectUntil(process: number, end: number): void {
+    if (this.failed[process] === 1 && end <= this.fixedEnd.of(process)) return;
+    this.fixedEnd.set(process, end);
+    this.inject(process);
     if (this.failed[process] === 1) this.repairs.endAt(process, end);
   }
 
-  /** Fails a process that has one repair with others, which takes so long, s, once it is noticed, after `delay` s, and people are there. */
-  strikeWithOthers(process: number, repair: number, delay?: number): void {
-    const one = this.context.model.processes[process];
-    if (!isNoticedLate(one) && one.crew === NONE) this.strikeFor(process, repair);
+  /**
+   * Fails `process` as part of a joint failure with one shared repair. The repair takes `repair` seconds, and
+   * starts once the failure is noticed, after `delay` seconds, and responders have arrived.
+   */
+  injectWithSharedRepair(process: number, repair: number, delay?: number): void {
+    const definition = this.context.model.processes[process];
+    if (!isNoticedLate(definition) && definition.crew === NONE) this.injectFor(process, repair);
     else if (this.failed[process] === 0) {
-      this.repairs.given.set(process, repair);
-      this.strike(process);
+      this.repairs.presetDuration.set(process, repair);
+      this.inject(process);
       if (delay !== undefined && this.isFailed(process)) this.repairs.noticeAfter(process, delay);
     }
   }
 
-  /** Ends at this instant a failure that nothing repairs of itself. */
-  mend(process: number): void {
+  /** Ends the failure of `process` at the current instant. The process must have no repair of its own. */
+  repairNow(process: number): void {
     if (this.failed[process] === 0) return;
     const { now } = this.context.engine.queue;
-    this.givenEnd.set(process, now);
+    this.fixedEnd.set(process, now);
     this.repairs.endAt(process, now);
   }
 
-  /** Until `renew`. */
+  /** Stops the clock of `process`, so that it cannot fail spontaneously until `renew` is called. */
   stopClock(process: number): void {
     const { queue } = this.context.engine;
-    this.livesSince.set(process, Number.NaN);
+    this.lifetimeStart.set(process, Number.NaN);
     queue.cancel(this.failTimer + process);
     queue.cancel(this.warningTimer + process);
     this.endWarning(process);
   }
 
-  /** A new lifetime begins: now, or with the repair of what is failed. */
+  /** Starts a new lifetime for `process`: now, or after its repair if it has failed. */
   renew(process: number): void {
     this.stopClock(process);
-    this.livesSince.set(process, this.context.engine.queue.now);
+    this.lifetimeStart.set(process, this.context.engine.queue.now);
     if (this.failed[process] === 0) this.scheduleFailure(process);
   }
 
-  private standsStill(process: number): boolean {
-    return Number.isNaN(this.livesSince.of(process));
+  private isClockStopped(process: number): boolean {
+    return Number.isNaN(this.lifetimeStart.of(process));
   }
 
-  /** False for a process of a host that has not joined its cluster yet, and for the crash of a guest that does not run. */
-  private isThere(process: number): boolean {
+  /**
+   * Returns false for a process of a host that has not joined its cluster yet, and for the crash process of a
+   * guest that is not running.
+   */
+  private canFail(process: number): boolean {
     const { model, state } = this.context;
     if (this.isOfHost[process] === 1) return state.hasJoined(this.subject[process]);
     return model.processes[process].resetBy === undefined || state.phase[this.subject[process]] === RUNNING;
   }
 
   private scheduleFailure(process: number): void {
-    if (this.standsStill(process)) return;
+    if (this.isClockStopped(process)) return;
     const { queue } = this.context.engine;
-    this.livesSince.set(process, queue.now);
+    this.lifetimeStart.set(process, queue.now);
     const lifetime = this.sampleLifetime(process);
-    // First the warning, so that it comes first also when it comes in the same instant.
+    // Schedule the warning first, so that it precedes the failure even if both fall on the same instant.
     if (this.warningStream[process] !== NONE) this.scheduleWarning(process, lifetime);
     queue.schedule(this.failTimer + process, queue.now + lifetime);
   }
@@ -233,7 +266,10 @@ export class Failures {
     return sample(lifetime, streams, stream) + (aged === undefined ? 0 : sample(aged, streams, stream));
   }
 
-  /** Draws whether the failure at the end of a lifetime is announced, and how long before, whatever becomes of it. */
+  /**
+   * Draws whether the failure at the end of `lifetime` is announced and how far ahead, and schedules the
+   * warning. Both draws are always made, to keep the random stream aligned.
+   */
   private scheduleWarning(process: number, lifetime: number): void {
     const { model, engine } = this.context;
     const { warning } = model.processes[process];
@@ -255,15 +291,15 @@ export class Failures {
     events.hostDegraded(host, warning.isSevere);
   }
 
-  /** What was announced has happened. */
+  /** Clears the outstanding warning of `process`, if any, because it has failed or its clock was stopped. */
   private endWarning(process: number): void {
     if (this.isAnnounced[process] === 0) return;
     this.isAnnounced[process] = 0;
     this.context.state.announced[this.subject[process]]--;
   }
 
-  private lifeEnded(process: number): void {
-    if (this.isOfHost[process] === 0 && !this.isThere(process)) {
+  private lifetimeEnded(process: number): void {
+    if (this.isOfHost[process] === 0 && !this.canFail(process)) {
       this.scheduleFailure(process);
       return;
     }
@@ -274,10 +310,10 @@ export class Failures {
   private fail(process: number): void {
     const { model, events } = this.context;
     events.incidentOpened(model.processes[process].cause, this.owner[process]);
-    this.break(process);
+    this.markFailed(process);
   }
 
-  private break(process: number): void {
+  private markFailed(process: number): void {
     const { engine, events } = this.context;
     this.failed[process] = 1;
     this.endWarning(process);
@@ -294,7 +330,10 @@ export class Failures {
     if (isHit(this.context, sources.firstDiskLoss + process, diskLoss, drawn)) this.loseDisks(process);
   }
 
-  /** The failure that is under way destroys the disks of its host, or of the hosts that its domain takes down. */
+  /**
+   * Makes the ongoing failure of `process` destroy the disks of its host, or of the hosts that its domain
+   * takes down.
+   */
   loseDisks(process: number): void {
     const { engine, events } = this.context;
     engine.queue.incident = this.repairs.incident[process];

@@ -1,7 +1,8 @@
 /**
- * Hidden faults, which only a test finds (repairs.ts), are also found by the need: when something that anybody sees is down, or on
- * its battery, for want of the part. That is hosts, volumes, and services that are not on standby. A host is also missed when it had
- * instances, when one finds no room, and when work on its cluster begins.
+ * Reveals hidden faults on demand, before a proof test (repairs.ts) would find them. A fault is revealed when
+ * a host, a volume or a non-standby service is down or on battery because the faulty part is missing. A
+ * failed host is also revealed if it had instances, if an instance finds no capacity, or when maintenance of
+ * its cluster begins.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";
@@ -14,12 +15,12 @@ export class HiddenFaults {
   private readonly repairs: Repairs;
   private readonly isUp: IsUp;
   private readonly isAtWorkIn: (cluster: number) => boolean;
-  /** Processes that are tested, and the part of each. */
+  /** The failure processes that can stay hidden until a proof test, each with the part that it belongs to. */
   private readonly faults: readonly { readonly process: number; readonly part: number }[];
   private readonly needs: readonly (readonly Need[])[];
   private readonly timer: number;
-  /** 0 while none is hidden for sure. */
-  private readonly mayBeAny: Uint8Array;
+  /** A flag that is 0 only if no fault is hidden, which lets most checks return early. */
+  private readonly mayHaveHidden: Uint8Array;
 
   constructor(context: Context, repairs: Repairs, isUp: IsUp, isAtWorkIn: (cluster: number) => boolean) {
     this.context = context;
@@ -27,85 +28,100 @@ export class HiddenFaults {
     this.isUp = isUp;
     this.isAtWorkIn = isAtWorkIn;
     const { model, engine, parts } = context;
-    this.faults = model.processes.flatMap((one, process) =>
-      one.tested === undefined ? [] : { process, part: parts.ownerOf(one) },
+    this.faults = model.processes.flatMap((definition, process) =>
+      definition.tested === undefined ? [] : { process, part: parts.ownerOf(definition) },
     );
     this.needs = this.faults.length === 0 ? [] : needsByPart(model, parts);
-    this.timer = engine.timers.block(1, () => this.find((part) => this.isMissed(part)));
-    this.mayBeAny = engine.arrays.uint8(1);
+    this.timer = engine.timers.block(1, () => this.reveal((part) => this.isInDemand(part)));
+    this.mayHaveHidden = engine.arrays.uint8(1);
   }
 
   faultHidden(process: number): void {
     if (this.context.model.processes[process].tested === undefined) return;
-    this.mayBeAny[0] = 1;
+    this.mayHaveHidden[0] = 1;
     this.partLost();
   }
 
-  /** What is missed shows when all that happens at this instant has happened. */
+  /**
+   * Schedules a check for hidden faults that the loss of a part reveals. The check runs after the other
+   * events of this instant.
+   */
   partLost(): void {
     const { queue } = this.context.engine;
-    if (this.mayBeAny[0] === 1) queue.schedule(this.timer, queue.now);
+    if (this.mayHaveHidden[0] === 1) queue.schedule(this.timer, queue.now);
   }
 
-  /** Somebody sees what state a part is in; or the hosts of a cluster, the witness of an instance's volume, the backups. */
-  lookAt(part: number): void {
-    this.find((other) => other === part);
+  /** Reveals the hidden faults of `part`. */
+  inspect(part: number): void {
+    this.reveal((other) => other === part);
   }
 
-  /** People wait for those of these parts that are down, and find what they lack. */
-  lookBehind(parts: ReadonlySet<number>): void {
-    if (this.mayBeAny[0] === 1) this.find((part) => this.isMissed(part, parts));
+  /**
+   * Reveals the hidden faults that keep any of `parts` down, because operators who wait for those parts
+   * investigate their dependencies.
+   */
+  inspectDependencies(parts: ReadonlySet<number>): void {
+    if (this.mayHaveHidden[0] === 1) this.reveal((part) => this.isInDemand(part, parts));
   }
 
-  lookAtHosts(cluster: number): void {
-    if (this.mayBeAny[0] === 1) this.find((part) => this.context.model.hosts[part]?.cluster === cluster);
+  /** Reveals the hidden faults of all hosts of `cluster`. */
+  inspectHosts(cluster: number): void {
+    if (this.mayHaveHidden[0] === 1)
+      this.reveal((part) => this.context.model.hosts[part]?.cluster === cluster);
   }
 
-  lookAtStoreOf(instance: number): void {
-    if (this.mayBeAny[0] === 0) return;
+  /**
+   * Reveals the hidden faults of the hosts and the witness of the replicated datastore that `instance` uses.
+   */
+  inspectDatastoreOf(instance: number): void {
+    if (this.mayHaveHidden[0] === 0) return;
     const { model, state, parts } = this.context;
     const store = model.stores[state.groupOf(instance).store];
     if (store.kind === "external") return;
-    this.lookAtHosts(store.cluster);
-    if (store.witnessAt !== undefined) this.lookAt(parts.of(store.witnessAt));
+    this.inspectHosts(store.cluster);
+    if (store.witnessAt !== undefined) this.inspect(parts.of(store.witnessAt));
   }
 
-  lookAtBackups(): void {
+  /** Reveals the hidden faults of all backup domains. */
+  inspectBackups(): void {
     const { model, parts } = this.context;
-    this.find((part) => model.domains[part - parts.firstDomain]?.level === "backup");
+    this.reveal((part) => model.domains[part - parts.firstDomain]?.level === "backup");
   }
 
-  /** How many of these parts are down without anybody knowing. */
+  /** Returns how many of `parts` are down because of a fault that nobody has noticed. */
   countAmong(parts: ReadonlySet<number>): number {
-    if (this.mayBeAny[0] === 0) return 0;
+    if (this.mayHaveHidden[0] === 0) return 0;
     const hidden = this.faults.filter(
       ({ process, part }) => parts.has(part) && this.repairs.isUnnoticed(process),
     );
     return new Set(hidden.map(({ part }) => part)).size;
   }
 
-  private find(isSeen: (part: number) => boolean): void {
+  private reveal(isSeen: (part: number) => boolean): void {
     const { queue } = this.context.engine;
     const { incident } = queue;
-    this.mayBeAny[0] = 0;
+    this.mayHaveHidden[0] = 0;
     for (const { process, part } of this.faults) {
       if (!this.repairs.isUnnoticed(process)) continue;
       if (isSeen(part)) this.repairs.notice(process);
-      else this.mayBeAny[0] = 1;
+      else this.mayHaveHidden[0] = 1;
     }
     queue.incident = incident;
   }
 
-  /** Of a part that is down, or about to be. */
-  private isMissed(part: number, awaited?: ReadonlySet<number>): boolean {
+  /**
+   * Returns whether the absence of `part`, which is down or about to be, is noticed directly or through a
+   * component that depends on it. The parts in `awaited` count as being watched.
+   */
+  private isInDemand(part: number, awaited?: ReadonlySet<number>): boolean {
     const { model, state, parts } = this.context;
     if (part >= parts.firstService && !model.services[part - parts.firstService].isStandby) return true;
     const isHost = part < parts.firstInstance;
     if (isHost && (state.firstOn[part] !== NONE || this.isAtWorkIn(model.hosts[part].cluster))) return true;
     return this.needs[part].some(
-      ({ need, parts: needed, of }) =>
+      ({ need, parts: needed, dependent }) =>
         needed.filter(this.isUp).length < need &&
-        (of === NONE || awaited?.has(of) || this.isMissed(of, awaited)),
+        (dependent === NONE || awaited?.has(dependent) || this.isInDemand(dependent, awaited)),
     );
   }
 }

@@ -1,7 +1,8 @@
 /**
- * Scripted failures that impair a domain without taking it down: a site is partitioned, a switch is slow. A requirement is
- * impaired while too few of its domains are up and unimpaired, after the same delay as if they were down. Its host then has
- * a failed process with the effect; its domain is impaired in turn.
+ * Scripted faults that impair a domain without taking it down, such as a partitioned site or a slow switch. A
+ * requirement is impaired while too few of its domains are both up and unimpaired, after the same
+ * ride-through time as if they were down. An impaired requirement of a host fails a process that has the
+ * effect. An impaired requirement of a domain impairs that domain in turn.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -10,16 +11,16 @@ import type { Context } from "../context.ts";
 import type { Dependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
-/** States of a path. */
+/** The states of an impairment path: its requirement is met, is unmet but riding through, or is impaired. */
 const MET = 0;
 const DELAYED = 1;
 const IMPAIRED = 2;
 
-/** An impairment of the script with its state. */
-interface Tracked extends Impairment {
-  /** When it ends, s; 0 while it is not under way. */
+/** A scripted impairment together with its simulation state. */
+interface TrackedImpairment extends Impairment {
+  /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
-  /** By path. */
+  /** The state of each path: `MET`, `DELAYED` or `IMPAIRED`. */
   readonly states: Uint8Array;
   readonly delayTimer: number;
   readonly delayStreams: Int32Array;
@@ -30,10 +31,11 @@ export class Impairments {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly dependencies: Dependencies;
-  /** By event of the script. */
-  private readonly tracked = new Map<number, Tracked>();
+  /** The impairments, keyed by the index of their event in the script. */
+  private readonly tracked = new Map<number, TrackedImpairment>();
+  /** The number of active impairments, in a one-element array so that snapshots include it. */
   private readonly underWay: Int32Array;
-  /** Striking a host can fail a domain, which asks for another update. */
+  /** Guards `update` against reentry: failing a host can fail a domain, which requests another update. */
   private isUpdating = false;
   private isStale = false;
 
@@ -46,7 +48,7 @@ export class Impairments {
     for (const [event, { impairment }] of model.script.entries()) {
       if (impairment === undefined) continue;
       const { paths } = impairment;
-      const tracked: Tracked = {
+      const tracked: TrackedImpairment = {
         ...impairment,
         end: engine.arrays.float64(1),
         states: engine.arrays.uint8(paths.length),
@@ -66,7 +68,7 @@ export class Impairments {
     }
   }
 
-  /** Begins the impairment of an event of the script, if it has one. */
+  /** Starts the impairment of the script entry `event`, if it has one. */
   begin(event: number): void {
     const tracked = this.tracked.get(event);
     if (tracked === undefined) return;
@@ -77,7 +79,7 @@ export class Impairments {
     this.update();
   }
 
-  /** Brings the impairments under way into line with the domains that are up. */
+  /** Recomputes which requirements and hosts the active impairments affect, given the domains that are up. */
   update(): void {
     if (this.underWay[0] === 0) return;
     this.isStale = true;
@@ -94,8 +96,8 @@ export class Impairments {
     this.isUpdating = false;
   }
 
-  /** The processes of its hosts end by themselves at this instant. */
-  private finish({ end, states, delayTimer }: Tracked): void {
+  /** Ends an impairment. The failure processes of its hosts are already scheduled to end at this instant. */
+  private finish({ end, states, delayTimer }: TrackedImpairment): void {
     for (const path of states.keys()) this.context.engine.queue.cancel(delayTimer + path);
     states.fill(MET);
     end[0] = 0;
@@ -104,7 +106,7 @@ export class Impairments {
   }
 
   private updatePaths(
-    tracked: Tracked,
+    tracked: TrackedImpairment,
     impaired: ReadonlySet<number>,
     anyImpaired: ReadonlySet<number>,
   ): void {
@@ -124,18 +126,20 @@ export class Impairments {
     }
   }
 
-  private updateHosts({ paths, states, end }: Tracked): void {
+  private updateHosts({ paths, states, end }: TrackedImpairment): void {
     const processOf = ({ process }: ImpairmentPath): number[] => (process === undefined ? [] : [process]);
-    const struck = new Set(paths.filter((_, path) => states[path] === IMPAIRED).flatMap(processOf));
+    const affected = new Set(paths.filter((_, path) => states[path] === IMPAIRED).flatMap(processOf));
     for (const process of new Set(paths.flatMap(processOf))) {
-      if (struck.has(process)) this.failures.strikeUntil(process, end[0]);
-      else this.failures.mend(process);
+      if (affected.has(process)) this.failures.injectUntil(process, end[0]);
+      else this.failures.repairNow(process);
     }
   }
 }
 
-/** The domains that the script names, and those that the impairment has reached. */
-function impairedDomains({ domains, paths, states }: Tracked): Set<number> {
+/**
+ * Returns the domains that the script impairs directly, plus those to which the impairment has propagated.
+ */
+function impairedDomains({ domains, paths, states }: TrackedImpairment): Set<number> {
   const reached = paths.filter(({ owner }, path) => owner === "domain" && states[path] === IMPAIRED);
   return new Set([...domains, ...reached.map(({ subject }) => subject)]);
 }

@@ -1,7 +1,8 @@
 /**
- * What makes software young again. A lifetime that a restart renews stands still while its owner does not run, and begins anew when
- * that starts, for whatever reason; some are renewed by a migration as well, others by one change only. A guest that has crashed
- * is cured by being stopped.
+ * Software rejuvenation: restarts the lifetimes of aging software. A lifetime that restarts renew is paused
+ * while its component is not running, and begins again whenever the component starts. Some lifetimes are also
+ * renewed by a live migration, and others only by one particular change. Stopping a crashed guest also clears
+ * its crash.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
@@ -11,17 +12,20 @@ import type { Failures } from "./failures.ts";
 export class Renewal {
   private readonly context: Context;
   private readonly failures: Failures;
-  /** By part: its processes that any of this concerns. */
+  /** For each part, its processes that can be renewed or that model a guest crash. */
   private readonly processesOf: Lists;
-  /** By change: those that it renews without working on their owners. */
-  private readonly ofRound: Lists;
+  /**
+   * For each change, the processes that it renews although it does not work on their components. They are
+   * renewed when a rollout ends.
+   */
+  private readonly renewedByRollout: Lists;
 
   constructor(context: Context, failures: Failures) {
     this.context = context;
     this.failures = failures;
     const { model, parts } = context;
-    const owners = model.processes.map((one) =>
-      one.renewed !== undefined || one.resetBy !== undefined ? parts.ownerOf(one) : NONE,
+    const owners = model.processes.map((process) =>
+      process.renewed !== undefined || process.resetBy !== undefined ? parts.ownerOf(process) : NONE,
     );
     this.processesOf = listsBy(parts.count, owners);
     const workedOn = model.changes.map(
@@ -31,24 +35,31 @@ export class Renewal {
     const changes = model.processes.map(({ renewed }, process) =>
       typeof renewed === "number" && !workedOn[renewed].has(owners[process]) ? renewed : NONE,
     );
-    this.ofRound = listsBy(model.changes.length, changes);
+    this.renewedByRollout = listsBy(model.changes.length, changes);
   }
 
-  roundEnded(change: number): void {
-    const { start, items } = this.ofRound;
+  rolloutEnded(change: number): void {
+    const { start, items } = this.renewedByRollout;
     for (let i = start[change]; i < start[change + 1]; i++) this.failures.renew(items[i]);
   }
 
+  /**
+   * Clears the guest crashes of a part that has stopped running, and pauses the lifetimes that a restart
+   * renews.
+   */
   stopped(part: number): void {
     const { start, items } = this.processesOf;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const { renewed, resetBy } = this.context.model.processes[items[i]];
-      if (resetBy !== undefined) this.failures.mend(items[i]);
+      if (resetBy !== undefined) this.failures.repairNow(items[i]);
       if (typeof renewed === "string") this.failures.stopClock(items[i]);
     }
   }
 
-  /** A part has started, was migrated, or got a change, by its number. */
+  /**
+   * Restarts the lifetimes of `part` that are renewed by the event `by`: a start, a migration, or the change
+   * with that index.
+   */
   renew(part: number, by: "restart" | "migration" | number): void {
     const { start, items } = this.processesOf;
     for (let i = start[part]; i < start[part + 1]; i++) {

@@ -1,5 +1,6 @@
 /**
- * Repair crews: a crew of size c works on c failures at a time; further ones wait, first come first served.
+ * The queues of the repair crews. A crew of size c works on up to c failures at a time, and further failures
+ * wait, first come, first served.
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
@@ -21,7 +22,10 @@ export class RepairCrews {
     this.next = arrays.int32(model.processes.length).fill(NONE);
   }
 
-  /** True when somebody is free to begin at once; otherwise the process waits. */
+  /**
+   * Assigns a member of `crew` to `process` and returns true, or queues the process and returns false if all
+   * are busy.
+   */
   take(crew: number, process: number): boolean {
     if (this.busy[crew] < this.model.crews[crew].size) {
       this.busy[crew]++;
@@ -34,7 +38,9 @@ export class RepairCrews {
     return false;
   }
 
-  /** A repair is done: the process whose repair begins now, or -1. */
+  /**
+   * Releases a member of `crew` after a repair. Returns the queued process whose repair begins next, or -1.
+   */
   free(crew: number): number {
     const process = this.first[crew];
     if (process === NONE) this.busy[crew]--;

@@ -1,6 +1,7 @@
 /**
- * From the failure of a process to its repair: it is noticed (at once, after a while, or by the next test), waits until one of its
- * crew is free and there, and takes its time. For a service that is down, and for what many have at once, people leave whatever else they do.
+ * Takes a failed process through its repair. The failure is noticed (immediately, after a delay, or at the
+ * next proof test), waits until a member of its crew is free and has arrived, and then takes its repair time.
+ * Failed services and shared repairs bypass the crew's queue.
  */
 
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
@@ -12,9 +13,10 @@ import type { Responders } from "../responders.ts";
 import { RepairCrews } from "./repair-crews.ts";
 
 export class Repairs {
-  /** By process: the incident it failed in; how long its next repair is to take, s, NaN where that is drawn. */
+  /** For each process, the incident in which it last failed. */
   readonly incident: Int32Array;
-  readonly given: Times;
+  /** For each process, a preset duration of its next repair, in seconds, or NaN to draw one. */
+  readonly presetDuration: Times;
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly crews: RepairCrews;
@@ -23,17 +25,24 @@ export class Repairs {
   private readonly beginTimer: number;
   private readonly endTimer: number;
   private readonly repair: readonly Distribution[];
-  /** Who repairs it, and in whose queue it waits; or NONE. */
+  /** For each process, the crew that repairs it, or `NONE`. */
   private readonly crew: Int32Array;
+  /** For each process, the crew in whose queue it waits, or `NONE` if it bypasses the queues. */
   private readonly queue: Int32Array;
-  /** 1 where it is told that people are on their way: for hardware that is part of its repair. */
-  private readonly isWaitTold: Uint8Array;
+  /**
+   * For each process, 1 if the wait for responders is reported by separate events, as for instances and
+   * services. For hardware, that wait counts as part of the repair.
+   */
+  private readonly isWaitReported: Uint8Array;
   private readonly repairStream: Int32Array;
-  /** NONE for what is noticed at once. */
+  /**
+   * For each process, the random stream for the delay until a failure is noticed, or `NONE` if there is no
+   * delay.
+   */
   private readonly noticeStream: Int32Array;
   private readonly unnoticed: Uint8Array;
 
-  /** `repaired` is called at the end of each. */
+  /** Creates the repair mechanism, which calls `repaired` at the end of each repair. */
   constructor(context: Context, responders: Responders, repaired: (process: number) => void) {
     this.context = context;
     this.responders = responders;
@@ -48,28 +57,28 @@ export class Repairs {
     this.queue = Int32Array.from(processes, ({ owner, repair, crew }) =>
       owner === "service" || isNever(repair) ? NONE : crew,
     );
-    this.isWaitTold = Uint8Array.from(processes, ({ owner }) =>
+    this.isWaitReported = Uint8Array.from(processes, ({ owner }) =>
       owner === "service" || owner === "instance" ? 1 : 0,
     );
     this.endTimer = timers.block(count, (process) => this.end(process));
     this.noticeTimer = timers.block(processes.findLastIndex(isNoticedLate) + 1, (process) =>
       this.notice(process),
     );
-    this.beginTimer = timers.block(this.isWaitTold.lastIndexOf(1) + 1, (process) =>
+    this.beginTimer = timers.block(this.isWaitReported.lastIndexOf(1) + 1, (process) =>
       events.repairBegan(process),
     );
     this.repairStream = Int32Array.from(processes, ({ name }) => engine.stream(`${name}|repair`));
-    this.noticeStream = Int32Array.from(processes, (one) =>
-      isNoticedLate(one) ? engine.stream(`${one.name}|noticed`) : NONE,
+    this.noticeStream = Int32Array.from(processes, (process) =>
+      isNoticedLate(process) ? engine.stream(`${process.name}|noticed`) : NONE,
     );
     this.incident = arrays.int32(count);
-    this.given = arrays.times(count, Number.NaN);
+    this.presetDuration = arrays.times(count, Number.NaN);
     this.unnoticed = arrays.uint8(count);
   }
 
-  /** A process has failed. */
+  /** Requests the repair of a process that has just failed. */
   request(process: number): void {
-    if (this.noticeStream[process] === NONE) this.takeUp(process);
+    if (this.noticeStream[process] === NONE) this.assignToCrew(process);
     else this.hide(process);
   }
 
@@ -77,7 +86,10 @@ export class Repairs {
     return this.unnoticed[process] === 1;
   }
 
-  /** An unnoticed failure shows after so long, s, unless a test comes first. */
+  /**
+   * Schedules a hidden failure of `process` to be noticed after `delay` seconds, or at the next proof test if
+   * that is sooner.
+   */
   noticeAfter(process: number, delay: number): void {
     const { queue } = this.context.engine;
     const { tested } = this.context.model.processes[process];
@@ -85,19 +97,22 @@ export class Repairs {
     queue.schedule(this.noticeTimer + process, Math.min(queue.now + delay, test));
   }
 
-  /** Somebody sees a failure that was unnoticed. */
+  /** Marks a hidden failure of `process` as noticed and hands it to its crew. */
   notice(process: number): void {
     this.reveal(process);
-    this.takeUp(process);
+    this.assignToCrew(process);
   }
 
-  /** The same, of one without a repair of its own: it is repaired from a time on, in so long; both in s. */
+  /**
+   * Marks a hidden failure of `process` as noticed and ends it by a rollback, which starts at the time `from`
+   * and takes `duration`, both in seconds. The process must have no repair of its own.
+   */
   rollBack(process: number, from: number, duration: number): void {
     this.reveal(process);
     this.schedule(process, from, duration);
   }
 
-  /** A failure that nobody works on ends at a time, s. */
+  /** Schedules the failure of `process` to end at `time`, in seconds, without involving a crew. */
   endAt(process: number, time: number): void {
     const { queue } = this.context.engine;
     const { incident } = queue;
@@ -119,17 +134,17 @@ export class Repairs {
 
   private reveal(process: number): void {
     const { engine, events } = this.context;
-    this.forget(process);
+    this.clearUnnoticed(process);
     engine.queue.incident = this.incident[process];
     events.faultNoticed(process);
   }
 
-  private forget(process: number): void {
+  private clearUnnoticed(process: number): void {
     this.unnoticed[process] = 0;
     this.context.engine.queue.cancel(this.noticeTimer + process);
   }
 
-  private takeUp(process: number): void {
+  private assignToCrew(process: number): void {
     const crew = this.queue[process];
     if (crew === NONE || this.crews.take(crew, process)) this.begin(process);
   }
@@ -137,25 +152,25 @@ export class Repairs {
   private begin(process: number): void {
     const { queue, streams } = this.context.engine;
     const drawn = sample(this.repair[process], streams, this.repairStream[process]);
-    const given = this.given.of(process);
-    this.given.set(process, Number.NaN);
+    const preset = this.presetDuration.of(process);
+    this.presetDuration.set(process, Number.NaN);
     queue.incident = this.incident[process];
     const from = this.responders.repairFrom(this.crew[process], queue.incident, queue.now);
-    this.schedule(process, from, Number.isNaN(given) ? drawn : given);
+    this.schedule(process, from, Number.isNaN(preset) ? drawn : preset);
   }
 
   private schedule(process: number, from: number, duration: number): void {
     const { engine, events } = this.context;
-    if (from > engine.queue.now && this.isWaitTold[process] === 1) {
+    if (from > engine.queue.now && this.isWaitReported[process] === 1) {
       events.repairAwaited(process);
       engine.queue.schedule(this.beginTimer + process, from);
     }
-    // What has no repair of its own keeps the end that it was given.
+    // A process without a repair of its own has an infinite duration, and keeps the end that `endAt` set.
     if (duration < Infinity) engine.queue.schedule(this.endTimer + process, from + duration);
   }
 
   private end(process: number): void {
-    if (this.unnoticed[process] === 1) this.forget(process);
+    if (this.unnoticed[process] === 1) this.clearUnnoticed(process);
     this.repaired(process);
     const crew = this.queue[process];
     if (crew === NONE) return;

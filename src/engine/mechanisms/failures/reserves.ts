@@ -1,7 +1,7 @@
 /**
- * What carries on without a domain for a while: a battery, a room that is still cool. Each requirement has one of its own. It
- * empties evenly while it carries and fills evenly while it need not, in so many times as long: what was used up by one loss is
- * missing at the next.
+ * Ride-through reserves, such as a battery or the thermal mass of a room, one for each requirement. A reserve
+ * drains linearly while its requirement is unmet, and refills linearly, `recharge` times more slowly, while
+ * it is met. Losses in quick succession therefore accumulate.
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
@@ -11,13 +11,15 @@ import type { Requirement } from "../../../model/domains.ts";
 export class Reserves {
   private readonly engine: Engine;
   private readonly journal: Journal;
-  /** How many times as long it takes to fill as to empty. */
+  /** For each reserve, the ratio of its time to refill to its time to drain. */
   private readonly recharge: Float64Array;
-  /** Share used up when it last began or ceased to carry, and when that was, s. */
+  /** For each reserve, the fraction that was used up when it last started or stopped draining. */
   private readonly used: Float64Array;
+  /** For each reserve, the time at which it last started or stopped draining, in seconds. */
   private readonly since: Float64Array;
-  /** How long a full one would carry this time, s; and from empty to full, s. */
+  /** For each reserve, how long it would last in the current loss if it were full, in seconds. */
   private readonly lasts: Float64Array;
+  /** For each reserve, the time to refill from empty, in seconds. */
   private readonly fills: Float64Array;
 
   constructor(engine: Engine, requirements: readonly Requirement[]) {
@@ -30,7 +32,10 @@ export class Reserves {
     this.fills = this.journal.float64();
   }
 
-  /** Begins to carry; a full one would do so for `lasts`, s. Returns how long this one does. */
+  /**
+   * Starts draining the reserve of `requirement`, which would last for `lasts` seconds if it were full.
+   * Returns how long it lasts at its actual level, in seconds.
+   */
   begin(requirement: number, lasts: number): number {
     const { now } = this.engine.queue;
     this.journal.changing(requirement);
@@ -43,7 +48,10 @@ export class Reserves {
     return used < 1 ? (1 - used) * lasts : 0;
   }
 
-  /** Need not carry any more, or `isEmpty` and has not for a while. */
+  /**
+   * Starts refilling the reserve of `requirement`, which is met again. `isEmpty` is true if the reserve had
+   * run out.
+   */
   end(requirement: number, isEmpty: boolean): void {
     const { now } = this.engine.queue;
     this.journal.changing(requirement);
@@ -51,7 +59,7 @@ export class Reserves {
     if (isEmpty) this.used[requirement] = 1;
     else this.used[requirement] += (now - this.since[requirement]) / lasts;
     this.since[requirement] = now;
-    // What carried for ever this time, such as a generator that took over, says nothing of the battery.
+    // An infinite draw, such as a generator that took over, reveals nothing about the battery's refill time.
     if (lasts < Number.POSITIVE_INFINITY) this.fills[requirement] = this.recharge[requirement] * lasts;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Scripted events: at given times, parts fail for given times, guests crash, hosts are taken into maintenance. What one
- * line of the script makes happen is one incident. Each failure has a process of its own, whose repair time is how long it
- * lasts: what several lines keep down is down as long as any of them says so.
+ * Runs the scenario's script, which fails components, crashes guests and starts host maintenance at fixed
+ * times. Each entry is one incident. Each scripted failure has a dedicated process whose repair time is its
+ * duration, so a component that several entries take down stays down until the last of them ends.
  */
 import { STARTING } from "../../state/state.ts";
 import type { Maintenance } from "../changes/maintenance.ts";
@@ -22,7 +22,7 @@ export class Script {
     this.impairments = impairments;
     this.maintenance = maintenance;
     const { model, engine } = context;
-    this.timer = engine.timers.troubles(model.script.length, (event) => this.happen(event));
+    this.timer = engine.timers.initiatingEvents(model.script.length, (event) => this.run(event));
   }
 
   start(): void {
@@ -32,15 +32,15 @@ export class Script {
     });
   }
 
-  /** Makes an event of the script happen now. */
-  happen(event: number): void {
+  /** Runs the script entry `event` now. */
+  run(event: number): void {
     const { model, parts, state, events } = this.context;
     const { cause, part, processes, instances, maintenance } = model.script[event];
-    // Each is an incident of its own, of maintenance.
+    // The maintenance of each host opens its own incident, so none is opened for this entry.
     for (const host of maintenance) this.maintenance.maintain(host);
     if (maintenance.length > 0) return;
     events.incidentOpened(cause, part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part));
-    for (const process of processes) this.failures.strike(process);
+    for (const process of processes) this.failures.inject(process);
     this.impairments.begin(event);
     for (const instance of instances) {
       if (state.phase[instance] >= STARTING) events.guestLost(instance);

@@ -1,10 +1,10 @@
 /**
- * Traces: outages that were recorded somewhere, happening again. Played as recorded, or as a circular block bootstrap
- * (Politis and Romano, "A circular block-resampling procedure for stationary data", 1992): time is cut into blocks, each
- * block is one drawn from the record, beginning anywhere in it with the same probability and going on at its beginning
- * when it reaches its end. An outage belongs to the block in which it begins and lasts as long as it did.
+ * Replays logs of real outages, either as recorded or resampled by a circular block bootstrap (Politis and
+ * Romano, "A circular block-resampling procedure for stationary data", 1992). The bootstrap divides simulated
+ * time into blocks, and fills each from a uniformly random position in the log, wrapping around at its end.
+ * An outage belongs to the block in which it starts, and keeps its recorded duration.
  *
- * Outages that begin at one instant are one incident.
+ * Outages that start at the same instant form one incident.
  */
 import type { Trace } from "../../../model/traces.ts";
 import type { Context } from "../context.ts";
@@ -16,8 +16,12 @@ export class Traces {
   private readonly outageTimer: number;
   private readonly blockTimer: number;
   private readonly streams: Int32Array;
-  /** By trace: the next outage, and the simulated time of the beginning of the record, s, as that outage would have it. */
+  /** For each trace, the index of its next outage. */
   private readonly next: Int32Array;
+  /**
+   * For each trace, the simulated time that corresponds to the start of the log in the current block, in
+   * seconds.
+   */
   private readonly origin: Float64Array;
 
   constructor(context: Context, failures: Failures) {
@@ -25,7 +29,7 @@ export class Traces {
     this.failures = failures;
     const { model, engine } = context;
     const count = model.traces.length;
-    this.outageTimer = engine.timers.troubles(count, (trace) => this.strike(trace));
+    this.outageTimer = engine.timers.initiatingEvents(count, (trace) => this.injectOutages(trace));
     this.blockTimer = engine.timers.block(count, (trace) => this.beginBlock(trace));
     this.streams = Int32Array.from(model.traces, ({ name }) => engine.stream(`${name}|trace`));
     this.next = engine.arrays.int32(count);
@@ -44,7 +48,7 @@ export class Traces {
     });
   }
 
-  /** Draws where in the record the next block begins. */
+  /** Starts a bootstrap block at a uniformly random position in the log. */
   private beginBlock(trace: number): void {
     const { model, engine } = this.context;
     const { length, block, starts } = model.traces[trace];
@@ -52,12 +56,16 @@ export class Traces {
     const from = streams.uniform(this.streams[trace]) * length;
     this.origin[trace] = queue.now - from;
     this.next[trace] = firstFrom(starts, from);
-    // Before the outage, so that one that begins as the block ends is not part of it.
+    // Schedule the end of the block first, so that an outage that starts exactly then is excluded from the
+    // block.
     queue.schedule(this.blockTimer + trace, queue.now + block);
     this.schedule(trace);
   }
 
-  /** Schedules the next outage; the next block moves it if this one ends before. */
+  /**
+   * Schedules the next outage of `trace`. If the current block ends sooner, the next block reschedules the
+   * timer.
+   */
   private schedule(trace: number): void {
     const { model, engine } = this.context;
     const { starts, length, block } = model.traces[trace];
@@ -68,26 +76,26 @@ export class Traces {
       this.origin[trace] += length;
     }
     const { queue } = engine;
-    // Rounding in the origin must not put it before now.
+    // Rounding errors in `origin` must not move the outage into the past.
     const time = Math.max(queue.now, this.origin[trace] + starts[this.next[trace]]);
     queue.schedule(this.outageTimer + trace, time);
   }
 
-  /** Outages that begin at this instant. */
-  private strike(trace: number): void {
+  /** Injects all outages of `trace` that start at this instant, as one incident. */
+  private injectOutages(trace: number): void {
     const { model, parts, events } = this.context;
     const { cause, starts, durations, processes } = model.traces[trace];
     events.incidentOpened(cause, parts.ownerOf(model.processes[processes[this.next[trace]]]));
     const start = starts[this.next[trace]];
     while (this.next[trace] < starts.length && starts[this.next[trace]] === start) {
       const outage = this.next[trace]++;
-      this.failures.strikeFor(processes[outage], durations[outage]);
+      this.failures.injectFor(processes[outage], durations[outage]);
     }
     this.schedule(trace);
   }
 }
 
-/** The first of ascending times that is not before `from`. */
+/** Returns the index of the first of the ascending `times` that is at least `from`, by binary search. */
 function firstFrom(times: Trace["starts"], from: number): number {
   let low = 0;
   let high = times.length;

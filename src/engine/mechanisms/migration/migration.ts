@@ -1,14 +1,16 @@
 /**
- * Live migration: requests wait first come, first served until both hosts and the cluster may take one more, are set up
- * (all of the policy's overhead is spent before the first byte), copied (pre-copy.ts), and switched over. Whatever goes
- * wrong before the switch leaves the guest running at its source; if the source dies the instance is lost with it.
- * After post-copy it runs at the target but still needs its source: if that or the network fails it is lost.
- * A request needs the management plane when it is made and when it begins; what is under way goes on without.
+ * Live migration of instances. A request waits in a first-come, first-served queue until both hosts and the
+ * cluster are under their concurrency limits. It then spends the policy's setup overhead, copies memory
+ * (pre-copy.ts) and switches over.
+ *
+ * A failure before the switchover leaves the guest running on its source, unless the source itself fails.
+ * After a post-copy switchover, the guest runs on the target but is lost if the source or the network fails.
+ * The management plane must be up to request and to start a migration, but not to finish it.
  */
 
 import { mean, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { Queues } from "../../../kernel/queues.ts";
+import { QueueSet } from "../../../kernel/queue-set.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/state.ts";
@@ -28,7 +30,10 @@ const IDLE = 0;
 const QUEUED = 1;
 const SETTING_UP = 2;
 const COPYING = 3;
-/** The instance runs at its target but part of its memory is still at the source. */
+/**
+ * The post-copy stage, in which the instance runs on its target while part of its memory is still on the
+ * source.
+ */
 const FETCHING = 4;
 
 export class Migrations implements CopyListener {
@@ -37,9 +42,10 @@ export class Migrations implements CopyListener {
   private readonly setUpTimer: number;
   private readonly overheadStream: Int32Array;
   private readonly meanOverhead: readonly number[];
-  /** By cluster: migrations that may touch one host at once, and leave it. */
-  private readonly mostPerHost: readonly number[];
-  private readonly mostLeaving: readonly number[];
+  /** For each cluster, the limit on concurrent migrations to or from one host. */
+  private readonly maxPerHost: readonly number[];
+  /** For each cluster, the limit on concurrent migrations away from one host. */
+  private readonly maxOutbound: readonly number[];
 
   private readonly stage: Uint8Array;
   private readonly source: Int32Array;
@@ -48,16 +54,16 @@ export class Migrations implements CopyListener {
   private readonly incident: Int32Array;
   private readonly started: Times;
 
-  /** Migrations under way that touch a host, and that leave it. */
-  private readonly touching: Int32Array;
-  private readonly leaving: Int32Array;
-  /** Instances that fetch memory from a host. */
+  /** For each host, the number of active migrations to or from it. `outbound` counts only those from it. */
+  private readonly activeOnHost: Int32Array;
+  private readonly outbound: Int32Array;
+  /** For each host, the post-copy instances that are still fetching memory from it. */
   private readonly fetching: ShortLists;
-  /** By cluster, how many instances are being migrated or are queued for it. */
+  /** For each cluster, the number of migrations that are active or queued. */
   private readonly pending: Int32Array;
-  /** By cluster: migrations under way, and those that wait. */
+  /** For each cluster, the number of migrations that have started and not yet ended. */
   private readonly active: Int32Array;
-  private readonly queued: Queues;
+  private readonly queued: QueueSet;
 
   constructor(context: Context, links: Links) {
     this.context = context;
@@ -71,27 +77,28 @@ export class Migrations implements CopyListener {
       engine.stream(`${name}|migration overhead`),
     );
     this.meanOverhead = model.clusters.map(({ migration }) => mean(migration.overhead));
-    this.mostPerHost = model.clusters.map(({ migration }) =>
+    this.maxPerHost = model.clusters.map(({ migration }) =>
       Math.min(migration.perHost, migration.perNetwork),
     );
-    this.mostLeaving = model.clusters.map(({ migration }) => migration.outboundPerHost);
+    this.maxOutbound = model.clusters.map(({ migration }) => migration.outboundPerHost);
     this.stage = arrays.uint8(instances);
     this.source = arrays.int32(instances).fill(NONE);
     this.target = arrays.int32(instances).fill(NONE);
     this.reason = arrays.uint8(instances);
     this.incident = arrays.int32(instances);
     this.started = arrays.times(instances);
-    this.touching = arrays.int32(model.hosts.length);
-    this.leaving = arrays.int32(model.hosts.length);
+    this.activeOnHost = arrays.int32(model.hosts.length);
+    this.outbound = arrays.int32(model.hosts.length);
     this.fetching = new ShortLists(arrays, model.hosts.length, instances);
     this.active = arrays.int32(clusters);
     this.pending = arrays.int32(clusters);
-    this.queued = new Queues(arrays, clusters, instances);
+    this.queued = new QueueSet(arrays, clusters, instances);
   }
 
   /**
-   * Whether a request to migrate would be taken now: management there, migration possible for the instance, which runs
-   * and is not migrating already, both hosts in touch. That the target has room and obeys the rules is Placement's.
+   * Returns whether `request` would accept this migration now. The instance must be running, migratable and
+   * not already migrating, its cluster must allow migration and be managed, its host must be connected, and
+   * `target` must be open. The caller must check capacity and placement rules with `Placement`.
    */
   isPossible(instance: number, target: number): boolean {
     const { model, state } = this.context;
@@ -103,12 +110,15 @@ export class Migrations implements CopyListener {
       this.stage[instance] === IDLE &&
       this.context.state.isManaged(group.cluster) &&
       state.hostOf[instance] !== target &&
-      this.isInTouch(state.hostOf[instance]) &&
+      this.canMigrateFrom(state.hostOf[instance]) &&
       state.isOpen(target)
     );
   }
 
-  /** Migrates a running instance, now or when its turn comes; room at the target is taken at once. False: impossible. */
+  /**
+   * Starts or queues the migration of a running instance, and immediately reserves capacity on `target`.
+   * Returns false if the migration is not possible.
+   */
   request(instance: number, target: number, reason: MigrationReason): boolean {
     if (!this.isPossible(instance, target)) return false;
     const { state, engine } = this.context;
@@ -118,68 +128,73 @@ export class Migrations implements CopyListener {
     this.reason[instance] = reason;
     this.incident[instance] = engine.queue.incident;
     this.pending[state.clusterOf(instance)]++;
-    // Nobody queued could begin before this request, so that it overtakes nobody who could.
+    // Every queued migration is currently blocked, so starting this one overtakes none that could run.
     if (this.mayBegin(instance)) this.begin(instance);
     else this.enqueue(instance);
     return true;
   }
 
-  /** Whether an instance is being migrated, or is queued for it. */
+  /** Returns whether `instance` has an active or queued migration. */
   isMigrating(instance: number): boolean {
     return this.stage[instance] !== IDLE;
   }
 
-  /** Why an instance is being migrated, or was the last time. */
+  /** Returns the reason for the current or most recent migration of `instance`. */
   reasonOf(instance: number): MigrationReason {
     return this.reason[instance] as MigrationReason;
   }
 
-  /** Migrations under way from or to a host. */
+  /** Returns the number of active migrations to or from `host`. */
   activeOn(host: number): number {
-    return this.touching[host];
+    return this.activeOnHost[host];
   }
 
-  /** Migrations to a host, under way or queued. */
+  /** Returns the number of active or queued migrations to `host`. */
   headingFor(host: number): number {
     return this.context.state.arriving.count(host);
   }
 
-  /** Migrations in a cluster, under way or queued. */
+  /** Returns the number of active or queued migrations in `cluster`. */
   pendingIn(cluster: number): number {
     return this.pending[cluster];
   }
 
-  /** Instances that have left a host but still fetch memory from it. */
+  /** Returns the number of post-copy instances that have left `host` but still fetch memory from it. */
   fetchingFrom(host: number): number {
     return this.fetching.count(host);
   }
 
-  /** How long a migration would take if nothing else were migrated, s. */
+  /** Returns the expected time, in seconds, to migrate `instance` to `target` without competing traffic. */
   expectedSeconds(instance: number, target: number): number {
     const { state } = this.context;
     const copying = this.preCopy.expectedSeconds(instance, state.hostOf[instance], target);
     return this.meanOverhead[state.clusterOf(instance)] + copying;
   }
 
-  /** No migration in a cluster is expected to take less, s. */
+  /** Returns a lower bound on `expectedSeconds` for any migration in `cluster`. */
   leastSeconds(cluster: number): number {
     return this.meanOverhead[cluster] + this.preCopy.leastSeconds(cluster);
   }
 
-  /** The instance stopped running: its migration, if any, is over. */
+  /** Ends the migration, if any, of an instance that has stopped running. */
   instanceLost(instance: number): void {
     const stage = this.stage[instance];
     if (stage === FETCHING) this.stopFetching(instance);
     else if (stage !== IDLE) this.fail(instance, SOURCE_LOST);
   }
 
-  /** A host is down: what was on its way there stays where it is, what fetches memory from it is lost. */
+  /**
+   * Aborts all migrations to a failed host, and loses the post-copy guests that still fetch memory from it.
+   */
   hostLost(host: number): void {
     this.failAllTo(host, false);
     if (this.fetchingFrom(host) > 0) this.loseAllFetching(host);
   }
 
-  /** A host cannot reach the others: what was on its way from or to it stays where it is, or is lost if it fetches. */
+  /**
+   * Aborts all migrations to or from a host that has lost its network. Post-copy guests that depend on it are
+   * lost.
+   */
   hostCutOff(host: number): void {
     const { model, state } = this.context;
     const { cluster } = model.hosts[host];
@@ -191,17 +206,17 @@ export class Migrations implements CopyListener {
     }
   }
 
-  /** Queued migrations to a host are given up, because it is to be emptied. */
+  /** Cancels the queued migrations to `host`, which is about to be drained. */
   cancelQueuedTo(host: number): void {
     this.failAllTo(host, true);
   }
 
-  /** Gives up an instance's migration if it has not begun; nobody is told. */
+  /** Cancels the migration of `instance` if it is still queued, without emitting an event. */
   cancelQueued(instance: number): void {
-    if (this.stage[instance] === QUEUED) this.forget(instance);
+    if (this.stage[instance] === QUEUED) this.discard(instance);
   }
 
-  /** Management is back: what was queued may begin. */
+  /** Starts the queued migrations of a cluster whose management plane has returned. */
   managementReturned(cluster: number): void {
     this.beginQueued(cluster);
   }
@@ -209,13 +224,13 @@ export class Migrations implements CopyListener {
   private mayBegin(instance: number): boolean {
     const { model, state } = this.context;
     const cluster = state.clusterOf(instance);
-    const mostPerHost = this.mostPerHost[cluster];
+    const maxPerHost = this.maxPerHost[cluster];
     const source = this.source[instance];
     return (
       this.active[cluster] < model.clusters[cluster].migration.perCluster &&
-      this.touching[source] < mostPerHost &&
-      this.touching[this.target[instance]] < mostPerHost &&
-      this.leaving[source] < this.mostLeaving[cluster] &&
+      this.activeOnHost[source] < maxPerHost &&
+      this.activeOnHost[this.target[instance]] < maxPerHost &&
+      this.outbound[source] < this.maxOutbound[cluster] &&
       this.context.state.isManaged(cluster)
     );
   }
@@ -227,9 +242,9 @@ export class Migrations implements CopyListener {
     const { overhead } = model.clusters[cluster].migration;
     this.stage[instance] = SETTING_UP;
     this.started.set(instance, queue.now);
-    this.touching[this.source[instance]]++;
-    this.touching[this.target[instance]]++;
-    this.leaving[this.source[instance]]++;
+    this.activeOnHost[this.source[instance]]++;
+    this.activeOnHost[this.target[instance]]++;
+    this.outbound[this.source[instance]]++;
     this.active[cluster]++;
     const current = queue.incident;
     queue.incident = this.incident[instance];
@@ -246,14 +261,19 @@ export class Migrations implements CopyListener {
     this.preCopy.begin(instance, this.source[instance], this.target[instance]);
   }
 
-  /** A copy completed, or failed by itself. */
+  /**
+   * Completes or fails the migration whose memory copy has ended. `pause` is the guest's pause in seconds.
+   */
   copyEnded(instance: number, outcome: MigrationOutcome, pause: number): void {
     if (outcome !== COMPLETED) this.fail(instance, outcome, pause);
-    else if (this.stage[instance] === FETCHING) this.fetched(instance, pause);
+    else if (this.stage[instance] === FETCHING) this.finishPostCopy(instance, pause);
     else this.switchOver(instance, pause);
   }
 
-  /** From here on the instance takes room at the target only; the migration counts until its memory is there too. */
+  /**
+   * Moves `instance` to its target for post-copy. It then reserves capacity only there, but keeps its
+   * migration slot until all its memory has arrived.
+   */
   runsAtTarget(instance: number, pause: number): void {
     const { state, events } = this.context;
     const source = this.source[instance];
@@ -263,29 +283,29 @@ export class Migrations implements CopyListener {
     events.instanceMoved(instance, source, pause);
   }
 
-  /** Nothing is needed of the source any more: whoever waited for that may go on. */
-  private fetched(instance: number, pause: number): void {
+  /** Completes a post-copy migration, and lets whatever was waiting for its source host proceed. */
+  private finishPostCopy(instance: number, pause: number): void {
     const { state, events } = this.context;
     const cluster = state.clusterOf(instance);
-    this.tellEnd(instance, COMPLETED, pause);
-    this.leave(instance);
+    this.reportEnd(instance, COMPLETED, pause);
+    this.unregister(instance);
     this.beginQueued(cluster);
     events.capacityFreed(cluster);
   }
 
-  /** The instance, which was still fetching memory, runs no more. */
+  /** Ends the post-copy migration of an instance that was lost while it was still fetching memory. */
   private stopFetching(instance: number): void {
     const pause = this.preCopy.pauseOf(instance);
     this.preCopy.abandon(instance);
-    this.tellEnd(instance, GUEST_LOST, pause);
-    this.leave(instance);
+    this.reportEnd(instance, GUEST_LOST, pause);
+    this.unregister(instance);
     this.beginQueued(this.context.state.clusterOf(instance));
   }
 
-  /** Instances that fetch memory from or at a host are lost. */
+  /** Marks as lost all post-copy guests whose source or target is `host`. */
   private loseAllFetching(host: number): void {
     const { state, events } = this.context;
-    for (const instance of ascending([...this.fetching.all(host), ...state.instancesOn(host)])) {
+    for (const instance of ascending([...this.fetching.toArray(host), ...state.instancesOn(host)])) {
       if (this.stage[instance] !== FETCHING) continue;
       if (this.source[instance] !== host && state.hostOf[instance] !== host) continue;
       this.stopFetching(instance);
@@ -296,8 +316,8 @@ export class Migrations implements CopyListener {
   private switchOver(instance: number, pause: number): void {
     const { state, events } = this.context;
     const source = this.source[instance];
-    this.tellEnd(instance, COMPLETED, pause);
-    this.leave(instance);
+    this.reportEnd(instance, COMPLETED, pause);
+    this.unregister(instance);
     state.switchToTarget(instance);
     this.beginQueued(state.clusterOf(instance));
     events.instanceMoved(instance, source, pause);
@@ -306,13 +326,13 @@ export class Migrations implements CopyListener {
   private fail(instance: number, outcome: MigrationOutcome, pause = this.preCopy.pauseOf(instance)): void {
     const { state, events } = this.context;
     if (this.stage[instance] === COPYING) this.preCopy.abandon(instance);
-    if (this.stage[instance] !== QUEUED) this.tellEnd(instance, outcome, pause);
-    this.forget(instance);
+    if (this.stage[instance] !== QUEUED) this.reportEnd(instance, outcome, pause);
+    this.discard(instance);
     this.beginQueued(state.clusterOf(instance));
     events.migrationFailed(instance);
   }
 
-  private tellEnd(instance: number, outcome: MigrationOutcome, pause: number): void {
+  private reportEnd(instance: number, outcome: MigrationOutcome, pause: number): void {
     const { events } = this.context;
     const isCopied = this.stage[instance] >= COPYING;
     events.migrationEnded(
@@ -328,14 +348,14 @@ export class Migrations implements CopyListener {
     );
   }
 
-  /** The migration is no more, and its room at the target is free. */
-  private forget(instance: number): void {
-    this.leave(instance);
+  /** Discards the migration of `instance` and releases the capacity reserved on its target. */
+  private discard(instance: number): void {
+    this.unregister(instance);
     this.context.state.releaseTarget(instance);
   }
 
-  /** Takes a migration out of the queue and of all counts. */
-  private leave(instance: number): void {
+  /** Removes the migration of `instance` from the queue and from all concurrency counts. */
+  private unregister(instance: number): void {
     const { state, engine } = this.context;
     const cluster = state.clusterOf(instance);
     const source = this.source[instance];
@@ -344,9 +364,9 @@ export class Migrations implements CopyListener {
     if (stage === QUEUED) this.queued.remove(instance);
     else {
       engine.queue.cancel(this.setUpTimer + instance);
-      this.touching[source]--;
-      this.touching[target]--;
-      this.leaving[source]--;
+      this.activeOnHost[source]--;
+      this.activeOnHost[target]--;
+      this.outbound[source]--;
       this.active[cluster]--;
     }
     if (stage === FETCHING) this.fetching.remove(source, instance);
@@ -356,21 +376,25 @@ export class Migrations implements CopyListener {
 
   private failAllTo(host: number, queuedOnly: boolean): void {
     const { state } = this.context;
-    for (const instance of state.arriving.all(host)) {
+    for (const instance of state.arriving.toArray(host)) {
       const stage = this.stage[instance];
       if (stage === IDLE || state.targetOf[instance] !== host) continue;
       if (stage === QUEUED || !queuedOnly) this.fail(instance, TARGET_LOST);
     }
   }
 
-  /** Begins what may begin, in the order of the queue; what has become impossible is given up. */
+  /**
+   * Starts, in order, the queued migrations of `cluster` that fit the concurrency limits, and fails those
+   * that have become impossible.
+   */
   private beginQueued(cluster: number): void {
     const { state } = this.context;
     let instance = this.queued.first[cluster];
     while (instance !== NONE) {
       const next = this.queued.next[instance];
-      if (!this.isInTouch(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
-        // Whoever hears of it may change the queue, and this method is called again for what is left.
+      if (!this.canMigrateFrom(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
+        // Listeners of the failure may change the queue, so stop iterating. `fail` calls this method again
+        // for the rest.
         this.fail(instance, TARGET_LOST);
         return;
       }
@@ -387,8 +411,11 @@ export class Migrations implements CopyListener {
     this.queued.add(instance, this.context.state.clusterOf(instance));
   }
 
-  /** Whether memory can be copied from a host: it is up, does what it is told, and reaches the others and its storage. */
-  private isInTouch(host: number): boolean {
+  /**
+   * Returns whether `host` can be a migration source: it is up, its agent is alive, and it can reach both the
+   * other hosts and its storage.
+   */
+  private canMigrateFrom(host: number): boolean {
     const { state } = this.context;
     return (
       state.hostPhase[host] === HOST_UP &&

@@ -1,4 +1,4 @@
-/** Why instances are migrated, and how a migration ends. */
+/** The names and numeric codes of the reasons for a live migration and of its possible outcomes. */
 
 export const MIGRATION_REASONS = ["rebalancing", "rule", "maintenance", "return", "warning"] as const;
 export type MigrationReason = 0 | 1 | 2 | 3 | 4;

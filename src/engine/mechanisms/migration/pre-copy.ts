@@ -1,13 +1,15 @@
 /**
- * Copying the memory of running instances: rounds of iterative pre-copy, then stop-and-copy (Clark et al., "Live
- * migration of virtual machines", NSDI 2005). Round 0 sends all memory, each next round what was dirtied during the one
- * before, at most the writable working set; when the rest can be sent within the pause aimed at, the guest is paused
- * and the rest is sent. Time counts from the first byte; the set-up before it is migration.ts's.
+ * Iterative pre-copy of a running guest's memory, followed by stop-and-copy (Clark et al., "Live migration of
+ * virtual machines", NSDI 2005). Round 0 sends all memory. Each later round sends what was dirtied during the
+ * previous one, at most the writable working set. Once the remainder can be sent within the downtime target,
+ * the guest is paused and the remainder is sent. Times count from the first byte, and migration.ts handles
+ * the setup before it.
  *
- * What a platform does when that does not come to an end is its policy: slow the guest, give up, or go on until a time is
- * up, and then give up, pause the guest for the rest, or let it run at the target and fetch the rest there (post-copy).
+ * If the rounds do not converge, the platform's policy slows the guest, aborts, or continues until a timeout.
+ * At the timeout it aborts, pauses the guest to send the remainder, or switches to post-copy, in which the
+ * guest runs on the target and fetches the remainder.
  */
-import { Piles } from "../../../kernel/piles.ts";
+import { StackSet } from "../../../kernel/stack-set.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { MigrationPolicy } from "../../../model/policies/migration.ts";
@@ -24,39 +26,48 @@ import { Transfers } from "./transfers.ts";
 
 const IDLE = 0;
 const COPYING = 1;
-/** The guest stands still while the rest is sent. */
+/** The stop-and-copy stage, in which the guest is paused while its remaining memory is sent. */
 const PAUSED = 2;
-/** The guest stands still while it is handed over to run at the target without the rest. */
+/** The stage in which the guest is paused for the switch to post-copy, with memory left on the source. */
 const HANDING_OVER = 3;
-/** The guest runs at the target and fetches the rest. */
+/** The post-copy stage, in which the guest runs on the target and fetches its remaining memory. */
 const FETCHING = 4;
 
 /**
- * A round that sends more than this part of the round before makes no progress. Just below 1, since the time a round
- * took is known to rounding only, and so that no copy takes more than some thousands of rounds.
+ * The ratio of a pre-copy round's size to the previous round's above which it counts as making no progress.
+ * It is slightly below 1 to absorb rounding errors, and to limit any copy to a few thousand rounds.
  */
 const NO_PROGRESS = 0.999;
-/** A guest that is slowed dirties this part of what is sent meanwhile. Assumption; half is where QEMU starts to throttle. */
+/**
+ * The bytes that a slowed guest dirties per byte sent. This is an assumption, based on the ratio at which
+ * QEMU starts to throttle.
+ */
 const SLOWED = 0.5;
 /**
- * QEMU's auto-converge (migration/options.c, migration/ram.c migration_trigger_throttle): each time two rounds have
- * dirtied more than this part of what they sent, a larger percentage of the guest's CPU time is taken.
+ * The ratio of dirtied to sent bytes that triggers QEMU's auto-converge (migration/options.c, and
+ * migration_trigger_throttle in migration/ram.c). After every two rounds above it, the guest loses a larger
+ * percentage of its CPU time.
  */
 const THROTTLE_TRIGGER = 0.5;
 const THROTTLE_ROUNDS = 2;
 const THROTTLE_INITIAL = 20;
 const THROTTLE_INCREMENT = 10;
-const THROTTLE_MOST = 99;
-/** Bytes not worth another round whatever the pause aimed at. */
+const THROTTLE_MAX = 99;
+/** The size of a memory page in bytes. A remainder this small ends pre-copy, whatever the downtime target. */
 const PAGE = 4096;
-/** A pause after a timeout that will be longer than this, s, is an interruption to clients. Assumption. */
-const NOTICED = 1;
+/**
+ * The assumed length, in seconds, above which a forced pause after a migration timeout counts as downtime.
+ */
+const NOTICEABLE_PAUSE = 1;
 
-/** Who runs migrations and is told how copies go. */
+/** The callbacks through which `PreCopy` reports the progress of memory copies. */
 export interface CopyListener {
-  /** A copy completed or failed by itself, with the pause of the guest in s; not told if abandoned. */
+  /**
+   * Called when a memory copy completes or fails, but not when it is abandoned. `pause` is the guest's pause
+   * in seconds.
+   */
   copyEnded(instance: number, outcome: MigrationOutcome, pause: number): void;
-  /** The guest runs at the target after a pause, s, but part of its memory is still at the source. */
+  /** Called when the guest starts post-copy on the target, after a pause of `pause` seconds. */
   runsAtTarget(instance: number, pause: number): void;
 }
 
@@ -65,31 +76,42 @@ export class PreCopy {
   private readonly listener: CopyListener;
   private readonly transfers: Transfers;
 
-  /** Copies under way are few, and have numbers of their own: the free ones, that of each instance's last copy, and back. */
-  private readonly free: Piles;
+  /**
+   * The pool of unused copy slots. Few copies run at once, so their state is stored per slot rather than per
+   * instance.
+   */
+  private readonly free: StackSet;
+  /** The slot of each instance's current or most recent memory copy. */
   private readonly copyOf: Int32Array;
+  /** The instance that currently uses, or last used, each copy slot. */
   private readonly instance: Int32Array;
-  /** All else is by copy. */
+  /** The stage of each memory copy. This and the following arrays are indexed by copy slot. */
   private readonly stage: Uint8Array;
   private readonly rounds: Int32Array;
-  /** When the copy must have ended, s. */
+  /** The simulated time, in seconds, at which each memory copy times out. */
   private readonly timeout: Float64Array;
-  /** 1 once the guest has been slowed; the percentage of CPU time taken from it, and the rounds that call for more. */
+  /** 1 for each copy whose guest has been slowed because pre-copy was not converging. */
   private readonly slowed: Uint8Array;
+  /** The percentage of CPU time that auto-converge takes from the guest of each copy. */
   private readonly throttle: Uint8Array;
+  /**
+   * For each copy, the number of rounds that have exceeded `THROTTLE_TRIGGER` since the throttle last
+   * increased.
+   */
   private readonly dirtyRounds: Uint8Array;
-  /** Bytes to fetch after the hand-over, and how long that took, s. */
-  private readonly rest: Float64Array;
-  private readonly handOver: Float64Array;
+  /** For each copy, the bytes left to fetch by post-copy. */
+  private readonly postCopyBytes: Float64Array;
+  /** For each copy, how long the guest was paused for the switch to post-copy, in seconds. */
+  private readonly handOverPause: Float64Array;
 
   constructor(context: Context, links: Links, listener: CopyListener) {
     this.context = context;
     this.listener = listener;
     const { arrays } = context.engine;
-    const copies = context.model.clusters.reduce((sum, cluster) => sum + mostAtOnce(cluster), 0);
-    this.transfers = new Transfers(context, links, copies, (copy, isSent) => this.due(copy, isSent));
-    this.free = new Piles(arrays, 1, copies);
-    for (let copy = copies - 1; copy >= 0; copy--) this.free.put(0, copy);
+    const copies = context.model.clusters.reduce((sum, cluster) => sum + maxConcurrent(cluster), 0);
+    this.transfers = new Transfers(context, links, copies, (copy, isSent) => this.advance(copy, isSent));
+    this.free = new StackSet(arrays, 1, copies);
+    for (let copy = copies - 1; copy >= 0; copy--) this.free.push(0, copy);
     this.copyOf = arrays.int32(context.model.instances.length);
     this.instance = arrays.int32(copies);
     this.stage = arrays.uint8(copies);
@@ -98,13 +120,13 @@ export class PreCopy {
     this.slowed = arrays.uint8(copies);
     this.throttle = arrays.uint8(copies);
     this.dirtyRounds = arrays.uint8(copies);
-    this.rest = arrays.float64(copies);
-    this.handOver = arrays.float64(copies);
+    this.postCopyBytes = arrays.float64(copies);
+    this.handOverPause = arrays.float64(copies);
   }
 
-  /** Starts copying; all it causes belongs to the current incident. */
+  /** Starts copying the memory of `instance`. All resulting events belong to the current incident. */
   begin(instance: number, source: number, target: number): void {
-    const copy = this.free.take(0);
+    const copy = this.free.pop(0);
     this.copyOf[instance] = copy;
     this.instance[copy] = instance;
     const { now } = this.context.engine.queue;
@@ -120,39 +142,47 @@ export class PreCopy {
     this.transfers.begin(copy, source, target, streamBandwidth, memory, this.timeout[copy]);
   }
 
-  /** Stops a copy whose migration has failed. */
+  /** Stops the memory copy of an instance whose migration has failed, without notifying the listener. */
   abandon(instance: number): void {
     if (this.stageOf(instance) !== IDLE) this.stop(this.copyOf[instance]);
   }
 
-  /** Rounds before the pause (round 0 included) of a copy that is under way, or has just ended. */
+  /**
+   * Returns the number of pre-copy rounds, including round 0, of the active or just-ended copy of `instance`.
+   */
   roundsOf(instance: number): number {
     const copy = this.copyOf[instance];
     return this.rounds[copy] + this.transfers.repeated[copy];
   }
 
-  /** Bytes sent by such a copy. */
+  /** Returns the bytes sent by the active or just-ended copy of `instance`. */
   transferredBy(instance: number): number {
     return this.transfers.sent[this.copyOf[instance]];
   }
 
-  /** How long the guest has been paused for its copy, s; 0 before. */
+  /**
+   * Returns how long the guest has been paused for its current memory copy, in seconds, or 0 before the
+   * pause.
+   */
   pauseOf(instance: number): number {
     const copy = this.copyOf[instance];
     const stage = this.stageOf(instance);
-    if (stage === FETCHING) return this.handOver[copy];
+    if (stage === FETCHING) return this.handOverPause[copy];
     if (stage !== PAUSED && stage !== HANDING_OVER) return 0;
     return this.context.engine.queue.now - this.transfers.began[copy];
   }
 
-  /** Seconds to copy an instance's memory between two hosts that copy nothing else; pause included. */
+  /**
+   * Returns the time in seconds to copy the memory of `instance` over otherwise idle links, including the
+   * final pause.
+   */
   expectedSeconds(instance: number, source: number, target: number): number {
     const group = this.context.state.groupOf(instance);
     const { streamBandwidth } = this.context.model.clusters[group.cluster].migration;
     return secondsAt(this.transfers.rateAlone(source, target, streamBandwidth), group);
   }
 
-  /** The least of these in a cluster. */
+  /** Returns a lower bound on `expectedSeconds` for any instance and pair of hosts in `cluster`. */
   leastSeconds(cluster: number): number {
     const { model } = this.context;
     const { hosts, migration } = model.clusters[cluster];
@@ -170,21 +200,27 @@ export class PreCopy {
     return this.instance[copy] === instance ? this.stage[copy] : IDLE;
   }
 
-  /** What was to be sent has been, or its time is up. */
-  private due(copy: number, isSent: boolean): void {
+  /**
+   * Advances `copy` to its next stage when its current chunk has been sent (`isSent`) or has reached its
+   * deadline.
+   */
+  private advance(copy: number, isSent: boolean): void {
     const stage = this.stage[copy];
     if (stage === HANDING_OVER) this.runAtTarget(copy);
     else if (stage === FETCHING) this.end(copy, COMPLETED);
     else if (stage === PAUSED) this.end(copy, isSent ? COMPLETED : SWITCHOVER_TOO_LONG);
     else if (isSent) this.roundSent(copy);
-    else this.timeUp(copy);
+    else this.handleTimeout(copy);
   }
 
-  /** Pauses the guest if the rest fits, else sends it in one more round, unless the policy gives up. */
+  /**
+   * Ends a pre-copy round. Pauses the guest if the dirtied memory can be sent within the downtime target, and
+   * otherwise starts another round unless the policy aborts.
+   */
   private roundSent(copy: number): void {
     const { downtimeTarget, whenNotConverging } = this.policyOf(copy);
-    const { piece, rate } = this.transfers;
-    const sent = piece[copy];
+    const { chunk, rate } = this.transfers;
+    const sent = chunk[copy];
     const dirtied = this.dirtiedSoFar(copy);
     if (dirtied <= PAGE || dirtied / rate[copy] <= downtimeTarget) {
       this.pause(copy, dirtied);
@@ -197,7 +233,10 @@ export class PreCopy {
     else this.nextRound(copy, dirtied);
   }
 
-  /** Sends what was dirtied. When every round is going to be like this one, only the timeout ends them, and they are one event. */
+  /**
+   * Starts a round that sends `bytes`. If all further rounds would be identical, only the timeout can end
+   * them, so they are simulated as a single event.
+   */
   private nextRound(copy: number, bytes: number): void {
     const timeout = this.timeout[copy];
     this.rounds[copy]++;
@@ -207,7 +246,7 @@ export class PreCopy {
 
   private isSteady(copy: number, bytes: number): boolean {
     const { whenNotConverging } = this.policyOf(copy);
-    const goesOn = whenNotConverging === "throttle" && this.throttle[copy] === THROTTLE_MOST;
+    const goesOn = whenNotConverging === "throttle" && this.throttle[copy] === THROTTLE_MAX;
     if (!goesOn && whenNotConverging !== "go-on") return false;
     const next = this.dirtied(copy, bytes / this.transfers.rate[copy]);
     return Math.abs(next - bytes) <= (1 - NO_PROGRESS) * bytes;
@@ -220,11 +259,11 @@ export class PreCopy {
     this.dirtyRounds[copy] = 0;
     const throttle = this.throttle[copy];
     this.throttle[copy] =
-      throttle === 0 ? THROTTLE_INITIAL : Math.min(throttle + THROTTLE_INCREMENT, THROTTLE_MOST);
+      throttle === 0 ? THROTTLE_INITIAL : Math.min(throttle + THROTTLE_INCREMENT, THROTTLE_MAX);
   }
 
-  /** The time of the whole copy is up. */
-  private timeUp(copy: number): void {
+  /** Applies the policy's timeout action to a copy that has not converged in time. */
+  private handleTimeout(copy: number): void {
     const { timeoutAction } = this.policyOf(copy);
     if (timeoutAction === "abort") this.end(copy, TIMED_OUT);
     else if (timeoutAction === "pause") this.pauseForRest(copy);
@@ -237,36 +276,45 @@ export class PreCopy {
     this.transfers.send(copy, bytes, this.context.engine.queue.now + switchoverLimit);
   }
 
-  /** Pauses the guest for however long the rest takes; clients notice. */
+  /**
+   * Pauses the guest to send all remaining memory, and marks it as unavailable if the pause will be
+   * noticeable.
+   */
   private pauseForRest(copy: number): void {
     const { state, events } = this.context;
-    const rest = this.left(copy);
+    const rest = this.bytesLeft(copy);
     this.pause(copy, rest);
-    if (rest / this.transfers.rate[copy] <= NOTICED) return;
+    if (rest / this.transfers.rate[copy] <= NOTICEABLE_PAUSE) return;
     state.paused[this.instance[copy]] = 1;
     events.instancePaused(this.instance[copy]);
   }
 
-  /** Post-copy: the guest is paused for as long as the policy aims at, then runs at the target. */
+  /** Starts the switch to post-copy, which pauses the guest for the policy's downtime target. */
   private handToTarget(copy: number): void {
     const { downtimeTarget } = this.policyOf(copy);
-    this.rest[copy] = this.left(copy);
+    this.postCopyBytes[copy] = this.bytesLeft(copy);
     this.stage[copy] = HANDING_OVER;
     this.transfers.hold(copy, this.context.engine.queue.now + downtimeTarget);
   }
 
-  /** The rest is fetched without a limit of its own, as by QEMU (max-postcopy-bandwidth 0), and for as long as it takes. */
+  /**
+   * Resumes the guest on the target and fetches its remaining memory without a timeout or stream bandwidth
+   * limit, as QEMU does with max-postcopy-bandwidth 0.
+   */
   private runAtTarget(copy: number): void {
     const pause = this.pauseOf(this.instance[copy]);
-    this.handOver[copy] = pause;
+    this.handOverPause[copy] = pause;
     this.stage[copy] = FETCHING;
     this.transfers.limitTo(copy, Infinity);
-    this.transfers.send(copy, this.rest[copy], Infinity);
+    this.transfers.send(copy, this.postCopyBytes[copy], Infinity);
     this.listener.runsAtTarget(this.instance[copy], pause);
   }
 
-  /** Bytes that are not at the target: the rest of the round and what was dirtied meanwhile, counted once. */
-  private left(copy: number): number {
+  /**
+   * Returns the bytes that the target still lacks: the unsent part of this round plus the memory dirtied
+   * during it, capped so that pages are not counted twice.
+   */
+  private bytesLeft(copy: number): number {
     const { memory, workingSet } = this.groupOf(copy);
     const most = this.roundsOf(this.instance[copy]) === 1 ? memory : Math.min(workingSet, memory);
     return Math.min(this.transfers.remaining[copy] + this.dirtiedSoFar(copy), most);
@@ -276,13 +324,13 @@ export class PreCopy {
     return this.dirtied(copy, this.context.engine.queue.now - this.transfers.began[copy]);
   }
 
-  /** What the guest dirties in so many seconds of the present round. */
+  /** Returns the bytes that the guest dirties in the first `seconds` of the current round. */
   private dirtied(copy: number, seconds: number): number {
     const { memory, dirtyRate, workingSet } = this.groupOf(copy);
     const speed = 1 - this.throttle[copy] / 100;
     const dirtied = Math.min(dirtyRate * speed * seconds, workingSet, memory);
     if (this.slowed[copy] === 0) return dirtied;
-    return Math.min(dirtied, SLOWED * this.transfers.piece[copy]);
+    return Math.min(dirtied, SLOWED * this.transfers.chunk[copy]);
   }
 
   private end(copy: number, outcome: MigrationOutcome): void {
@@ -295,7 +343,7 @@ export class PreCopy {
     const { state, events } = this.context;
     this.stage[copy] = IDLE;
     this.transfers.end(copy);
-    this.free.put(0, copy);
+    this.free.push(0, copy);
     if (state.paused[this.instance[copy]] === 0) return;
     state.paused[this.instance[copy]] = 0;
     events.instancePaused(this.instance[copy]);
@@ -310,13 +358,16 @@ export class PreCopy {
   }
 }
 
-/** The sum of the rounds at B bytes/s, M/B (1 + D/B + (D/B)^2 + ...), of a guest slowed if need be. */
+/**
+ * Returns the total pre-copy time in seconds, M/B (1 + D/B + (D/B)^2 + ...), for memory M, dirty rate D and a
+ * `rate` of B bytes per second. D is capped at the rate of a slowed guest.
+ */
 function secondsAt(rate: number, { memory, dirtyRate }: InstanceGroup): number {
   return memory / (rate - Math.min(dirtyRate, SLOWED * rate));
 }
 
-/** No more migrations are ever under way in a cluster: each takes two hosts. */
-function mostAtOnce({ hosts, instances, migration }: Cluster): number {
+/** Returns an upper bound on the concurrent migrations in a cluster, given that each occupies two hosts. */
+function maxConcurrent({ hosts, instances, migration }: Cluster): number {
   if (!migration.enabled || hosts.length === 0) return 0;
   const { perCluster, perHost, perNetwork, outboundPerHost } = migration;
   const ofEachHost = Math.min(perHost / 2, perNetwork / 2, outboundPerHost);

@@ -1,9 +1,10 @@
 /**
- * Returning home: an instance's home is where it was placed at the beginning, or where it was last moved to on purpose,
- * to balance loads or to obey rules. One that was restarted elsewhere, or made room for maintenance or a failing host,
- * migrates back when its home is there again and has room for it (Nutanix AHV; policy `returnsHome`).
+ * Migrates displaced instances back to their home host, as Nutanix AHV does (policy `returnsHome`). An
+ * instance's home is its initial host, or the last host that rebalancing or a placement rule moved it to.
+ * After a restart elsewhere, or a move for maintenance or a failure warning, it returns once its home is
+ * available and has capacity.
  *
- * What happens elsewhere only wakes a timer for the same instant, so that whoever was lost is restarted first.
+ * Events only schedule a check for the same instant, so that lost instances are restarted first.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
@@ -17,12 +18,17 @@ export class ReturnHome {
   private readonly context: Context;
   private readonly migrations: Migrations;
   private readonly placement: Placement;
-  private readonly lookTimer: number;
+  private readonly checkTimer: number;
   private readonly home: Int32Array;
-  /** 1 for an instance that was last seen running away from home; those of each cluster. */
+  /**
+   * 1 for each instance that last ran on a host other than its home. `away` lists these instances by cluster.
+   */
   private readonly isAway: Uint8Array;
   private readonly away: ShortLists;
-  /** The incident an instance left its home in: its return belongs to it. */
+  /**
+   * For each instance, the incident that displaced it from its home host. Its return belongs to that
+   * incident.
+   */
   private readonly incident: Int32Array;
 
   constructor(context: Context, migrations: Migrations, placement: Placement) {
@@ -30,48 +36,57 @@ export class ReturnHome {
     this.migrations = migrations;
     this.placement = placement;
     const { model, engine } = context;
-    this.lookTimer = engine.timers.block(model.clusters.length, (cluster) => this.look(cluster));
+    this.checkTimer = engine.timers.block(model.clusters.length, (cluster) => this.requestReturns(cluster));
     this.home = engine.arrays.int32(model.instances.length).fill(NONE);
     this.isAway = engine.arrays.uint8(model.instances.length);
     this.away = new ShortLists(engine.arrays, model.clusters.length, model.instances.length);
     this.incident = engine.arrays.int32(model.instances.length);
   }
 
-  /** Time 0: what is placed is at home. */
+  /** Records the initial host of each instance as its home. Call this after the initial placement. */
   start(): void {
     this.home.set(this.context.state.hostOf);
   }
 
-  /** An instance runs on a host after a restart; what never ran before is at home there. */
+  /**
+   * Records whether a restarted instance is away from its home host. An instance's first host becomes its
+   * home.
+   */
   instanceRunning(instance: number): void {
-    if (!this.returns(instance)) return;
+    if (!this.returnsHome(instance)) return;
     const { state } = this.context;
     if (this.home[instance] === NONE) this.home[instance] = state.hostOf[instance];
-    this.nowOn(instance);
+    this.updateAway(instance);
     this.wake(state.clusterOf(instance));
   }
 
-  /** An instance was migrated: where it was moved to on purpose is its home from now on. */
+  /**
+   * Records where a migrated instance is. A move for rebalancing or a placement rule makes the new host its
+   * home.
+   */
   instanceMoved(instance: number): void {
-    if (!this.returns(instance)) return;
+    if (!this.returnsHome(instance)) return;
     const { state } = this.context;
     const reason = this.migrations.reasonOf(instance);
     if (reason === REBALANCING || reason === RULE) this.home[instance] = state.hostOf[instance];
-    this.nowOn(instance);
+    this.updateAway(instance);
     this.wake(state.clusterOf(instance));
   }
 
-  /** Room, a host or management is back: what is away from home may return. */
+  /**
+   * Schedules an attempt to return displaced instances after capacity, a host or the management plane has
+   * come back.
+   */
   capacityFreed(cluster: number): void {
     this.wake(cluster);
   }
 
-  private returns(instance: number): boolean {
+  private returnsHome(instance: number): boolean {
     const { model, state } = this.context;
     return model.clusters[state.clusterOf(instance)].recovery.returnsHome;
   }
 
-  private nowOn(instance: number): void {
+  private updateAway(instance: number): void {
     const { state, engine } = this.context;
     const isAway = state.hostOf[instance] === this.home[instance] ? 0 : 1;
     if (isAway > this.isAway[instance]) {
@@ -83,12 +98,12 @@ export class ReturnHome {
 
   private wake(cluster: number): void {
     const { queue } = this.context.engine;
-    if (this.away.count(cluster) === 0 || queue.isPending(this.lookTimer + cluster)) return;
-    queue.schedule(this.lookTimer + cluster, queue.now);
+    if (this.away.count(cluster) === 0 || queue.isPending(this.checkTimer + cluster)) return;
+    queue.schedule(this.checkTimer + cluster, queue.now);
   }
 
-  /** Asks for the return of all whose home can take them. */
-  private look(cluster: number): void {
+  /** Requests a migration for each displaced instance of `cluster` whose home host can take it. */
+  private requestReturns(cluster: number): void {
     const { state, engine } = this.context;
     for (let instance = this.away.first(cluster); instance !== NONE; instance = this.away.next(instance)) {
       if (state.phase[instance] !== RUNNING) continue;

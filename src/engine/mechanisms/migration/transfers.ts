@@ -1,21 +1,25 @@
 /**
- * What live migrations send from host to host, piece by piece. The rate of a transfer is the least of what it may use and
- * its part of the links (links.ts) at either end; when a flow begins or ends there, it goes on at a new rate from where
- * it is. A piece may be repeated over and over: that is no event until the rate changes.
+ * Simulates the network transfers of live migrations, one chunk of bytes at a time. A transfer runs at the
+ * minimum of its own limit and its fair share of the links at both ends (links.ts). When another flow starts
+ * or ends there, it continues at the new rate. A chunk can be repeated indefinitely, which needs no events
+ * until the rate changes.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import { type Links, unlimitedIfZero } from "../links.ts";
 
 export class Transfers {
-  /** By number of a transfer, also when it has just ended: bytes sent, and pieces that were sent again in full or in part. */
+  /** The bytes that each transfer has sent. The value remains valid just after the transfer has ended. */
   readonly sent: Float64Array;
+  /** For each transfer, the number of full or partial repetitions of chunks that were sent with `repeat`. */
   readonly repeated: Int32Array;
-  /** Bytes of the piece under way; what is left of it as of the last `settle`; when it began, s. */
-  readonly piece: Float64Array;
+  /** The size of each transfer's current chunk, in bytes. */
+  readonly chunk: Float64Array;
+  /** The unsent bytes of each transfer's current chunk, as of the last `settle`. */
   readonly remaining: Float64Array;
+  /** The simulated time, in seconds, at which each transfer's current chunk began. */
   readonly began: Float64Array;
-  /** Bytes/s now. */
+  /** The current rate of each transfer, in bytes per second. */
   readonly rate: Float64Array;
 
   private readonly context: Context;
@@ -25,20 +29,30 @@ export class Transfers {
   private readonly source: Int32Array;
   private readonly target: Int32Array;
   private readonly incident: Int32Array;
-  private readonly most: Float64Array;
+  private readonly maxRate: Float64Array;
   private readonly repeats: Uint8Array;
   private readonly settledAt: Float64Array;
-  /** When the piece will have been sent at the present rate, and when it must have been. */
+  /** The time, in seconds, at which each transfer's chunk will have been sent at the current rate. */
   private readonly ends: Float64Array;
-  private readonly limit: Float64Array;
-  /** By host: of the transfers from it the one that is due first. The others have no timer, as all change their rate at once. */
+  /** The time, in seconds, at which each transfer's chunk is interrupted if it has not been sent. */
+  private readonly deadline: Float64Array;
+  /**
+   * For each host, its outgoing transfer that is due first. Only that transfer has a timer, because all
+   * transfers at a host change their rates together.
+   */
   private readonly earliest: Int32Array;
 
-  /** The transfers at each host as linked lists of their ends: 2 * transfer at the source, 2 * transfer + 1 at the target. */
+  /**
+   * For each host, the head of a linked list of transfer endpoints, which continues in `next`. A transfer's
+   * endpoint is 2 * transfer at its source and 2 * transfer + 1 at its target.
+   */
   private readonly first: Int32Array;
   private readonly next: Int32Array;
 
-  /** For `count` at once, numbered from 0. `due` is told when a piece has been sent, or when its time is up and it has not. */
+  /**
+   * Allocates `count` transfer slots, numbered from 0. `due` is called when a chunk has been sent, or when it
+   * reaches its deadline unsent.
+   */
   constructor(
     context: Context,
     links: Links,
@@ -53,87 +67,107 @@ export class Transfers {
     this.timer = engine.timers.block(model.hosts.length, (host) => this.fired(this.earliest[host]));
     this.sent = arrays.float64(count);
     this.repeated = arrays.int32(count);
-    this.piece = arrays.float64(count);
+    this.chunk = arrays.float64(count);
     this.remaining = arrays.float64(count);
     this.began = arrays.float64(count);
     this.rate = arrays.float64(count);
     this.source = arrays.int32(count);
     this.target = arrays.int32(count);
     this.incident = arrays.int32(count);
-    this.most = arrays.float64(count);
+    this.maxRate = arrays.float64(count);
     this.repeats = arrays.uint8(count);
     this.settledAt = arrays.float64(count);
     this.ends = arrays.float64(count);
-    this.limit = arrays.float64(count);
+    this.deadline = arrays.float64(count);
     this.earliest = arrays.int32(model.hosts.length);
     this.first = arrays.int32(model.hosts.length).fill(NONE);
     this.next = arrays.int32(2 * count).fill(NONE);
-    links.subscribe((host) => this.share(host));
+    links.subscribe((host) => this.updateRates(host));
   }
 
-  /** Sends a first piece until `limit`, s, at `most` bytes/s (0: no limit); all it causes belongs to the current incident. */
-  begin(transfer: number, source: number, target: number, most: number, bytes: number, limit: number): void {
+  /**
+   * Starts a transfer with a first chunk of `bytes`, at up to `maxRate` bytes per second (0 for no limit),
+   * until the time `deadline` in seconds. All resulting events belong to the current incident.
+   */
+  begin(
+    transfer: number,
+    source: number,
+    target: number,
+    maxRate: number,
+    bytes: number,
+    deadline: number,
+  ): void {
     this.source[transfer] = source;
     this.target[transfer] = target;
     this.incident[transfer] = this.context.engine.queue.incident;
-    this.most[transfer] = unlimitedIfZero(most);
+    this.maxRate[transfer] = unlimitedIfZero(maxRate);
     this.sent[transfer] = 0;
     this.repeated[transfer] = 0;
-    this.set(transfer, bytes, limit);
+    this.startChunk(transfer, bytes, deadline);
     this.link(source, 2 * transfer);
     this.link(target, 2 * transfer + 1);
-    // Its share is new to this transfer as to those it takes it from: it is told its rate with them.
+    // Start at rate 0. Connecting the links then sets the rate of this transfer along with those that share
+    // them.
     this.rate[transfer] = 0;
     this.ends[transfer] = Infinity;
     this.links.connect(source, target);
   }
 
-  /** Sends the next piece. */
-  send(transfer: number, bytes: number, limit: number): void {
-    this.set(transfer, bytes, limit);
-    this.foresee(transfer);
+  /** Starts sending the next chunk of `bytes`, which is interrupted at the time `deadline` in seconds. */
+  send(transfer: number, bytes: number, deadline: number): void {
+    this.startChunk(transfer, bytes, deadline);
+    this.updateEndTime(transfer);
     this.schedule(this.source[transfer]);
   }
 
-  /** Sends a piece again and again until the limit; when the rate changes, the one under way is the last. */
-  repeat(transfer: number, bytes: number, limit: number): void {
-    this.set(transfer, bytes, limit);
+  /**
+   * Sends a chunk of `bytes` repeatedly until `deadline`. If the rate changes, the current repetition is the
+   * last.
+   */
+  repeat(transfer: number, bytes: number, deadline: number): void {
+    this.startChunk(transfer, bytes, deadline);
     this.repeats[transfer] = 1;
-    this.foresee(transfer);
+    this.updateEndTime(transfer);
     this.schedule(this.source[transfer]);
   }
 
-  /** Sends nothing until a time, s, but keeps its part of the links. */
+  /** Suspends `transfer` until the time `until` in seconds. It keeps its share of the links meanwhile. */
   hold(transfer: number, until: number): void {
     this.limitTo(transfer, 0);
     this.send(transfer, Number.POSITIVE_INFINITY, until);
   }
 
-  /** Whatever is sent next may use so many bytes/s, Infinity: what the links give. */
-  limitTo(transfer: number, most: number): void {
-    this.most[transfer] = most;
+  /**
+   * Limits the following chunks of `transfer` to `maxRate` bytes per second. With Infinity, only the links
+   * limit them.
+   */
+  limitTo(transfer: number, maxRate: number): void {
+    this.maxRate[transfer] = maxRate;
     this.rate[transfer] = this.fairRate(transfer);
   }
 
-  /** Bytes/s at most `most` (0: no limit) between two hosts whose links nobody else uses. */
-  rateAlone(source: number, target: number, most: number): number {
-    return Math.min(unlimitedIfZero(most), this.links.capacity(source), this.links.capacity(target));
+  /**
+   * Returns the rate between two hosts with otherwise idle links, in bytes per second, capped at `maxRate` (0
+   * for no limit).
+   */
+  rateAlone(source: number, target: number, maxRate: number): number {
+    return Math.min(unlimitedIfZero(maxRate), this.links.capacity(source), this.links.capacity(target));
   }
 
-  /** Books what has been sent so far. */
+  /** Updates the sent and remaining bytes of `transfer` to the current time. */
   settle(transfer: number): void {
     const { now } = this.context.engine.queue;
     const seconds = now - this.settledAt[transfer];
     this.settledAt[transfer] = now;
     if (seconds === 0) return;
-    const most = this.rate[transfer] * seconds;
-    const sent = this.repeats[transfer] === 1 ? most : Math.min(this.remaining[transfer], most);
+    const sendable = this.rate[transfer] * seconds;
+    const sent = this.repeats[transfer] === 1 ? sendable : Math.min(this.remaining[transfer], sendable);
     this.remaining[transfer] -= sent;
     this.sent[transfer] += sent;
     if (this.remaining[transfer] < 0) this.wrap(transfer);
   }
 
-  /** Ends a transfer, done or not. */
+  /** Ends `transfer`, whether or not it is complete, and releases its share of the links. */
   end(transfer: number): void {
     this.settle(transfer);
     this.unlink(this.source[transfer], 2 * transfer);
@@ -142,7 +176,7 @@ export class Transfers {
   }
 
   private fired(transfer: number): void {
-    const isSent = this.ends[transfer] <= this.limit[transfer];
+    const isSent = this.ends[transfer] <= this.deadline[transfer];
     if (isSent) {
       this.sent[transfer] += this.remaining[transfer];
       this.remaining[transfer] = 0;
@@ -151,28 +185,33 @@ export class Transfers {
     this.due(transfer, isSent);
   }
 
-  private set(transfer: number, bytes: number, limit: number): void {
+  private startChunk(transfer: number, bytes: number, deadline: number): void {
     const { now } = this.context.engine.queue;
-    this.piece[transfer] = bytes;
+    this.chunk[transfer] = bytes;
     this.remaining[transfer] = bytes;
     this.began[transfer] = now;
     this.settledAt[transfer] = now;
     this.repeats[transfer] = 0;
-    this.limit[transfer] = limit;
+    this.deadline[transfer] = deadline;
   }
 
-  /** More than the piece was sent: finds out which repetition is under way, and how much is left of it. */
+  /**
+   * Works out which repetition of a repeated chunk is in progress and how much of it remains, after `settle`
+   * has run past the chunk's end.
+   */
   private wrap(transfer: number): void {
-    const bytes = this.piece[transfer];
-    const again = Math.ceil(-this.remaining[transfer] / bytes);
-    this.repeated[transfer] += again;
-    this.remaining[transfer] = Math.max(0, this.remaining[transfer] + again * bytes);
+    const bytes = this.chunk[transfer];
+    const repetitions = Math.ceil(-this.remaining[transfer] / bytes);
+    this.repeated[transfer] += repetitions;
+    this.remaining[transfer] = Math.max(0, this.remaining[transfer] + repetitions * bytes);
     const { now } = this.context.engine.queue;
     this.began[transfer] = now - (bytes - this.remaining[transfer]) / this.rate[transfer];
   }
 
-  /** Gives every transfer at a host its new rate, after booking what it has sent at the old one. */
-  private share(host: number): void {
+  /**
+   * Recomputes the rate of every transfer at `host`, after accounting for what each has sent at its old rate.
+   */
+  private updateRates(host: number): void {
     for (let end = this.first[host]; end !== NONE; end = this.next[end]) {
       const transfer = end >> 1;
       const rate = this.fairRate(transfer);
@@ -180,7 +219,7 @@ export class Transfers {
       this.settle(transfer);
       this.rate[transfer] = rate;
       this.repeats[transfer] = 0;
-      this.foresee(transfer);
+      this.updateEndTime(transfer);
       if (this.source[transfer] !== host) this.schedule(this.source[transfer]);
     }
     this.schedule(host);
@@ -188,25 +227,28 @@ export class Transfers {
 
   private fairRate(transfer: number): number {
     return Math.min(
-      this.most[transfer],
+      this.maxRate[transfer],
       this.links.share(this.source[transfer]),
       this.links.share(this.target[transfer]),
     );
   }
 
-  /** When the piece will have been sent, from now on at the present rate. */
-  private foresee(transfer: number): void {
+  /** Computes when the current chunk of `transfer` will have been sent at the current rate. */
+  private updateEndTime(transfer: number): void {
     const { now } = this.context.engine.queue;
     this.ends[transfer] =
       this.repeats[transfer] === 1 ? Infinity : now + this.remaining[transfer] / this.rate[transfer];
   }
 
-  /** Sets the timer of a host for the transfer from it that is due first; of equals for that which began first. */
+  /**
+   * Schedules the timer of `host` for its outgoing transfer that is due first. Ties go to the oldest
+   * transfer.
+   */
   private schedule(host: number): void {
     const { queue } = this.context.engine;
     let at = Infinity;
     for (let end = this.first[host]; end !== NONE; end = this.next[end]) {
-      const due = Math.min(this.ends[end >> 1], this.limit[end >> 1]);
+      const due = Math.min(this.ends[end >> 1], this.deadline[end >> 1]);
       if ((end & 1) === 1 || due > at) continue;
       at = due;
       this.earliest[host] = end >> 1;

@@ -1,30 +1,34 @@
 /**
- * Admission control: whether a cluster may power on one more instance, or spare one host, and would still have room for
- * all that is powered on after the loss of the hosts it is to tolerate. It never limits restarts after a failure.
- * Hosts count while they are up and stay so: not in maintenance, and not being emptied for it.
+ * Admission control, which decides whether a cluster may power on an instance or take a host out of service.
+ * All powered-on instances must still fit after the number of host failures that the cluster has to tolerate.
+ * It never limits restarts after a failure. Only hosts that are up and not draining count.
  *
- * An answer costs a look at each size of reservation and at the hosts to be tolerated; with slots one at each size of host.
+ * A decision visits each distinct reservation size, plus the tolerated hosts (percentage policy) or each
+ * distinct host size (slot policy).
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
 import { HOST_UP, RUNNING, STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
-/** Cores, bytes or slots by which sums of the same reservations may differ. */
+/** The tolerance for rounding errors in sums of reservations, in cores, bytes or slots. */
 const ROUNDING = 1e-6;
 
 export class AdmissionControl {
   private readonly context: Context;
-  /** By group, what an instance counts: its reservation, or the policy's least for one without. */
+  /**
+   * For each instance group, the cores that admission control counts per instance: its reservation, or the
+   * policy's minimum if it has none. `memory` holds the corresponding bytes.
+   */
   private readonly cpu: Float64Array;
   private readonly memory: Float64Array;
-  /** By cluster: one group for each claim. */
+  /** For each cluster, one representative instance group per distinct reservation size. */
   private readonly groups: readonly (readonly number[])[];
-  /** Hosts of each cluster from the largest to the smallest. */
+  /** The hosts of each cluster in descending order of cores. `byMemory` orders them by memory. */
   private readonly byCores: readonly (readonly number[])[];
   private readonly byMemory: readonly (readonly number[])[];
-  /** By cluster: one host of each size. */
-  private readonly samples: readonly (readonly number[])[];
+  /** For each cluster, one representative host per distinct host size. */
+  private readonly hostPerSize: readonly (readonly number[])[];
 
   constructor(context: Context) {
     this.context = context;
@@ -39,24 +43,24 @@ export class AdmissionControl {
     const { claimOf, sizeOf } = context.state.totals;
     const groups = model.clusters.map(() => new Map<number, number>());
     for (const [group, { cluster }] of model.groups.entries()) groups[cluster].set(claimOf[group], group);
-    this.groups = groups.map((own) => [...own.values()]);
+    this.groups = groups.map((groupByClaim) => [...groupByClaim.values()]);
     this.byCores = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].cores - model.hosts[a].cores),
     );
     this.byMemory = model.clusters.map(({ hosts }) =>
       hosts.toSorted((a, b) => model.hosts[b].memory - model.hosts[a].memory),
     );
-    this.samples = model.clusters.map(({ hosts }) => [
+    this.hostPerSize = model.clusters.map(({ hosts }) => [
       ...new Map(hosts.map((host) => [sizeOf[host], host])).values(),
     ]);
   }
 
-  /** Whether an instance that is off may be powered on now. */
+  /** Returns whether admission control allows `instance` to be powered on now. */
   admits(instance: number): boolean {
     return this.holds(this.context.state.clusterOf(instance), instance, NONE);
   }
 
-  /** Whether a host may leave for maintenance. */
+  /** Returns whether admission control allows `host` to be taken out of service for maintenance. */
   admitsWithout(host: number): boolean {
     return this.holds(this.context.model.hosts[host].cluster, NONE, host);
   }
@@ -67,29 +71,37 @@ export class AdmissionControl {
         return this.holdsByPercentage(cluster, extra, without);
       case "slots":
         return this.holdsBySlots(cluster, extra, without);
-      // Dedicated hosts are kept free by placement, which never puts anything there.
+      // The dedicated policy needs no check here, because placement keeps the failover hosts empty.
       default:
         return true;
     }
   }
 
-  /** (total - reserved) / total >= the share of the tolerated hosts, for CPU and memory each. */
+  /**
+   * Returns whether the reserved CPU and memory each fit in `cluster` after its largest hosts fail. `extra`
+   * is an instance to add and `without` a host to remove, or -1 for none.
+   */
   private holdsByPercentage(cluster: number, extra: number, without: number): boolean {
     const { totals } = this.context.state;
     let cpu = 0;
     let memory = 0;
     for (const group of this.groups[cluster]) {
-      const count = this.countOn(group, extra);
+      const count = this.countPoweredOn(group, extra);
       cpu += count * this.cpu[group];
       memory += count * this.memory[group];
     }
-    const cores = totals.cores[cluster] - this.missing(cluster, this.byCores[cluster], "cores", without);
-    const bytes = totals.memory[cluster] - this.missing(cluster, this.byMemory[cluster], "memory", without);
+    const cores =
+      totals.cores[cluster] - this.excludedCapacity(cluster, this.byCores[cluster], "cores", without);
+    const bytes =
+      totals.memory[cluster] - this.excludedCapacity(cluster, this.byMemory[cluster], "memory", without);
     return cpu <= cores + ROUNDING && memory <= bytes + ROUNDING;
   }
 
-  /** What a host that is to leave has, and the largest others, as many as the cluster is to tolerate the loss of. */
-  private missing(
+  /**
+   * Returns the cores or bytes that admission control cannot count on: those of the host `without`, plus
+   * those of as many of the largest other hosts as the cluster must tolerate losing.
+   */
+  private excludedCapacity(
     cluster: number,
     largestFirst: readonly number[],
     size: keyof Pick<Host, "cores" | "memory">,
@@ -97,17 +109,20 @@ export class AdmissionControl {
   ): number {
     const { model } = this.context;
     let left = model.clusters[cluster].admission.hosts;
-    let missing = without !== NONE && this.counts(without, NONE) ? model.hosts[without][size] : 0;
+    let excluded = without !== NONE && this.isCounted(without, NONE) ? model.hosts[without][size] : 0;
     for (let rank = 0; rank < largestFirst.length && left > 0; rank++) {
       const host = largestFirst[rank];
-      if (!this.counts(host, without)) continue;
-      missing += model.hosts[host][size];
+      if (!this.isCounted(host, without)) continue;
+      excluded += model.hosts[host][size];
       left--;
     }
-    return missing;
+    return excluded;
   }
 
-  /** All that is powered on has one slot each, as large as the largest needs, outside the hosts with most slots. */
+  /**
+   * Returns whether each powered-on instance still has a slot after the hosts with the most slots fail. A
+   * slot is sized by the largest CPU and memory reservations.
+   */
   private holdsBySlots(cluster: number, extra: number, without: number): boolean {
     const { model } = this.context;
     const { admission } = model.clusters[cluster];
@@ -115,9 +130,9 @@ export class AdmissionControl {
     let cpu = admission.slotCpu;
     let memory = admission.slotMemory;
     for (const group of this.groups[cluster]) {
-      const own = this.countOn(group, extra);
-      if (own === 0) continue;
-      count += own;
+      const poweredOn = this.countPoweredOn(group, extra);
+      if (poweredOn === 0) continue;
+      count += poweredOn;
       cpu = Math.max(cpu, this.cpu[group]);
       memory = Math.max(memory, this.memory[group]);
     }
@@ -127,8 +142,8 @@ export class AdmissionControl {
   private slotsWithoutLargest(cluster: number, cpu: number, memory: number, without: number): number {
     const { model, state } = this.context;
     const { sizeOf, ofSize } = state.totals;
-    const leaving = without !== NONE && this.counts(without, NONE) ? sizeOf[without] : NONE;
-    const sizes = this.samples[cluster].map((host) => ({
+    const leaving = without !== NONE && this.isCounted(without, NONE) ? sizeOf[without] : NONE;
+    const sizes = this.hostPerSize[cluster].map((host) => ({
       hosts: ofSize[sizeOf[host]] - (sizeOf[host] === leaving ? 1 : 0),
       slots: Math.floor(
         Math.min(model.hosts[host].cores / cpu, model.hosts[host].memory / memory) + ROUNDING,
@@ -143,8 +158,11 @@ export class AdmissionControl {
     return left;
   }
 
-  /** Instances with the claim of a group that are powered on, with an extra one that is not yet. */
-  private countOn(group: number, extra: number): number {
+  /**
+   * Returns the number of powered-on instances with the same reservations as `group`. The instance `extra` is
+   * included if it matches and is not on yet.
+   */
+  private countPoweredOn(group: number, extra: number): number {
     const { model, state } = this.context;
     const { totals } = state;
     const claim = totals.claimOf[group];
@@ -156,7 +174,7 @@ export class AdmissionControl {
     return isExtra ? on + 1 : on;
   }
 
-  private counts(host: number, without: number): boolean {
+  private isCounted(host: number, without: number): boolean {
     const { state } = this.context;
     return host !== without && state.hostPhase[host] === HOST_UP && state.draining[host] === 0;
   }

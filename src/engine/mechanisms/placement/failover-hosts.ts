@@ -1,7 +1,12 @@
-/** Hosts that dedicated admission control keeps free for failover: the last ones of those a cluster begins with. */
+/**
+ * Selects the hosts that the dedicated admission policy keeps empty for failover: the last of each cluster's
+ * initial hosts.
+ */
 import type { Model } from "../../../model/model.ts";
 
-/** 1 for each host, by index, on which nothing is placed except by a restart. */
+/**
+ * Returns an array with 1 for each dedicated failover host, which receives instances only through restarts.
+ */
 export function failoverHosts(model: Model): Uint8Array {
   const isFailoverHost = new Uint8Array(model.hosts.length);
   for (const { admission, hosts } of model.clusters) {

@@ -1,86 +1,102 @@
 /**
- * Placement by weighers, as Nova does it (nova/weights.py, nova/scheduler/weights/{ram,cpu,affinity}.py): each weigher
- * gives every candidate a number, the numbers are scaled to 0..1 over the candidates and summed (all multipliers are 1 by
- * default, nova/conf/scheduler.py); the highest sum wins, of equals the first (`host_subset_size` 1, no shuffle).
+ * Placement by OpenStack Nova's weighers (nova/weights.py, nova/scheduler/weights/{ram,cpu,affinity}.py).
+ * Each weigher scores every candidate host. The scores are normalized to 0..1 across the candidates and
+ * summed, with all multipliers at their default of 1 (nova/conf/scheduler.py). The highest sum wins, and ties
+ * go to the first host (`host_subset_size` 1, no shuffling).
  *
- * - Free memory and free vCPUs are scaled from 0 to the largest (both weighers set `minval` 0). Free vCPUs are
- *   cores x overcommitment - vCPUs; counted in claimed cores the factor is the same for all hosts and cancels out.
- * - Should rules are scaled from the smallest to the largest: the number of other members where the host is, taken
- *   negative when the rule separates; 1 where a pin wants the instance. Nova allows one such rule per instance; several
- *   are added up.
+ * - Free memory and free vCPUs are normalized from 0 to the maximum, because both weighers set `minval` to 0.
+ *   Free vCPUs are cores * overcommitment - vCPUs. Measured in reserved cores, the overcommitment factor is
+ *   equal on all hosts and cancels out.
+ * - Soft rules are normalized from the minimum to the maximum. An anti-affinity or spread rule scores minus
+ *   the number of other members at the host's place, and a pin scores 1 on its allowed hosts. Nova allows one
+ *   such rule per instance, whereas several are summed here.
  *
- * Only hosts are weighed that might win, or that set a scale: those with the most memory and the most CPU, and of all that the rules weigh alike
- * the one with the most room. Each is a search in the indexes of what hosts have free. All hosts are weighed under a spread in a small cluster,
- * and under several should rules at once.
+ * For speed, only hosts that might win or that determine a scale are weighed: those with the most free memory
+ * and CPU, and the emptiest host for each soft-rule score. Each is found by a search of the capacity indexes.
+ * All hosts are weighed when that shortcut does not apply, such as under a spread rule in a small cluster or
+ * under several soft rules.
  */
 import { NONE } from "../../../kernel/none.ts";
 import {
-  type Accepts,
   type CapacityIndex,
+  type CapacityScorer,
+  EXCLUDED,
   fitsInto,
+  type HostFilter,
   HostSearch,
-  OUT,
-  type Weigh,
 } from "../../state/capacity-index.ts";
-import type { Indexes } from "../../state/room.ts";
+import type { DisjointIndexes } from "../../state/free-capacity.ts";
 import { hostsOf } from "../../state/rules.ts";
 import type { Context } from "../context.ts";
 
-/** Parts of a core that free CPU is counted in, so that rounding in sums decides no tie. */
+/** Free CPU is rounded to this many units per core, so that rounding errors in sums do not break ties. */
 const PER_CORE = 1e6;
 const ROUNDING = 1e-12;
 
 export class Weighers {
   private readonly context: Context;
   private readonly search = new HostSearch();
-  // The choice under way: for whom, among which hosts, and the most that any of them has free.
+  // These fields describe the current search: its instance, its candidate hosts, and their maximum free
+  // capacity.
   private instance = NONE;
-  private indexes: Indexes = [];
-  private accepts: Accepts = () => true;
+  private indexes: DisjointIndexes = [];
+  private accepts: HostFilter = () => true;
   private mostMemory = 0;
   private mostCpu = 0;
-  private readonly kept: number[] = [];
-  private readonly byRoom: Weigh = (cpu, memory) =>
+  private readonly ruleWeights: number[] = [];
+  private readonly byCapacity: CapacityScorer = (cpu, memory) =>
     scaled(countedMemory(memory), 0, this.mostMemory) + scaled(countedCpu(cpu), 0, this.mostCpu);
-  private readonly isAlone: Accepts = (host) => this.byRules(host) === 0 && this.accepts(host);
+  private readonly isAlone: HostFilter = (host) => this.byRules(host) === 0 && this.accepts(host);
 
   constructor(context: Context) {
     this.context = context;
   }
 
-  /** The host that an instance goes to, of those in the indexes that have room and that `accepts`; or -1. */
-  best(instance: number, indexes: Indexes, accepts: Accepts): number {
+  /**
+   * Returns the highest-weighted host for `instance` among those in `indexes` that have enough free capacity
+   * and pass `accepts`, or -1.
+   */
+  best(instance: number, indexes: DisjointIndexes, accepts: HostFilter): number {
     const { rules } = this.context.state;
     this.instance = instance;
     this.indexes = indexes;
     this.accepts = accepts;
-    const worst = this.mostOthers();
-    const position = worst === 0 ? NONE : this.onlyShould();
-    const isListed = position !== NONE && rules.byCount[rules.of.items[position]] !== undefined;
-    if (worst === Infinity && !isListed) return this.heaviestOfAll();
+    const maxOthers = this.mostOthers();
+    const position = maxOthers === 0 ? NONE : this.onlySoftRule();
+    const isListed = position !== NONE && rules.byCount[rules.ofInstance.items[position]] !== undefined;
+    if (maxOthers === Infinity && !isListed) return this.bestOfAll();
     const largest = this.find(byMemory);
     if (largest === NONE) return NONE;
     this.mostMemory = countedMemory(this.freeMemory(largest));
     this.mostCpu = countedCpu(this.freeCpu(this.find(countedCpu)));
-    if (worst === 0) return this.find(this.byRoom);
-    if (isListed) return this.heaviest(this.bestByOthers(position));
-    const alone = this.find(this.byRoom, this.isAlone);
-    // Any other gets 2 for its room at most, and 1 / worst less by the rules at least.
-    if (alone !== NONE && this.roomOf(alone) > 2 - 1 / worst + ROUNDING) return alone;
+    if (maxOthers === 0) return this.find(this.byCapacity);
+    if (isListed) return this.bestOf(this.bestByOthers(position));
+    const alone = this.find(this.byCapacity, this.isAlone);
+    // Any other host scores at most 2 for capacity and loses at least 1 / maxOthers on rules, so it cannot
+    // win.
+    if (alone !== NONE && this.capacityWeight(alone) > 2 - 1 / maxOthers + ROUNDING) return alone;
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
-    if (shared === undefined) return this.heaviestOfAll();
-    return this.heaviest([alone, ...shared].filter((host) => host !== NONE && this.isCandidate(host)));
+    if (shared === undefined) return this.bestOfAll();
+    return this.bestOf([alone, ...shared].filter((host) => host !== NONE && this.isCandidate(host)));
   }
 
-  private find(weigh: Weigh, accepts = this.accepts, indexes = this.indexes, least = OUT): number {
+  private find(
+    weigh: CapacityScorer,
+    accepts = this.accepts,
+    indexes = this.indexes,
+    least = EXCLUDED,
+  ): number {
     const { reservedCpu, reservedMemory } = this.context.state.groupOf(this.instance);
     return this.search.best(indexes, reservedCpu, reservedMemory, accepts, weigh, least);
   }
 
-  /** Position in `rules.of` of the instance's should rule; -1 unless it has exactly one. */
-  private onlyShould(): number {
+  /**
+   * Returns the position in `rules.ofInstance` of the current instance's soft rule, or -1 unless it has
+   * exactly one.
+   */
+  private onlySoftRule(): number {
     const { model, state } = this.context;
-    const { start, items } = state.rules.of;
+    const { start, items } = state.rules.ofInstance;
     let only = NONE;
     for (let position = start[this.instance]; position < start[this.instance + 1]; position++) {
       if (model.rules[items[position]].must) continue;
@@ -90,33 +106,45 @@ export class Weighers {
     return only;
   }
 
-  /** Where the instances of the rule at a position are, or -1; undefined unless each host is a place of its own. */
+  /**
+   * Returns the hosts and migration targets (-1 for none) of all instances of the rule at `position`. Returns
+   * undefined unless the rule treats each host as a separate place.
+   */
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
-    const rule = model.rules[state.rules.of.items[position]];
+    const rule = model.rules[state.rules.ofInstance.items[position]];
     if (rule.places !== hostsOf(model, rule).length) return undefined;
-    return rule.instances.flatMap((one) => [state.hostOf[one], state.targetOf[one]]);
+    return rule.instances.flatMap((member) => [state.hostOf[member], state.targetOf[member]]);
   }
 
-  /** Under one rule, at a position of `rules.of`: a host with the most others at its place, and for each number of others the best if that may win. */
+  /**
+   * Returns the hosts worth weighing under the single soft rule at `position`. The first shares its place
+   * with the most other members, which fixes the scale. It is followed by the emptiest host for each number
+   * of other members, if that host could win.
+   */
   private bestByOthers(position: number): number[] {
-    const { rules, room } = this.context.state;
-    const numbers = rules.othersSomewhere(position);
+    const { rules, freeCapacity } = this.context.state;
+    const numbers = rules.possibleOtherCounts(position);
     const hosts: number[] = [];
     const takesAny = (index: CapacityIndex) => {
       hosts[0] = this.find(byMemory, this.accepts, [index]);
       return hosts[0] !== NONE;
     };
     const most =
-      numbers.findLast((others) => room.isAnyWithOthers(position, others, others + 1, takesAny)) ?? 0;
-    for (const others of numbers.filter((one) => one <= most)) {
-      const isAlike = (host: number) => rules.othersAt(position, host) === others && this.accepts(host);
+      numbers.findLast((others) => freeCapacity.isAnyWithOthers(position, others, others + 1, takesAny)) ?? 0;
+    for (const others of numbers.filter((count) => count <= most)) {
+      const hasSameCount = (host: number) => rules.othersAt(position, host) === others && this.accepts(host);
       const first = hosts.at(1);
       const least =
         first === undefined
-          ? OUT
-          : this.roomOf(first) + scaled(others, rules.othersAt(position, first), most) - ROUNDING;
-      const host = this.find(this.byRoom, isAlike, room.withOthers(position, others, others + 1), least);
+          ? EXCLUDED
+          : this.capacityWeight(first) + scaled(others, rules.othersAt(position, first), most) - ROUNDING;
+      const host = this.find(
+        this.byCapacity,
+        hasSameCount,
+        freeCapacity.withOthers(position, others, others + 1),
+        least,
+      );
       if (host !== NONE) hosts.push(host);
     }
     return hosts;
@@ -125,12 +153,12 @@ export class Weighers {
   private isCandidate(host: number): boolean {
     const { state } = this.context;
     const { reservedCpu, reservedMemory } = state.groupOf(this.instance);
-    const hasRoom =
+    const hasCapacity =
       fitsInto(this.freeCpu(host), reservedCpu) && fitsInto(this.freeMemory(host), reservedMemory);
-    return hasRoom && state.isOpen(host) && this.accepts(host);
+    return hasCapacity && state.isOpen(host) && this.accepts(host);
   }
 
-  private heaviestOfAll(): number {
+  private bestOfAll(): number {
     const hosts: number[] = [];
     this.mostMemory = 0;
     this.mostCpu = 0;
@@ -143,23 +171,26 @@ export class Weighers {
         this.mostCpu = Math.max(this.mostCpu, countedCpu(this.freeCpu(host)));
       }
     }
-    return this.heaviest(hosts);
+    return this.bestOf(hosts);
   }
 
-  /** Of candidates among which are one that the rules weigh most, and one that they weigh least. */
-  private heaviest(hosts: readonly number[]): number {
-    const { kept } = this;
-    let leastKept = Infinity;
-    let mostKept = -Infinity;
+  /**
+   * Returns the host in `hosts` with the highest total weight, or -1. For correct normalization, `hosts` must
+   * include the candidates with the highest and the lowest soft-rule score.
+   */
+  private bestOf(hosts: readonly number[]): number {
+    const { ruleWeights } = this;
+    let minRuleWeight = Infinity;
+    let maxRuleWeight = -Infinity;
     for (let i = 0; i < hosts.length; i++) {
-      kept[i] = this.byRules(hosts[i]);
-      leastKept = Math.min(leastKept, kept[i]);
-      mostKept = Math.max(mostKept, kept[i]);
+      ruleWeights[i] = this.byRules(hosts[i]);
+      minRuleWeight = Math.min(minRuleWeight, ruleWeights[i]);
+      maxRuleWeight = Math.max(maxRuleWeight, ruleWeights[i]);
     }
     let best = NONE;
     let highest = -Infinity;
     for (let i = 0; i < hosts.length; i++) {
-      const sum = this.roomOf(hosts[i]) + scaled(kept[i], leastKept, mostKept);
+      const sum = this.capacityWeight(hosts[i]) + scaled(ruleWeights[i], minRuleWeight, maxRuleWeight);
       if (sum < highest || (sum === highest && hosts[i] > best)) continue;
       best = hosts[i];
       highest = sum;
@@ -167,8 +198,8 @@ export class Weighers {
     return best;
   }
 
-  private roomOf(host: number): number {
-    return this.byRoom(this.freeCpu(host), this.freeMemory(host));
+  private capacityWeight(host: number): number {
+    return this.byCapacity(this.freeCpu(host), this.freeMemory(host));
   }
 
   private freeCpu(host: number): number {
@@ -179,11 +210,11 @@ export class Weighers {
     return this.context.model.hosts[host].memory - this.context.state.reservedMemory[host];
   }
 
-  /** What the should rules give a host, before it is scaled. */
+  /** Returns the score that the current instance's soft rules give `host`, before normalization. */
   private byRules(host: number): number {
     const { instance } = this;
     const { model, state } = this.context;
-    const { start, items } = state.rules.of;
+    const { start, items } = state.rules.ofInstance;
     let sum = 0;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const { kind, must, allowed } = model.rules[items[position]];
@@ -192,11 +223,14 @@ export class Weighers {
     return sum;
   }
 
-  /** Of should rules that separate: with so many others the instance shares a place at most. Infinity if it is under any other. */
+  /**
+   * Returns an upper bound on the number of other members that the current instance could share a place with,
+   * summed over its soft anti-affinity rules. Returns Infinity if it has any other kind of soft rule.
+   */
   private mostOthers(): number {
     const { instance } = this;
     const { model, state } = this.context;
-    const { start, items } = state.rules.of;
+    const { start, items } = state.rules.ofInstance;
     let sum = 0;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const { kind, must } = model.rules[items[position]];
@@ -206,7 +240,7 @@ export class Weighers {
   }
 }
 
-const byMemory: Weigh = (_, memory) => countedMemory(memory);
+const byMemory: CapacityScorer = (_, memory) => countedMemory(memory);
 
 function countedMemory(free: number): number {
   return Math.max(0, Math.round(free));
@@ -216,7 +250,10 @@ function countedCpu(free: number): number {
   return Math.max(0, Math.round(free * PER_CORE));
 }
 
-/** 0 when the range is empty: then the weigher makes no difference. */
+/**
+ * Maps `value` linearly from the range `from`..`to` onto 0..1. Returns 0 for an empty range, so that the
+ * weigher has no effect.
+ */
 function scaled(value: number, from: number, to: number): number {
   return to === from ? 0 : (value - from) / (to - from);
 }

@@ -1,10 +1,11 @@
 /**
- * What the strategies of rebalancing go by: which hosts of a cluster take part and how they are loaded, what is being migrated
- * counted at its target; what can be moved, and where to. Only hosts that have changed are measured anew.
+ * The view of a cluster that all rebalancing strategies share: which hosts take part, their loads, and which
+ * instances can move where. Migrating instances count at their target. Only hosts that have changed are
+ * measured again.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
-import { hostsIn, type Kept } from "../../state/room.ts";
+import { hostsIn, type RuleFilter } from "../../state/free-capacity.ts";
 import { type ClusterState, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
@@ -12,29 +13,38 @@ import type { Migrations } from "../migration/migration.ts";
 import type { Placement } from "../placement/placement.ts";
 import { ABSENT, Loads } from "./loads.ts";
 
-/** Parts of a host that claims are counted in, so that rounding in their sums decides no tie. */
-const PARTS = 1e10;
+/**
+ * Reserved shares of a host are rounded to 1 / SHARE_UNITS, so that rounding errors in sums do not break
+ * ties.
+ */
+const SHARE_UNITS = 1e10;
 
-/** Where rules leave an instance this part of the hosts or less, at a few places, it is quicker to sort those than to seek them among all. */
+/**
+ * If rules confine an instance to at most this fraction of the hosts, in at most `FEW_PLACES` places, sorting
+ * those hosts is faster than scanning the whole cluster's load order.
+ */
 const NARROW = 1 / 8;
 const FEW_PLACES = 16;
 const NO_TARGETS = new Int32Array(0);
 
-/** A strategy of rebalancing, for one cluster. */
-export interface Moves {
-  /** A look begins. */
+/** A rebalancing strategy, which proposes migrations within one cluster. */
+export interface MoveFinder {
+  /** Resets the strategy's state at the start of a rebalancing run. */
   begin?(): void;
-  /** Finds the next move worth making, which is then made; false when there is none. */
+  /**
+   * Finds the next worthwhile move and stores it in `instance` and `host`, or returns false if there is none.
+   * The caller is expected to make the move.
+   */
   find(): boolean;
-  /** Up to this standard deviation of demand over cores it makes no move. */
+  /** Returns the standard deviation of host CPU loads up to which the strategy makes no move. */
   tolerated?(): number;
-  /** The move found: which instance goes to which host. */
+  /** The instance that the last successful `find` chose to migrate to `host`. */
   readonly instance: number;
   readonly host: number;
 }
 
-/** The mechanisms that rebalancing makes use of. */
-export interface Uses {
+/** The mechanisms that rebalancing depends on. */
+export interface BalanceDependencies {
   readonly migrations: Migrations;
   readonly demand: Demand;
   readonly placement: Placement;
@@ -42,21 +52,27 @@ export interface Uses {
 
 export class Balance {
   readonly state: ClusterState;
-  readonly uses: Uses;
+  readonly uses: BalanceDependencies;
   readonly cluster: number;
   readonly policy: RebalancingPolicy;
-  /** By position. */
+  /** The hosts of the cluster. A host's position is its index in this array. */
   readonly hosts: Int32Array;
-  /** Demand over cores, or the claimed share of what is scarcer; as of the last `measure`. */
+  /**
+   * The host loads as of the last `measure`. A load is CPU demand divided by cores or, for the
+   * low-utilization strategy, the reserved share of the scarcer resource.
+   */
   readonly loads: Loads;
-  /** By position, for a strategy to note: no move from there pays to a host whose load is lower by less. 0 after any change. */
-  readonly leastGap: Float64Array;
+  /**
+   * A cache for strategies, indexed by host position: the minimum load difference at which any move from that
+   * host could be worthwhile. An entry is reset to 0 when the host's load changes.
+   */
+  readonly minGap: Float64Array;
   private readonly isByClaims: boolean;
-  /** The step of demand that was measured last. */
+  /** A single element with the hourly demand step at which the loads were last measured. */
   private readonly step: Int32Array;
-  private readonly isKept: Kept = ({ must }) => must || this.policy.repairsRules;
+  private readonly isEnforced: RuleFilter = ({ must }) => must || this.policy.repairsRules;
 
-  constructor({ model, engine, state }: Context, uses: Uses, cluster: number) {
+  constructor({ model, engine, state }: Context, uses: BalanceDependencies, cluster: number) {
     const { hosts, rebalancing } = model.clusters[cluster];
     this.state = state;
     this.uses = uses;
@@ -67,84 +83,89 @@ export class Balance {
       engine.arrays,
       hosts.map((host) => model.hosts[host].cores),
     );
-    this.leastGap = engine.arrays.float64(hosts.length);
+    this.minGap = engine.arrays.float64(hosts.length);
     this.isByClaims = rebalancing.strategy === "low-utilization";
     this.step = engine.arrays.int32(1);
   }
 
-  /** Brings the loads up to date. */
+  /** Brings the host loads up to date with the current demand and placement. */
   measure(): void {
     const { state, cluster } = this;
     this.uses.demand.wake(cluster);
     const step = this.uses.demand.forecast.steps[cluster];
     if (step !== this.step[0] && !this.isByClaims) this.measureAll();
     this.step[0] = step;
-    for (
-      let host = state.changedHosts.take(cluster);
-      host !== NONE;
-      host = state.changedHosts.take(cluster)
-    ) {
+    for (let host = state.changedHosts.pop(cluster); host !== NONE; host = state.changedHosts.pop(cluster)) {
       const position = state.positionOf(host);
-      this.leastGap[position] = 0;
+      this.minGap[position] = 0;
       if (!this.takesPart(host)) this.loads.set(position, ABSENT);
       else if (this.isByClaims) this.loads.set(position, this.claimsWith(host, 0, 0));
       else this.loads.set(position, this.demandOn(host) / this.loads.cores[position]);
     }
   }
 
-  /** No look is needed until demand makes loads deviate by more than this, or something else changes. */
+  /**
+   * Skips the cluster's hourly demand events until the standard deviation of its loads would reach
+   * `deviation`, or something else changes. Does nothing while migrations are pending.
+   */
   restWithin(deviation: number): void {
     const { uses, loads, cluster } = this;
     if (uses.migrations.pendingIn(cluster) === 0)
       uses.demand.rest(cluster, loads.perCore, loads.count, deviation);
   }
 
-  /** Demand is another everywhere. */
+  /** Recomputes all host loads after the hourly demand has changed. */
   private measureAll(): void {
     const { state, hosts, cluster, uses } = this;
     this.loads.setAll(hosts, uses.demand.demandOn);
-    this.leastGap.fill(0);
+    this.minGap.fill(0);
     if (uses.migrations.pendingIn(cluster) === 0) return;
     for (const host of hosts) {
-      if (state.departing[host] + state.arriving.count(host) > 0) state.changedHosts.put(cluster, host);
+      if (state.departing[host] + state.arriving.count(host) > 0) state.changedHosts.push(cluster, host);
     }
   }
 
-  /** Cores asked for by an instance. */
+  /** Returns the cores that `instance` currently demands. */
   demandOf(instance: number): number {
     return this.uses.demand.forecast.ofInstance(instance, this.cluster);
   }
 
-  /** Cores asked of a host. */
+  /** Returns the cores demanded on `host`, counting migrating instances at their target. */
   private demandOn(host: number): number {
     const { arriving, departing, firstOn, nextOn, targetOf } = this.state;
     let demand = this.uses.demand.demandOn[host];
-    for (let one = arriving.first(host); one !== NONE; one = arriving.next(one)) demand += this.demandOf(one);
-    for (let one = firstOn[host], left = departing[host]; left > 0; one = nextOn[one]) {
-      if (targetOf[one] === NONE) continue;
-      demand -= this.demandOf(one);
+    for (let instance = arriving.first(host); instance !== NONE; instance = arriving.next(instance))
+      demand += this.demandOf(instance);
+    for (let instance = firstOn[host], left = departing[host]; left > 0; instance = nextOn[instance]) {
+      if (targetOf[instance] === NONE) continue;
+      demand -= this.demandOf(instance);
       left--;
     }
     return demand;
   }
 
-  /** The reserved share of a host's CPU or memory, whichever is larger, with so many cores and bytes more. */
+  /**
+   * Returns the larger of the reserved shares of CPU and memory on `host`, after adding `moreCpu` cores and
+   * `moreMemory` bytes. Instances that are migrating away do not count.
+   */
   claimsWith(host: number, moreCpu: number, moreMemory: number): number {
     const { state } = this;
     const { cores, memory } = state.model.hosts[host];
     let cpu = state.reservedCpu[host] + moreCpu;
     let bytes = state.reservedMemory[host] + moreMemory;
-    for (let one = state.firstOn[host]; one !== NONE; one = state.nextOn[one]) {
-      if (state.targetOf[one] === NONE) continue;
-      cpu -= state.groupOf(one).reservedCpu;
-      bytes -= state.groupOf(one).reservedMemory;
+    for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
+      if (state.targetOf[instance] === NONE) continue;
+      cpu -= state.groupOf(instance).reservedCpu;
+      bytes -= state.groupOf(instance).reservedMemory;
     }
-    return Math.round(Math.max(cpu / cores, bytes / memory) * PARTS) / PARTS;
+    return Math.round(Math.max(cpu / cores, bytes / memory) * SHARE_UNITS) / SHARE_UNITS;
   }
 
-  /** Whether a host is open and not kept free for failover. */
+  /**
+   * Returns whether `host` takes part in rebalancing, which requires that it is open and not a failover host.
+   */
   private takesPart(host: number): boolean {
-    return this.state.isOpen(host) && !this.uses.placement.isKeptFree(host);
+    return this.state.isOpen(host) && !this.uses.placement.isReservedForFailover(host);
   }
 
   isMovable(instance: number): boolean {
@@ -156,10 +177,13 @@ export class Balance {
     );
   }
 
-  /** Positions by rising load, among which are all that are loaded less than `limit` and may take an instance. */
+  /**
+   * Returns host positions in ascending order of load. They include every host with a load below `limit` that
+   * may take `instance`, and possibly others.
+   */
   targetsFor(instance: number, limit: number): Int32Array {
     const { state, loads } = this;
-    const allowed = state.room.confining(instance, this.isKept, FEW_PLACES);
+    const allowed = state.freeCapacity.confining(instance, this.isEnforced, FEW_PLACES);
     if (allowed === undefined || hostsIn(allowed) > NARROW * this.hosts.length) return loads.order();
     const { load } = loads;
     const positions: number[] = [];
@@ -174,7 +198,10 @@ export class Balance {
       : Int32Array.from(positions.sort((a, b) => load[a] - load[b] || a - b));
   }
 
-  /** Whether a position may take an instance under its must rules; under its should rules too where they are repaired. */
+  /**
+   * Returns whether the host at `position` has capacity for `instance` and satisfies its hard rules. Soft
+   * rules must hold too if the policy repairs rule violations.
+   */
   mayTake(instance: number, position: number): boolean {
     const { placement } = this.uses;
     const host = this.hosts[position];

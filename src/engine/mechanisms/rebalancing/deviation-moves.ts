@@ -1,19 +1,19 @@
 /**
- * Strategy `deviation`, as OpenStack Watcher's workload_stabilization: while the standard deviation of the hosts' CPU
- * loads exceeds the policy's, the move of one instance to another host that lowers the deviation most is made,
- * until none lowers it. What a move costs is not weighed. (Watcher tries one random host per instance by default, and
- * all by `host_choice` fullsearch, which is what is modelled.)
+ * The `deviation` rebalancing strategy, modeled on OpenStack Watcher's workload_stabilization. While the
+ * standard deviation of host CPU loads exceeds the policy's limit, it makes the move that lowers it most,
+ * until no move does. Migration costs are ignored. It considers all target hosts, like Watcher's
+ * `host_choice` fullsearch, whereas Watcher by default tries one random host per instance.
  *
- * A move costs some arithmetic for each instance of the hosts that are loaded enough to have the best one.
+ * Finding a move visits each instance on the hosts that are loaded enough to offer the best move.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Balance, Moves } from "./balance.ts";
+import type { Balance, MoveFinder } from "./balance.ts";
 import { ABSENT, ROUNDING } from "./loads.ts";
 
-/** A deviation is larger than the policy's by more than this, or not larger. */
-const EDGE = 1e-9;
+/** The margin by which the standard deviation must exceed the policy's limit, to absorb rounding errors. */
+const TOLERANCE = 1e-9;
 
-export class DeviationMoves implements Moves {
+export class DeviationMoves implements MoveFinder {
   private readonly balance: Balance;
   private best = 0;
   instance = NONE;
@@ -25,7 +25,7 @@ export class DeviationMoves implements Moves {
 
   find(): boolean {
     const { loads, policy, state, hosts } = this.balance;
-    if (!(loads.standardDeviation > policy.deviation + EDGE)) return false;
+    if (!(loads.standardDeviation > policy.deviation + TOLERANCE)) return false;
     const order = loads.order();
     this.best = 0;
     for (let rank = loads.count - 1; rank >= 0 && this.mayBeBetter(order[rank], order[0]); rank--) {
@@ -37,7 +37,10 @@ export class DeviationMoves implements Moves {
     return this.best < 0;
   }
 
-  /** No move does more than bring both hosts to the mean. */
+  /**
+   * Returns whether a move from the host at position `from` could beat the best move so far. No move can do
+   * better than bringing both that host and the least loaded one, at `lowest`, to the mean load.
+   */
   private mayBeBetter(from: number, lowest: number): boolean {
     const { load, mean, count } = this.balance.loads;
     const above = Math.max(0, load[from] - mean);
@@ -45,7 +48,9 @@ export class DeviationMoves implements Moves {
     return ((above * above + below * below) * count) / (count - 1) > -this.best;
   }
 
-  /** Takes note of a move that lowers the deviation more than what was found so far. */
+  /**
+   * Records the best move of `instance` if it lowers the deviation of loads more than the best move so far.
+   */
   private tryMove(instance: number, from: number, lowest: number): void {
     const { loads, hosts } = this.balance;
     const demand = this.balance.demandOf(instance);

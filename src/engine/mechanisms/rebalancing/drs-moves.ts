@@ -1,21 +1,29 @@
 /**
- * Strategy `drs`: while hosts are loaded too unevenly for the threshold, instances go from the most loaded host that
- * has a move worth what it costs to the least loaded host that may take them.
+ * The `drs` rebalancing strategy, modeled on VMware DRS. While the load imbalance exceeds the threshold, it
+ * moves an instance from the most loaded host that has a move worth its cost to the least loaded host that
+ * may take it.
  *
- * By `gainOf` a move of d cores that costs c cores pays only if the loads differ by more than d/2 (1/Cs + 1/Ct) + c/d. With the
- * largest host and the quickest migration in it, that gap tells without a search that most hosts have nothing worth moving.
+ * By `gainOf`, moving d cores at a cost of c cores pays only if the two loads differ by more than d/2 (1/Cs +
+ * 1/Ct) + c/d, where Cs and Ct are the cores of the source and target. Evaluated for the largest host and the
+ * fastest migration, this gap rules out most hosts without a search.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Balance, Moves } from "./balance.ts";
+import type { Balance, MoveFinder } from "./balance.ts";
 import { gainOf, toleratedDeviation } from "./imbalance.ts";
 import { ROUNDING } from "./loads.ts";
 
-export class DrsMoves implements Moves {
+export class DrsMoves implements MoveFinder {
   private readonly balance: Balance;
-  /** Of any move in the cluster: cost, in cores for the policy's time, and gap. */
-  private readonly leastCost: number;
-  private readonly leastGap: number;
-  /** So many of the most loaded hosts have nothing worth moving in this look. */
+  /**
+   * A lower bound on the CPU cost of any migration in the cluster, in cores averaged over the policy's
+   * `stability` time.
+   */
+  private readonly minCost: number;
+  /** A lower bound on the load difference between two hosts at which any move in the cluster pays. */
+  private readonly minGap: number;
+  /**
+   * The number of most loaded hosts that are known to have no worthwhile move in the current rebalancing run.
+   */
   private exhausted = 0;
   instance = NONE;
   host = NONE;
@@ -24,8 +32,8 @@ export class DrsMoves implements Moves {
     this.balance = balance;
     const { uses, policy, cluster, loads } = balance;
     const cost = uses.migrations.leastSeconds(cluster) * policy.migrationCpu;
-    this.leastCost = cost > 0 ? cost / policy.stability : 0;
-    this.leastGap = 2 * Math.sqrt(this.leastCost / loads.mostCores);
+    this.minCost = cost > 0 ? cost / policy.stability : 0;
+    this.minGap = 2 * Math.sqrt(this.minCost / loads.mostCores);
   }
 
   begin(): void {
@@ -36,27 +44,34 @@ export class DrsMoves implements Moves {
     return toleratedDeviation(this.balance.policy.threshold, this.balance.loads.count);
   }
 
-  /** Hosts without a move stay so for the rest of the look, and ahead of all others: moves only bring the loads closer together. */
+  /**
+   * Finds the next worthwhile move, starting from the most loaded host. Hosts without a move are skipped for
+   * the rest of the run: moves only bring loads closer together, so those hosts stay the most loaded and gain
+   * no move.
+   */
   find(): boolean {
-    const { loads, leastGap } = this.balance;
+    const { loads, minGap } = this.balance;
     const { load, count } = loads;
     if (count < 2 || loads.standardDeviation <= this.tolerated()) return false;
     const order = loads.order();
     const lowest = load[order[0]];
-    const enough = Math.max(loads.mean + ROUNDING, lowest + this.leastGap);
+    const enough = Math.max(loads.mean + ROUNDING, lowest + this.minGap);
     for (let rank = count - 1 - this.exhausted; rank > 0 && load[order[rank]] > enough; rank--) {
       const from = order[rank];
-      if (load[from] - lowest <= leastGap[from] || !this.findFrom(from, order)) continue;
+      if (load[from] - lowest <= minGap[from] || !this.findFrom(from, order)) continue;
       this.exhausted = count - 1 - rank;
       return true;
     }
     return false;
   }
 
-  /** Of the instances on a host, the one whose move to the least loaded host for it evens out the loads most. */
+  /**
+   * Selects the instance on the host at position `from` whose move to its least loaded eligible host evens
+   * out the loads most. Returns false if no move is worthwhile.
+   */
   private findFrom(from: number, order: Int32Array): boolean {
     const balance = this.balance;
-    const { state, loads, hosts, leastGap } = balance;
+    const { state, loads, hosts, minGap } = balance;
     const perCore = (1 / loads.cores[from] + 1 / loads.mostCores) / 2;
     const widest = loads.load[from] - loads.load[order[0]];
     let least = Infinity;
@@ -64,7 +79,7 @@ export class DrsMoves implements Moves {
     for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
       const demand = balance.demandOf(instance);
       if (demand === 0) continue;
-      const gap = demand * perCore + this.leastCost / demand;
+      const gap = demand * perCore + this.minCost / demand;
       if (gap < least) least = gap;
       if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - ROUNDING) continue;
       const to = balance.isMovable(instance) ? this.targetFor(instance, loads.load[from] - gap) : NONE;
@@ -75,11 +90,13 @@ export class DrsMoves implements Moves {
       this.instance = instance;
       this.host = hosts[to];
     }
-    leastGap[from] = least;
+    minGap[from] = least;
     return best < 0;
   }
 
-  /** Position of the least loaded host below `limit` that may take an instance, or -1. */
+  /**
+   * Returns the position of the least loaded host with a load below `limit` that may take `instance`, or -1.
+   */
   private targetFor(instance: number, limit: number): number {
     const { load } = this.balance.loads;
     const order = this.balance.targetsFor(instance, limit);
@@ -89,7 +106,10 @@ export class DrsMoves implements Moves {
     return NONE;
   }
 
-  /** Whether the gain, if loads stay as they are for the policy's time, exceeds the CPU spent on migrating. */
+  /**
+   * Returns whether the gain of a move, sustained for the policy's `stability` time, exceeds the CPU that the
+   * migration consumes.
+   */
   private isWorthIt(instance: number, from: number, to: number): boolean {
     const { loads, hosts, policy, uses } = this.balance;
     const { load, cores } = loads;

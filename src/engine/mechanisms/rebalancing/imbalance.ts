@@ -1,23 +1,30 @@
-/** What DRS makes of uneven loads: how urgent moves are, and what one is good for. */
+/** The formulas of the VMware DRS model: how much load imbalance is tolerated, and how much a move gains. */
 
-/** Deviation of one step of the threshold, with one host. */
+/**
+ * The standard deviation of loads that one level of the DRS threshold corresponds to, before dividing by
+ * sqrt(hosts).
+ */
 const STEP = 0.1;
-/** So that a deviation at the edge of a step is not taken for the next one. */
+/**
+ * A tolerance that keeps a deviation exactly at a threshold level from being rounded up to the next level.
+ */
 const ROUNDING = 1e-9;
 
 /**
- * The standard deviation of loads up to which no moves are made. Their priority, 1 (most urgent) to 5, is 6 - ceil(deviation / 0.1 *
- * sqrt(hosts)), VMware's old measure (KB 1007485, retold at vbrownbag.com, 2010/06), and has to be at most the threshold: at 3 that
- * takes a deviation above 0.2 / sqrt(hosts). At 1 only rules are looked after.
+ * Returns the standard deviation of host loads up to which DRS makes no moves. By VMware's older formula (KB
+ * 1007485, as quoted on vbrownbag.com, 2010/06), a move has a priority from 1 (most urgent) to 5 of 6 -
+ * ceil(deviation / 0.1 * sqrt(hosts)), which must not exceed `threshold`. Threshold 3 therefore acts above
+ * 0.2 / sqrt(hosts), and threshold 1 only repairs rule violations.
  */
 export function toleratedDeviation(threshold: number, hosts: number): number {
   return threshold <= 1 ? Infinity : ((5 - threshold + ROUNDING) * STEP) / Math.sqrt(hosts);
 }
 
 /**
- * What a move is good for: by how much it lowers contention, in cores. Waiting for CPU is taken to grow with the load
- * of a host, so a host's total is demand^2 / (2 cores); moving d cores from load Ls to load Lt lowers the sum by
- * d (Ls - Lt) - d^2 / 2 (1/Cs + 1/Ct).
+ * Returns how much moving `demand` cores between two hosts lowers CPU contention, in cores. Waiting for CPU
+ * is assumed to grow with load, so a host's contention is demand^2 / (2 cores). Moving d cores from a source
+ * with load Ls and Cs cores to a target with load Lt and Ct cores then gains d (Ls - Lt) - d^2 / 2 (1/Cs +
+ * 1/Ct).
  */
 export function gainOf(
   demand: number,

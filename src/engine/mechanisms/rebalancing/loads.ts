@@ -1,34 +1,45 @@
 /**
- * The loads of the hosts of one cluster, by position, with their mean, their population standard deviation and their order. Part of
- * the state: it is kept from look to look, so that a change of one host costs two binary searches, and it is sorted only if asked.
+ * The loads of a cluster's hosts, indexed by position in the cluster, with their mean, population standard
+ * deviation and sort order. They persist in the simulation state between rebalancing runs, so changing one
+ * load costs two binary searches. Sorting is done only on demand.
  */
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { sortPositions } from "../../../kernel/sort-positions.ts";
 
-/** The load of a host that takes no part. */
+/** The sentinel load of a host that does not take part in rebalancing. */
 export const ABSENT = Infinity;
 
-/** Loads, or sums of their squares, that differ by less are equal: the first of equals is taken, not what rounding makes of them. */
+/**
+ * The tolerance within which loads, or sums of their squares, count as equal, so that ties go to the first
+ * candidate regardless of rounding errors.
+ */
 export const ROUNDING = 1e-12;
 
-/** Ranks that a loop shifts sooner than `copyWithin` is called. */
-const NEAR = 48;
+/** The number of entries up to which shifting them in a loop is faster than `copyWithin`. */
+const LOOP_SHIFT_MAX = 48;
 
 export class Loads {
   readonly cores: Float64Array;
   readonly fewestCores: number;
   readonly mostCores: number;
   readonly load: Float64Array;
-  /** Load of one core; 0 where a host takes no part. */
+  /**
+   * The load that one core of demand adds to each host, or 0 for a host that does not take part in
+   * rebalancing.
+   */
   readonly perCore: Float64Array;
-  /** Of the hosts that take part: how many there are; their loads, the squares of these, and loads times cores, summed. */
+  /** A single element with the number of hosts that take part in rebalancing. */
   private readonly members: Int32Array;
+  /**
+   * Three sums over the participating hosts: of their loads, their squared loads, and their loads times
+   * cores.
+   */
   private readonly sums: Float64Array;
   private readonly ranking: Int32Array;
   private readonly isSorted: Uint8Array;
-  private readonly spare: Int32Array;
+  private readonly scratch: Int32Array;
 
-  /** Of hosts with so many cores each. */
+  /** Creates the loads of hosts with the given numbers of `cores`. Initially no host takes part. */
   constructor(arrays: StateArrays, cores: readonly number[]) {
     this.cores = Float64Array.from(cores);
     this.fewestCores = cores.reduce((a, b) => Math.min(a, b), Infinity);
@@ -39,10 +50,10 @@ export class Loads {
     this.sums = arrays.float64(3);
     this.ranking = arrays.int32(cores.length);
     this.isSorted = arrays.uint8(1);
-    this.spare = new Int32Array(cores.length + 2);
+    this.scratch = new Int32Array(cores.length + 2);
   }
 
-  /** Hosts that take part. */
+  /** The number of hosts that take part in rebalancing. */
   get count(): number {
     return this.members[0];
   }
@@ -51,7 +62,7 @@ export class Loads {
     return this.sums[0] / this.count;
   }
 
-  /** Of load times cores. */
+  /** The mean CPU demand (load times cores) of the participating hosts, in cores. */
   get meanDemand(): number {
     return this.sums[2] / this.count;
   }
@@ -61,19 +72,28 @@ export class Loads {
     return variance > ROUNDING ? Math.sqrt(variance) : 0;
   }
 
-  /** Positions by rising load, the first of equals first: the first `count` of them take part. */
+  /**
+   * Returns all host positions in ascending order of load, with ties in order of position. The first `count`
+   * are the hosts that take part in rebalancing.
+   */
   order(): Int32Array {
-    if (this.isSorted[0] === 0) sortPositions(this.ranking, this.load, this.spare);
+    if (this.isSorted[0] === 0) sortPositions(this.ranking, this.load, this.scratch);
     this.isSorted[0] = 1;
     return this.ranking;
   }
 
-  /** How many hosts are loaded less; the order must have been asked for. */
+  /**
+   * Returns the number of hosts whose load is below `load`. The loads must have been sorted by calling
+   * `order`.
+   */
   countBelow(load: number): number {
     return this.rankOf(0, load);
   }
 
-  /** Sets the loads of all that take part: of the `hosts` at the positions, by the cores asked of each host. */
+  /**
+   * Recomputes the load of every participating host. `hosts` maps positions to hosts, and `demandOn` holds
+   * the cores demanded on each host.
+   */
   setAll(hosts: Int32Array, demandOn: Float64Array): void {
     const { load, cores } = this;
     let sum = 0;
@@ -81,12 +101,12 @@ export class Loads {
     let demand = 0;
     for (let position = 0; position < load.length; position++) {
       if (load[position] === Infinity) continue;
-      const asked = demandOn[hosts[position]];
-      const own = asked / cores[position];
-      load[position] = own;
-      sum += own;
-      squares += own * own;
-      demand += asked;
+      const hostDemand = demandOn[hosts[position]];
+      const hostLoad = hostDemand / cores[position];
+      load[position] = hostLoad;
+      sum += hostLoad;
+      squares += hostLoad * hostLoad;
+      demand += hostDemand;
     }
     this.sums[0] = sum;
     this.sums[1] = squares;
@@ -104,12 +124,18 @@ export class Loads {
     this.perCore[position] = load === ABSENT ? 0 : 1 / this.cores[position];
   }
 
-  /** By how much count * variance changes when `demand` cores move from one position to another. */
+  /**
+   * Returns the change in the loads' sum of squared deviations (count * variance) if `demand` cores move from
+   * position `from` to position `to`.
+   */
   changeOfSpread(from: number, to: number, demand: number): number {
     return this.changeBy(from, to, demand / this.cores[from], demand / this.cores[to]);
   }
 
-  /** No move of so many cores to a host that is loaded as `to` is, or more, changes it by less, whatever the size of that host. */
+  /**
+   * Returns a lower bound on `changeOfSpread` for moving `demand` cores from position `from` to a host of any
+   * size that is at least as loaded as the host at position `to`.
+   */
   leastChangeOfSpread(from: number, to: number, demand: number): number {
     if (this.fewestCores === this.mostCores) return this.changeOfSpread(from, to, demand);
     const down = demand / this.cores[from];
@@ -118,7 +144,10 @@ export class Loads {
     return this.changeBy(from, to, down, up);
   }
 
-  /** The difference of the sums of squares about the mean, less what the mean's own shift takes away. */
+  /**
+   * Returns the change in the sum of squared deviations if the load at `from` falls by `down` and that at
+   * `to` rises by `up`. The last term corrects for the shift of the mean.
+   */
   private changeBy(from: number, to: number, down: number, up: number): number {
     const { load, mean } = this;
     const shift = up - down;
@@ -138,14 +167,14 @@ export class Loads {
     const from = this.rankOf(position, before);
     const to = this.rankOf(position, load) - (load > before ? 1 : 0);
     const step = to > from ? 1 : -1;
-    if (to > from + NEAR) order.copyWithin(from, from + 1, to + 1);
-    else if (to < from - NEAR) order.copyWithin(to + 1, to, from);
+    if (to > from + LOOP_SHIFT_MAX) order.copyWithin(from, from + 1, to + 1);
+    else if (to < from - LOOP_SHIFT_MAX) order.copyWithin(to + 1, to, from);
     else for (let rank = from; rank !== to; rank += step) order[rank] = order[rank + step];
     order[to] = position;
   }
 
-  /** How many stand before a position with this load. */
-  private rankOf(position: number, own: number): number {
+  /** Returns how many hosts would sort before the host at `position` if its load were `value`. */
+  private rankOf(position: number, value: number): number {
     const { load } = this;
     const order = this.ranking;
     let low = 0;
@@ -153,7 +182,7 @@ export class Loads {
     while (low < high) {
       const middle = (low + high) >> 1;
       const other = order[middle];
-      if (load[other] < own || (load[other] === own && other < position)) low = middle + 1;
+      if (load[other] < value || (load[other] === value && other < position)) low = middle + 1;
       else high = middle;
     }
     return low;

@@ -1,22 +1,23 @@
 /**
- * Strategy `low-utilization`, as LowNodeUtilization of the Kubernetes descheduler: what counts is not use but claims, a
- * host's load being its reserved share of CPU or of memory, whichever is larger. Only if there are hosts at or below
- * `below`, hosts above `above` give them instances, those of the lowest restart priority first, until they are not
- * above it any more; nobody is brought above it.
+ * The `low-utilization` rebalancing strategy, modeled on the Kubernetes descheduler's LowNodeUtilization. A
+ * host's load is the larger of its reserved shares of CPU and memory, not its actual use. Hosts with a load
+ * over `above` shed instances, lowest restart priority first, to hosts at or under `below`, until they are no
+ * longer over `above`. No move pushes a host over `above`.
  *
- * A move costs a pass over the instances of the host it leaves.
+ * Finding a move takes one pass over the instances of its source host.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Balance, Moves } from "./balance.ts";
+import type { Balance, MoveFinder } from "./balance.ts";
 
-/** Sums of the same reservations may differ by so much, as a share of a host. */
+/** The tolerance for rounding errors in sums of reservations, as a share of a host's capacity. */
 const ROUNDING = 1e-9;
 
-export class LowUtilizationMoves implements Moves {
+export class LowUtilizationMoves implements MoveFinder {
   private readonly balance: Balance;
-  // The look under way. Idle are the hosts that were when it began: all that have taken something since, and none that has given.
-  private readonly takers = new Set<number>();
-  private readonly givers = new Set<number>();
+  // The hosts that have received or shed an instance in the current run. Targets must have been underutilized
+  // when the run began, which includes every receiver and excludes every donor.
+  private readonly receivers = new Set<number>();
+  private readonly donors = new Set<number>();
   instance = NONE;
   host = NONE;
 
@@ -25,17 +26,17 @@ export class LowUtilizationMoves implements Moves {
   }
 
   begin(): void {
-    if (this.takers.size === 0) return;
-    this.takers.clear();
-    this.givers.clear();
+    if (this.receivers.size === 0) return;
+    this.receivers.clear();
+    this.donors.clear();
   }
 
   find(): boolean {
     const { loads, policy } = this.balance;
     const { load } = loads;
     const order = loads.order();
-    if (this.takers.size === 0 && !this.isIdle(order[0])) return false;
-    // The most loaded first, and of equals the first.
+    if (this.receivers.size === 0 && !this.isUnderutilized(order[0])) return false;
+    // Visit the hosts in descending order of load, and hosts with equal loads in order of position.
     for (let end = loads.count; end > 0 && load[order[end - 1]] > policy.above + ROUNDING; ) {
       const first = loads.countBelow(load[order[end - 1]]);
       for (let rank = first; rank < end; rank++) if (this.findFrom(order[rank])) return true;
@@ -44,7 +45,10 @@ export class LowUtilizationMoves implements Moves {
     return false;
   }
 
-  /** Moves the first of the instances of lowest priority that some idle host can take. */
+  /**
+   * Selects the lowest-priority instance on the host at position `from` that an underutilized host can take.
+   * Returns false if there is none.
+   */
   private findFrom(from: number): boolean {
     const { state, hosts } = this.balance;
     let lowest = NONE;
@@ -60,23 +64,23 @@ export class LowUtilizationMoves implements Moves {
     }
     if (to === NONE) return false;
     this.host = hosts[to];
-    this.givers.add(from);
-    this.takers.add(to);
+    this.donors.add(from);
+    this.receivers.add(to);
     return true;
   }
 
-  /** Position of the least loaded of the idle hosts that may take the instance, or -1. */
+  /** Returns the position of the least loaded underutilized host that may take `instance`, or -1. */
   private targetFor(instance: number): number {
     const { loads, policy } = this.balance;
     for (const to of this.balance.targetsFor(instance, policy.below + 2 * ROUNDING)) {
-      if (!this.isIdle(to)) break;
-      if (!this.givers.has(to) && this.mayTake(instance, to)) return to;
+      if (!this.isUnderutilized(to)) break;
+      if (!this.donors.has(to) && this.mayTake(instance, to)) return to;
     }
-    const takers = [...this.takers].sort((a, b) => loads.load[a] - loads.load[b] || a - b);
-    return takers.find((to) => this.mayTake(instance, to)) ?? NONE;
+    const receivers = [...this.receivers].sort((a, b) => loads.load[a] - loads.load[b] || a - b);
+    return receivers.find((to) => this.mayTake(instance, to)) ?? NONE;
   }
 
-  private isIdle(position: number): boolean {
+  private isUnderutilized(position: number): boolean {
     const { loads, policy } = this.balance;
     return loads.load[position] <= policy.below + ROUNDING;
   }

@@ -1,17 +1,18 @@
 /**
- * Strategy `overload`, as OpenStack Watcher's workload_balance and in kind Nutanix ADS: nothing happens until a host's
- * CPU load reaches `above`. Then the most loaded such host gives the instance that brings it closest to the mean
- * demand of all hosts without going below it, to the least loaded host that stays below `above` with it.
+ * The `overload` rebalancing strategy, modeled on OpenStack Watcher's workload_balance and similar to Nutanix
+ * ADS. It acts only when a host's CPU load reaches `above`. The most loaded such host then sheds the instance
+ * that brings it closest to the mean demand without going below it. The target is the least loaded host that
+ * stays below `above` with that instance.
  *
- * A move costs a pass over the instances of overloaded hosts.
+ * Finding a move takes one pass over the instances of the overloaded hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Balance, Moves } from "./balance.ts";
+import type { Balance, MoveFinder } from "./balance.ts";
 
-/** Cores or loads that differ by less are equal. */
-const EDGE = 1e-9;
+/** The tolerance within which CPU demands or loads count as equal. */
+const TOLERANCE = 1e-9;
 
-export class OverloadMoves implements Moves {
+export class OverloadMoves implements MoveFinder {
   private readonly balance: Balance;
   instance = NONE;
   host = NONE;
@@ -23,8 +24,8 @@ export class OverloadMoves implements Moves {
   find(): boolean {
     const { loads, policy } = this.balance;
     const { load, cores, count } = loads;
-    const above = policy.above - EDGE;
-    // No value is further from the mean than so many deviations (Samuelson 1968).
+    const above = policy.above - TOLERANCE;
+    // By Samuelson's inequality (1968), no load is more than sqrt(count) standard deviations above the mean.
     if (loads.mean + loads.standardDeviation * Math.sqrt(count) < above) return false;
     const order = loads.order();
     for (let rank = count - 1; rank >= 0 && load[order[rank]] >= above; rank--) {
@@ -34,14 +35,17 @@ export class OverloadMoves implements Moves {
     return false;
   }
 
-  /** Sets the move of what fits best into the `excess` of a host over the mean, cores. */
+  /**
+   * Selects the largest movable instance on the host at position `from` whose demand is within `excess`, the
+   * cores by which the host exceeds the mean. Returns false if there is none.
+   */
   private findFrom(from: number, excess: number, above: number): boolean {
     const { state, hosts } = this.balance;
-    // What asks for nothing would relieve nobody.
+    // Starting at 0 excludes instances without demand, because moving them would not relieve the host.
     let largest = 0;
     for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
       const demand = this.balance.demandOf(instance);
-      if (demand <= largest || demand > excess + EDGE || !this.balance.isMovable(instance)) continue;
+      if (demand <= largest || demand > excess + TOLERANCE || !this.balance.isMovable(instance)) continue;
       const to = this.targetFor(instance, demand, above);
       if (to === NONE) continue;
       largest = demand;
@@ -51,7 +55,10 @@ export class OverloadMoves implements Moves {
     return largest > 0;
   }
 
-  /** Position of the least loaded host that may take the instance and stays below `above` with it, or -1. */
+  /**
+   * Returns the position of the least loaded host that may take `instance` and stays below `above` with it,
+   * or -1.
+   */
   private targetFor(instance: number, demand: number, above: number): number {
     const { loads } = this.balance;
     for (const to of this.balance.targetsFor(instance, above)) {

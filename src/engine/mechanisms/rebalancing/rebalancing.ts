@@ -1,7 +1,7 @@
 /**
- * The rebalancing controller of each cluster: at its clock, and only if something has changed since it last looked, it
- * first moves instances that break placement rules, if the platform does so, and then makes the moves its strategy
- * finds, so many a look.
+ * The rebalancing controller of each cluster. It runs at fixed intervals, but only if something has changed
+ * since its last run. It first moves instances that violate placement rules, if the platform repairs those,
+ * and then makes the moves that its strategy finds, up to `movesPerRun` in total.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
@@ -12,14 +12,14 @@ import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { type MigrationReason, REBALANCING, RULE } from "../migration/outcomes.ts";
 import type { Placement } from "../placement/placement.ts";
-import { Balance, type Moves } from "./balance.ts";
+import { Balance, type MoveFinder } from "./balance.ts";
 import { DeviationMoves } from "./deviation-moves.ts";
 import { DrsMoves } from "./drs-moves.ts";
 import { LowUtilizationMoves } from "./low-utilization-moves.ts";
 import { OverloadMoves } from "./overload-moves.ts";
 import { RuleRepair } from "./rule-repair.ts";
 
-const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: Balance) => Moves> = {
+const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: Balance) => MoveFinder> = {
   drs: DrsMoves,
   deviation: DeviationMoves,
   overload: OverloadMoves,
@@ -28,21 +28,21 @@ const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: Balance) =
 
 interface Controller {
   readonly balance: Balance;
-  readonly moves: Moves;
+  readonly moves: MoveFinder;
 }
 
 export class Rebalancing {
   private readonly context: Context;
   private readonly migrations: Migrations;
   private readonly rules: RuleRepair;
-  /** By cluster, where there is one. */
+  /** The rebalancing controller of each cluster, or undefined for a cluster without rebalancing. */
   private readonly controllers: readonly (Controller | undefined)[];
   private readonly cause: number;
   private readonly timer: number;
-  /** By cluster: 1 when a look was missed because management was down. */
+  /** 1 for each cluster that missed a rebalancing run because its management plane was down. */
   private readonly missed: Uint8Array;
 
-  // The look under way; set anew by each.
+  // These fields hold the state of the current rebalancing run, and each run resets them.
   private movesLeft = 0;
   private isIncidentOpen = false;
 
@@ -62,7 +62,8 @@ export class Rebalancing {
   }
 
   /**
-   * Loads, hosts or places in a cluster have changed, at a time, s: it is looked at when the controller's clock next ticks.
+   * Schedules a rebalancing run for the controller's first tick after `since`, the time in seconds at which
+   * loads, hosts or placements in `cluster` changed.
    */
   changed(cluster: number, since = this.context.engine.queue.now): void {
     const { model, engine } = this.context;
@@ -72,7 +73,7 @@ export class Rebalancing {
     if (next >= engine.queue.now) engine.queue.schedule(this.timer + cluster, next);
   }
 
-  /** A look missed meanwhile is made up for. */
+  /** Schedules a rebalancing run if `cluster` missed one while its management plane was down. */
   managementReturned(cluster: number): void {
     if (this.missed[cluster] === 1) this.changed(cluster);
   }
@@ -85,26 +86,29 @@ export class Rebalancing {
     this.movesLeft = movesPerRun;
     this.isIncidentOpen = false;
     const { balance, moves } = this.controllers[cluster] as Controller;
-    const wereKept = !repairsRules || this.repairRules(cluster);
+    const wereSatisfied = !repairsRules || this.repairRules(cluster);
     this.balance(balance, moves);
-    if (wereKept && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
+    if (wereSatisfied && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
   }
 
-  /** Must rules first. True when there was nothing to repair. */
+  /**
+   * Requests migrations that repair the violated placement rules of `cluster`, hard rules first. Returns true
+   * if no rule was violated.
+   */
   private repairRules(cluster: number): boolean {
     const { model, state } = this.context;
     const { broken } = state.rules;
     if (broken.count === 0) return true;
-    let wereKept = true;
+    let wereSatisfied = true;
     for (const must of [true, false]) {
       for (let rule = broken.next(0); rule !== NONE; rule = broken.next(rule + 1)) {
-        const own = model.rules[rule];
-        if (own.must !== must || state.clusterOf(own.instances[0]) !== cluster) continue;
-        wereKept = false;
+        const spec = model.rules[rule];
+        if (spec.must !== must || state.clusterOf(spec.instances[0]) !== cluster) continue;
+        wereSatisfied = false;
         this.repair(cluster, rule);
       }
     }
-    return wereKept;
+    return wereSatisfied;
   }
 
   private repair(cluster: number, rule: number): void {
@@ -117,7 +121,7 @@ export class Rebalancing {
     }
   }
 
-  private balance(balance: Balance, moves: Moves): void {
+  private balance(balance: Balance, moves: MoveFinder): void {
     moves.begin?.();
     for (let left = this.movesLeft; left > 0; left--) {
       balance.measure();
@@ -126,7 +130,10 @@ export class Rebalancing {
     }
   }
 
-  /** Asks for a migration; the first of a run opens the incident that all of its moves belong to. */
+  /**
+   * Requests a migration if it is possible. The first request of a run opens the incident that all moves of
+   * that run belong to.
+   */
   private request(cluster: number, instance: number, host: number, reason: MigrationReason): void {
     if (!this.migrations.isPossible(instance, host)) return;
     if (!this.isIncidentOpen) {

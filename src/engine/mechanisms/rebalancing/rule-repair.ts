@@ -1,19 +1,19 @@
 /**
- * Which placement rules are broken, and where an instance would have to go to obey them. An instance that is being
- * migrated counts as at its target, so that only one of two that must be apart is moved.
+ * Finds the instances that violate placement rules, and hosts where they would comply. A migrating instance
+ * counts at its target, so only one of two instances that must be kept apart is moved.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
-import { ORDINARY, type Placement, type PlacementWish } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
 
-const INSISTING: PlacementWish = { ...ORDINARY, insist: true };
+const STRICT_PLACEMENT: PlacementOptions = { ...DEFAULT_PLACEMENT, requireSoftRules: true };
 
 export class RuleRepair {
   private readonly context: Context;
   private readonly placement: Placement;
 
-  // The search under way.
+  // The instance for which `hostObeying` is currently searching a host.
   private instance = NONE;
   private readonly isOther = (host: number) => host !== this.context.state.hostOf[this.instance];
 
@@ -22,18 +22,18 @@ export class RuleRepair {
     this.placement = placement;
   }
 
-  /** Whether an instance that is not being migrated runs where a rule does not want it. */
+  /** Returns whether `instance`, which must not be migrating, runs on a host where it violates `rule`. */
   isBroken(rule: number, instance: number): boolean {
     const { state } = this.context;
     return state.phase[instance] === RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance]);
   }
 
-  /** The host an instance has to be moved to for the rule's sake, or -1. */
+  /** Returns another host on which `instance` would satisfy `rule`, or -1 if there is none. */
   hostObeying(rule: number, instance: number): number {
     this.instance = instance;
     return this.placement.choose(
       instance,
-      this.context.model.rules[rule].must ? ORDINARY : INSISTING,
+      this.context.model.rules[rule].must ? DEFAULT_PLACEMENT : STRICT_PLACEMENT,
       this.isOther,
     );
   }

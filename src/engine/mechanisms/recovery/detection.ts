@@ -1,24 +1,27 @@
 /**
- * Detection: how a cluster notices that a host is gone or cut off, and what it makes of it.
+ * Failure detection: decides when a failed or disconnected host is declared dead, and fences it. One of two
+ * observers monitors the hosts.
  *
- * Either one host is the primary and watches the others. When another host dies the primary declares it dead after its
- * clocks have run out; when the primary itself dies the rest first elect a successor, and nothing is noticed meanwhile.
- * A host that loses its management network declares itself isolated (isolation.ts).
+ * A primary host (vSphere HA) declares another host dead when the detection timers expire. If the primary
+ * itself fails, the others elect a successor, and nothing is detected meanwhile. A host that loses its
+ * management network declares itself isolated (isolation.ts).
  *
- * Or the management service watches (a Kubernetes control plane, a cluster manager with a quorum of the hosts). The clocks
- * of a host that has gone silent run only while it is up and begin anew when it is back. A silent host may still run; where
- * the platform fences, it is reset at the verdict, and only then is what it ran restarted elsewhere; others give it up after a
- * while (late-hosts.ts). No verdict is given while too few hosts are healthy: then it is probably not the hosts that are ill.
+ * A management plane (Kubernetes, or a cluster manager with a host quorum) runs the timers only while it is
+ * up, and restarts them when it returns. A silent host may still be running. Some platforms fence it by a
+ * reset before they restart its instances elsewhere, and others evict it after a toleration period
+ * (host-eviction.ts).
+ *
+ * No host is declared dead while too few hosts are healthy, because the fault then probably lies elsewhere.
  */
 
-import { Bits } from "../../../kernel/bits.ts";
+import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import { HOST_UP } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
-/** Of hosts, when a share of them is compared with a number. */
+/** The tolerance for rounding errors when a fraction of a cluster's hosts is compared with a host count. */
 const ROUNDING = 1e-9;
 
 export class Detection {
@@ -29,16 +32,25 @@ export class Detection {
   private readonly graceTimer: number;
   private readonly streams: Int32Array;
   private readonly managementStreams: Int32Array;
-  /** By cluster: its primary, and the time until which nobody watches. */
+  /** For each cluster, its primary host, or `NONE`. */
   private readonly primary: Int32Array;
-  private readonly blindnessEnds: Float64Array;
-  /** Hosts from their silence to the verdict. */
-  private readonly unnoticed: Bits;
-  /** By host: 1 from the loss of what it ran to the verdict, though it may be up and seen again. */
-  private readonly hasLost: Uint8Array;
-  /** By host: what its clocks take in all and after fencing; when they run out. */
-  private readonly clocks: Float64Array;
+  /**
+   * For each cluster, the time from which its hosts are monitored again, in seconds, or Infinity if that is
+   * not yet known.
+   */
+  private readonly monitoredFrom: Float64Array;
+  /** The hosts that have gone silent and have not yet been declared dead. */
+  private readonly suspected: BitSet;
+  /**
+   * For each host, 1 from the loss of its instances until it is declared dead, even if it is back up
+   * meanwhile.
+   */
+  private readonly hasLostInstances: Uint8Array;
+  /** For each suspected host, the total of its detection, fencing and preparation times, in seconds. */
+  private readonly totalDelay: Float64Array;
+  /** For each suspected host, the portion of `totalDelay` that follows fencing, in seconds. */
   private readonly afterFencing: Float64Array;
+  /** For each suspected host, the time at which its timers expire, in seconds. */
   private readonly due: Float64Array;
   private readonly incident: Int32Array;
 
@@ -56,10 +68,10 @@ export class Detection {
       engine.stream(`${name}|management back`),
     );
     this.primary = engine.arrays.int32(clusters);
-    this.blindnessEnds = engine.arrays.float64(clusters);
-    this.unnoticed = new Bits(hosts, (length) => engine.arrays.int32(length));
-    this.hasLost = engine.arrays.uint8(hosts);
-    this.clocks = engine.arrays.float64(hosts);
+    this.monitoredFrom = engine.arrays.float64(clusters);
+    this.suspected = new BitSet(hosts, (length) => engine.arrays.int32(length));
+    this.hasLostInstances = engine.arrays.uint8(hosts);
+    this.totalDelay = engine.arrays.float64(hosts);
     this.afterFencing = engine.arrays.float64(hosts);
     this.due = engine.arrays.float64(hosts);
     this.incident = engine.arrays.int32(hosts);
@@ -68,47 +80,52 @@ export class Detection {
     });
   }
 
-  /** Time 0: who is up watches already. */
+  /**
+   * Initializes monitoring at time 0. An observer that is up monitors immediately, without a takeover delay.
+   */
   begin(): void {
     const { model, engine } = this.context;
     model.clusters.forEach(({ recovery }, cluster) => {
       if (recovery.detection === "none") return;
       const isByPrimary = recovery.detection === "primary";
-      // Hosts that are instances may not be up yet.
+      // Choose the primary again, because nested hosts may not be up yet.
       if (isByPrimary) this.primary[cluster] = this.successor(cluster);
       const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
-      this.blindnessEnds[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
+      this.monitoredFrom[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
       engine.queue.cancel(this.watchTimer + cluster);
       engine.queue.cancel(this.graceTimer + cluster);
     });
   }
 
-  /** Whether somebody can restart instances now: whoever watches is there and has taken over, or nobody is needed. */
+  /**
+   * Returns whether failure detection allows restarts in `cluster` now: its observer is up and has taken
+   * over, or the cluster has no observer.
+   */
   isWatching(cluster: number): boolean {
     const { model, engine } = this.context;
     return (
-      model.clusters[cluster].recovery.detection === "none" || engine.queue.now >= this.blindnessEnds[cluster]
+      model.clusters[cluster].recovery.detection === "none" || engine.queue.now >= this.monitoredFrom[cluster]
     );
   }
 
-  /** Whether whoever watches is about to give a verdict on a host. */
+  /** Returns whether `host` is scheduled to be declared dead. */
   isDeciding(host: number): boolean {
     return this.context.engine.queue.isPending(this.verdictTimer + host);
   }
 
-  /** The cluster's primary, or -1. */
+  /** Returns the primary host of `cluster`, or -1 if it has none. */
   primaryOf(cluster: number): number {
     return this.primary[cluster];
   }
 
-  /** Time from which somebody watches a cluster again, s. */
+  /** Returns the time from which the hosts of `cluster` are monitored again, in seconds. */
   blindUntil(cluster: number): number {
-    return this.blindnessEnds[cluster];
+    return this.monitoredFrom[cluster];
   }
 
   hostLost(host: number): void {
     const { cluster } = this.context.model.hosts[host];
-    this.hasLost[host] = 1;
+    this.hasLostInstances[host] = 1;
     this.hostSilent(host);
     if (host === this.primary[cluster]) this.electPrimary(cluster, host);
   }
@@ -118,12 +135,12 @@ export class Detection {
     const { cluster } = model.hosts[host];
     const { detection } = model.clusters[cluster].recovery;
     if (detection === "primary" && this.primary[cluster] === NONE) this.electPrimary(cluster, host);
-    if (!state.isInTouch(host)) return;
-    if (detection === "management") this.forget(host);
+    if (!state.isConnected(host)) return;
+    if (detection === "management") this.cancelDetection(host);
     this.reconsider(cluster);
   }
 
-  /** The host leaves for maintenance: if it is the primary it hands over, which costs no time. */
+  /** Hands over the primary role, without delay, if the host that is leaving for maintenance holds it. */
   hostTakenOut(host: number): void {
     const { cluster } = this.context.model.hosts[host];
     if (host !== this.primary[cluster]) return;
@@ -132,7 +149,7 @@ export class Detection {
     else this.primary[cluster] = successor;
   }
 
-  /** The host, which is up, lost its management network, alone or with a part of the cluster. */
+  /** Handles a running host that has lost its management network, either alone or in a partition. */
   hostCutOff(host: number): void {
     const { model } = this.context;
     const { cluster } = model.hosts[host];
@@ -140,11 +157,14 @@ export class Detection {
     if (model.clusters[cluster].recovery.whenSilent !== "leave") this.hostSilent(host);
   }
 
-  /** A reason for the host to be out of touch is gone; if it was the last and the host ran on, nothing was noticed. */
+  /**
+   * Handles the end of one reason for `host` to be disconnected. If that was the last reason and the host
+   * kept running, the pending detection is canceled.
+   */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;
-    const ranOn = this.hasLost[host] === 0;
-    if (whenSilent !== "leave" && ranOn && this.context.state.isInTouch(host)) this.forget(host);
+    const ranOn = this.hasLostInstances[host] === 0;
+    if (whenSilent !== "leave" && ranOn && this.context.state.isConnected(host)) this.cancelDetection(host);
     this.hostReturned(host);
   }
 
@@ -165,104 +185,120 @@ export class Detection {
       queue.cancel(this.graceTimer + cluster);
       return;
     }
-    this.blindnessEnds[cluster] =
+    this.monitoredFrom[cluster] =
       queue.now + sample(managementBackAfter, streams, this.managementStreams[cluster]);
-    queue.schedule(this.watchTimer + cluster, this.blindnessEnds[cluster]);
-    this.beginAnew(cluster);
+    queue.schedule(this.watchTimer + cluster, this.monitoredFrom[cluster]);
+    this.restartTimers(cluster);
   }
 
-  /** What a host that powered its instances off leaves to be restarted, after the platform's preparation. */
+  /**
+   * Schedules the restart of the instances that an isolated host has powered off, after the platform's
+   * preparation time.
+   */
   awaitPreparation(host: number): void {
     const { recovery } = this.clusterOf(host);
-    this.hasLost[host] = 1;
-    this.await(host, 0, this.after(host, recovery.preparation));
+    this.hasLostInstances[host] = 1;
+    this.suspect(host, 0, this.drawDelay(host, recovery.preparation));
   }
 
-  /** Starts the clocks of a host that was lost or cut off, if anybody looks. */
+  /**
+   * Starts the detection timers for a host that has failed or been disconnected, if anything would react to
+   * it.
+   */
   private hostSilent(host: number): void {
     const { recovery } = this.clusterOf(host);
     const isTolerated = recovery.whenSilent === "evict" && this.context.state.hostPhase[host] === HOST_UP;
     const isForNobody = recovery.by === "nobody" && !isTolerated;
-    // Without anybody who watches, people see it by themselves.
+    // A cluster without automatic detection still needs the timers if operators restart instances, because
+    // they notice the failure themselves.
     if (isForNobody || (recovery.detection === "none" && recovery.by !== "operator")) return;
-    if (this.unnoticed.has(host) && recovery.whenSilent === "fence") return;
-    const verdict = this.after(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
-    const fencing = this.after(host, recovery.fencing);
-    this.await(host, verdict + fencing, this.after(host, recovery.preparation));
+    if (this.suspected.has(host) && recovery.whenSilent === "fence") return;
+    const verdict = this.drawDelay(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
+    const fencing = this.drawDelay(host, recovery.fencing);
+    this.suspect(host, verdict + fencing, this.drawDelay(host, recovery.preparation));
   }
 
-  /** The host is seen again before anything was decided. */
-  private forget(host: number): void {
+  /** Cancels the pending detection of a host that has responded again before being declared dead. */
+  private cancelDetection(host: number): void {
     const { queue } = this.context.engine;
-    this.unnoticed.set(host, false);
-    this.hasLost[host] = 0;
+    this.suspected.set(host, false);
+    this.hasLostInstances[host] = 0;
     queue.cancel(this.fenceTimer + host);
     queue.cancel(this.verdictTimer + host);
   }
 
-  /** Whoever can watch takes over; what was being noticed has to wait for it. */
+  /**
+   * Replaces the primary of `cluster` after the host `lost` has become unavailable. Pending detections are
+   * postponed until the successor has taken over.
+   */
   private electPrimary(cluster: number, lost: number): void {
     const { model, engine, events } = this.context;
     const { hosts, recovery } = model.clusters[cluster];
     const successor = this.successor(cluster);
     this.primary[cluster] = successor;
-    this.blindnessEnds[cluster] =
+    this.monitoredFrom[cluster] =
       successor === NONE
         ? Number.POSITIVE_INFINITY
-        : engine.queue.now + this.after(lost, recovery.primaryLostAfter);
-    engine.queue.schedule(this.watchTimer + cluster, this.blindnessEnds[cluster]);
-    for (const host of this.unnoticed.among(hosts)) this.scheduleVerdict(host);
+        : engine.queue.now + this.drawDelay(lost, recovery.primaryLostAfter);
+    engine.queue.schedule(this.watchTimer + cluster, this.monitoredFrom[cluster]);
+    for (const host of this.suspected.among(hosts)) this.scheduleVerdict(host);
     events.primaryElected(cluster);
   }
 
-  /** The highest-numbered host that is up and in touch, or -1. */
+  /** Returns the highest-numbered host of `cluster` that is up and connected, or -1 if there is none. */
   private successor(cluster: number): number {
     const { model, state } = this.context;
     const { hosts } = model.clusters[cluster];
     for (let i = hosts.length - 1; i >= 0; i--) {
       const host = hosts[i];
-      const isInTouch = state.isolated[host] === 0 && state.partitioned[host] === 0;
-      if (state.hostPhase[host] === HOST_UP && isInTouch) return host;
+      const isConnected = state.isolated[host] === 0 && state.partitioned[host] === 0;
+      if (state.hostPhase[host] === HOST_UP && isConnected) return host;
     }
     return NONE;
   }
 
-  /** What the host ran is to be restarted once these times have passed, the first of them until it is surely off. */
-  private await(host: number, untilOff: number, preparation: number): void {
+  /**
+   * Schedules `host` to be declared dead, so that its instances can be restarted. The delay is `untilOff`,
+   * after which the host is known to be off, plus `preparation`, both in seconds.
+   */
+  private suspect(host: number, untilOff: number, preparation: number): void {
     const { queue } = this.context.engine;
     const { cluster } = this.context.model.hosts[host];
     const { recovery } = this.clusterOf(host);
-    this.unnoticed.set(host, true);
-    this.clocks[host] = untilOff + preparation;
+    this.suspected.set(host, true);
+    this.totalDelay[host] = untilOff + preparation;
     this.afterFencing[host] = preparation;
     const start = recovery.detection === "management" ? this.clockStart(cluster) : queue.now;
-    this.due[host] = start + this.clocks[host];
+    this.due[host] = start + this.totalDelay[host];
     this.incident[host] = queue.incident;
     this.scheduleVerdict(host);
   }
 
-  /** Management has been away for too long: what was being noticed will be noticed anew. */
+  /**
+   * Suspends detection because the management plane has been down for longer than its grace period. Pending
+   * detections start again from zero when it returns.
+   */
   private stopWatching(cluster: number): void {
-    this.blindnessEnds[cluster] = Number.POSITIVE_INFINITY;
-    this.beginAnew(cluster);
+    this.monitoredFrom[cluster] = Number.POSITIVE_INFINITY;
+    this.restartTimers(cluster);
   }
 
-  /** The clocks of all silent hosts of a cluster begin when management watches. */
-  private beginAnew(cluster: number): void {
-    for (const host of this.unnoticed.among(this.context.model.clusters[cluster].hosts)) {
-      this.due[host] = this.clockStart(cluster) + this.clocks[host];
+  /** Restarts the timers of all suspected hosts of `cluster`, from the time at which monitoring resumes. */
+  private restartTimers(cluster: number): void {
+    for (const host of this.suspected.among(this.context.model.clusters[cluster].hosts)) {
+      this.due[host] = this.clockStart(cluster) + this.totalDelay[host];
       this.scheduleVerdict(host);
     }
   }
 
   private clockStart(cluster: number): number {
-    return Math.max(this.context.engine.queue.now, this.blindnessEnds[cluster]);
+    return Math.max(this.context.engine.queue.now, this.monitoredFrom[cluster]);
   }
 
   private scheduleVerdict(host: number): void {
     const { model, engine, state } = this.context;
     const current = engine.queue.incident;
-    const blindUntil = this.blindnessEnds[model.hosts[host].cluster];
+    const blindUntil = this.monitoredFrom[model.hosts[host].cluster];
     engine.queue.incident = this.incident[host];
     engine.queue.schedule(this.verdictTimer + host, Math.max(this.due[host], blindUntil));
     if (state.hostPhase[host] === HOST_UP && this.clusterOf(host).recovery.whenSilent === "fence") {
@@ -272,10 +308,10 @@ export class Detection {
     engine.queue.incident = current;
   }
 
-  /** Makes sure that a silent host is off before anything it ran is started elsewhere. */
+  /** Fences a silent host that is still running, so that it is off before its instances start elsewhere. */
   private fence(host: number): void {
     const { state, events } = this.context;
-    const isSilent = state.hostPhase[host] === HOST_UP && !state.isInTouch(host);
+    const isSilent = state.hostPhase[host] === HOST_UP && !state.isConnected(host);
     if (isSilent && this.areEnoughHealthy(host)) events.hostFenced(host);
   }
 
@@ -287,17 +323,19 @@ export class Detection {
     const { state, events } = this.context;
     const { whenSilent } = this.clusterOf(host).recovery;
     if (whenSilent === "fence") this.fence(host);
-    this.unnoticed.set(host, false);
-    this.hasLost[host] = 0;
-    if (whenSilent === "evict" && state.hostPhase[host] === HOST_UP) events.hostGivenUp(host);
+    this.suspected.set(host, false);
+    this.hasLostInstances[host] = 0;
+    if (whenSilent === "evict" && state.hostPhase[host] === HOST_UP) events.hostEvicted(host);
     else events.hostDeclaredDead(host);
   }
 
-  /** Verdicts that were not given because too few hosts were healthy. */
+  /**
+   * Reschedules the overdue verdicts of `cluster`, which were withheld because too few hosts were healthy.
+   */
   private reconsider(cluster: number): void {
     const { model, engine } = this.context;
     if (model.clusters[cluster].recovery.minHealthy === 0) return;
-    for (const host of this.unnoticed.among(model.clusters[cluster].hosts)) {
+    for (const host of this.suspected.among(model.clusters[cluster].hosts)) {
       if (this.due[host] > engine.queue.now) continue;
       this.due[host] = engine.queue.now;
       this.scheduleVerdict(host);
@@ -307,8 +345,8 @@ export class Detection {
   private areEnoughHealthy(host: number): boolean {
     const { model, state } = this.context;
     const { cluster } = model.hosts[host];
-    const { inTouch, joined } = state.totals;
-    return inTouch[cluster] >= model.clusters[cluster].recovery.minHealthy * joined[cluster] - ROUNDING;
+    const { connected, joined } = state.totals;
+    return connected[cluster] >= model.clusters[cluster].recovery.minHealthy * joined[cluster] - ROUNDING;
   }
 
   private clusterOf(host: number): Cluster {
@@ -316,7 +354,7 @@ export class Detection {
     return model.clusters[model.hosts[host].cluster];
   }
 
-  private after(host: number, clock: Distribution): number {
-    return sample(clock, this.context.engine.streams, this.streams[host]);
+  private drawDelay(host: number, distribution: Distribution): number {
+    return sample(distribution, this.context.engine.streams, this.streams[host]);
   }
 }

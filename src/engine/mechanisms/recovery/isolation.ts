@@ -1,7 +1,8 @@
 /**
- * Isolation: a host that lost its management network, and is alone, declares itself isolated and, if the cluster is
- * configured to, powers off or shuts down what it runs so that it can be restarted elsewhere. While nobody could restart
- * it, it puts that off (vSphere API, ClusterDasVmSettingsIsolationResponse).
+ * The host isolation response of vSphere HA (vSphere API, ClusterDasVmSettingsIsolationResponse). A host that
+ * has lost its management network and sees no other host declares itself isolated. If so configured, it then
+ * powers off or shuts down its instances so that they can be restarted elsewhere. It defers this response
+ * while no primary host could restart them.
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
@@ -18,8 +19,11 @@ export class Isolation {
   private readonly responseTimer: number;
   private readonly powerOffTimer: number;
   private readonly streams: Int32Array;
-  /** By host: incident of a response that waits for somebody who can restart instances; or NONE. */
-  private readonly putOff: Int32Array;
+  /**
+   * For each host, the incident of an isolation response that is deferred until there is a primary, or
+   * `NONE`.
+   */
+  private readonly deferredIncident: Int32Array;
 
   constructor(context: Context, instances: Instances, detection: Detection) {
     this.context = context;
@@ -30,63 +34,68 @@ export class Isolation {
     this.responseTimer = engine.timers.block(hosts, (host) => this.respond(host));
     this.powerOffTimer = engine.timers.block(hosts, (host) => this.powerOffAll(host));
     this.streams = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|isolation`));
-    this.putOff = engine.arrays.int32(hosts).fill(NONE);
+    this.deferredIncident = engine.arrays.int32(hosts).fill(NONE);
   }
 
-  /** The host went down: there is nothing left to respond with. */
+  /** Cancels the pending isolation response of a host that has gone down. */
   hostLost(host: number): void {
     this.cancel(host);
     this.context.engine.queue.cancel(this.powerOffTimer + host);
   }
 
-  /** The host, which is up, lost its management network, or has one more reason to be without it. */
+  /**
+   * Schedules the isolation response of a running host that has lost its management network. It may be called
+   * again for further reasons, which do not restart the timer.
+   */
   hostCutOff(host: number, wasPrimary: boolean): void {
     const { model, engine, state } = this.context;
     const { recovery } = model.clusters[model.hosts[host].cluster];
     const { isolationResponse, isolatedAfter, primaryIsolatedAfter, isolationDelay } = recovery;
     if (recovery.detection !== "primary" || isolationResponse === "leave") return;
     if (state.isolated[host] === 0 || this.isResponding(host)) return;
-    const verdict = this.after(host, wasPrimary ? primaryIsolatedAfter : isolatedAfter);
-    const response = engine.queue.now + verdict + this.after(host, isolationDelay);
+    const verdict = this.drawDelay(host, wasPrimary ? primaryIsolatedAfter : isolatedAfter);
+    const response = engine.queue.now + verdict + this.drawDelay(host, isolationDelay);
     engine.queue.schedule(this.responseTimer + host, response);
   }
 
-  /** A reason for the host to be out of touch is gone, perhaps the last one. */
+  /** Cancels the pending isolation response of `host` if its last reason to be isolated has ended. */
   hostReconnected(host: number): void {
     if (this.context.state.isolated[host] === 0) this.cancel(host);
   }
 
-  /** There is a primary again: responses that were put off are due when it watches. */
+  /**
+   * Schedules the deferred isolation responses of `cluster` for the time at which its new primary takes over.
+   */
   primaryElected(cluster: number): void {
     if (this.detection.primaryOf(cluster) === NONE) return;
     const { model, engine } = this.context;
     for (const host of model.clusters[cluster].hosts) {
-      if (this.putOff[host] === NONE) continue;
+      if (this.deferredIncident[host] === NONE) continue;
       const current = engine.queue.incident;
-      engine.queue.incident = this.putOff[host];
-      this.putOff[host] = NONE;
+      engine.queue.incident = this.deferredIncident[host];
+      this.deferredIncident[host] = NONE;
       engine.queue.schedule(this.responseTimer + host, this.detection.blindUntil(cluster));
       engine.queue.incident = current;
     }
   }
 
   /**
-   * Powers off only if a primary elsewhere can restart what runs here. A host that lost its storage cannot see whether
-   * there is one and acts at once.
+   * Starts the isolation response of `host`, or defers it if there is no primary to restart its instances. A
+   * host that has also lost its storage cannot find out whether there is a primary, so it acts immediately.
    */
   private respond(host: number): void {
     const { model, engine, state } = this.context;
     const { cluster } = model.hosts[host];
     const { isolationResponse, shutDown } = model.clusters[cluster].recovery;
     if (this.detection.primaryOf(cluster) === NONE && state.stalled[host] === 0) {
-      this.putOff[host] = engine.queue.incident;
+      this.deferredIncident[host] = engine.queue.incident;
       return;
     }
-    const shutDownTime = isolationResponse === "shut-down" ? this.after(host, shutDown) : 0;
+    const shutDownTime = isolationResponse === "shut-down" ? this.drawDelay(host, shutDown) : 0;
     engine.queue.schedule(this.powerOffTimer + host, engine.queue.now + shutDownTime);
   }
 
-  /** Powers off all that somebody else can restart; the rest runs on. */
+  /** Powers off the instances on `host` that the platform can restart elsewhere. The others keep running. */
   private powerOffAll(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
@@ -101,15 +110,15 @@ export class Isolation {
     const { queue } = this.context.engine;
     const isScheduled =
       queue.isPending(this.responseTimer + host) || queue.isPending(this.powerOffTimer + host);
-    return isScheduled || this.putOff[host] !== NONE;
+    return isScheduled || this.deferredIncident[host] !== NONE;
   }
 
   private cancel(host: number): void {
     this.context.engine.queue.cancel(this.responseTimer + host);
-    this.putOff[host] = NONE;
+    this.deferredIncident[host] = NONE;
   }
 
-  private after(host: number, clock: Distribution): number {
-    return sample(clock, this.context.engine.streams, this.streams[host]);
+  private drawDelay(host: number, distribution: Distribution): number {
+    return sample(distribution, this.context.engine.streams, this.streams[host]);
   }
 }

@@ -1,12 +1,16 @@
 /**
- * Which instances a cluster's own management rests on, through services and quorums. If they are lost together with
- * management nothing can restart them but a person who starts them by hand.
+ * Finds the circular dependencies of management planes: the instances of a cluster that its own management
+ * plane needs, through services and quorums. If their loss takes that plane down, only a responder can
+ * restart them.
  */
 
 import type { Model } from "../../../model/model.ts";
 import type { Part } from "../../../model/services.ts";
 
-/** By instance: 1 when the management service of its own cluster needs it, or one like it. */
+/**
+ * Returns, for each instance, 1 if it is among the direct or indirect dependencies of its own cluster's
+ * management plane.
+ */
 export function neededByOwnManagement(model: Model): Uint8Array {
   const isNeeded = new Uint8Array(model.instances.length);
   model.clusters.forEach(({ management, instances }) => {
@@ -17,7 +21,7 @@ export function neededByOwnManagement(model: Model): Uint8Array {
   return isNeeded;
 }
 
-/** All instances that are parts of a service's terms, or of what those need. */
+/** Returns all instances that `service` depends on, directly or indirectly. */
 function instancesUnder(model: Model, service: number): Set<number> {
   const found = new Set<number>();
   const seen = new Set<string>();
@@ -32,7 +36,7 @@ function instancesUnder(model: Model, service: number): Set<number> {
   return found;
 }
 
-/** What a part is made of, or lies on. */
+/** Returns the direct dependencies of a part: its terms, its members, or the outer layer that it runs on. */
 function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
   switch (kind) {
     case "service":
@@ -44,7 +48,8 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
     case "instance": {
       const { hosts, management } = model.clusters[model.groups[model.instances[index].group].cluster];
       const outer = hosts.flatMap((host) => instanceOf(model, host));
-      // Inside another cluster it comes back only when both layers do.
+      // An instance of a nested cluster recovers only when both the outer instances and its management plane
+      // do.
       return outer.length === 0 ? [] : [...outer, ...serviceOf(management)];
     }
     case "domain":
@@ -52,7 +57,7 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
   }
 }
 
-/** The instance that a nested host is. */
+/** Returns the outer instance that backs a nested host, as a list that is empty for a physical host. */
 function instanceOf(model: Model, host: number): Part[] {
   const { nestedIn } = model.hosts[host];
   return nestedIn === undefined ? [] : [{ kind: "instance", index: nestedIn }];

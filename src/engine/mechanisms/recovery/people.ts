@@ -1,29 +1,35 @@
 /**
- * People, and the instances they are to start. Once they are there for an incident they are at work for all that it took, and act as
- * soon as acting can help. What hangs they look at one after the other.
+ * Tracks the instances that responders must start manually. Once responders have arrived for an incident,
+ * they work on all of its instances, and start each as soon as that is possible. They reset hung guests one
+ * at a time.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders.ts";
 
-/** What people have to do with an instance. */
-const NOTHING = 0;
-const TOLD = 1;
+/** The states of a manual restart: not requested, responders notified, or responders at work. */
+const UNASSIGNED = 0;
+const NOTIFIED = 1;
 const AT_WORK = 2;
 
 export class People {
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly responseTimer: number;
-  private readonly lookTimer: number;
-  private readonly lookStream: Int32Array;
-  /** By instance: NOTHING, TOLD or AT_WORK. By cluster: at how many instances they are, and 1 while they look at one. */
+  private readonly resetTimer: number;
+  private readonly resetStream: Int32Array;
+  /** For each instance, the state of its manual restart: `UNASSIGNED`, `NOTIFIED` or `AT_WORK`. */
   private readonly task: Uint8Array;
+  /** For each cluster, the number of instances that responders are working on. */
   private readonly tasks: Int32Array;
+  /** For each cluster, 1 while responders are resetting one of its guests. */
   private readonly areBusy: Uint8Array;
 
-  /** `respond` is called when somebody is there for an instance, `freed` when they have looked at one of a cluster. */
+  /**
+   * Creates the tracker, which calls `respond` when responders arrive for an instance, and `freed` when they
+   * have finished resetting a guest of a cluster.
+   */
   constructor(
     context: Context,
     responders: Responders,
@@ -36,48 +42,48 @@ export class People {
     const { arrays, timers } = engine;
     const clusters = model.clusters.length;
     this.responseTimer = timers.block(model.instances.length, respond);
-    this.lookTimer = timers.block(clusters, (cluster) => {
+    this.resetTimer = timers.block(clusters, (cluster) => {
       this.areBusy[cluster] = 0;
       freed(cluster);
     });
-    this.lookStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|reset`));
+    this.resetStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|reset`));
     this.task = arrays.uint8(model.instances.length);
     this.tasks = arrays.int32(clusters);
     this.areBusy = arrays.uint8(clusters);
   }
 
   /**
-   * An instance does not come back by itself; it was lost in an incident that could be noticed from the time `since` on, s. Who was
-   * told of it already is not told again.
+   * Notifies responders that `instance` needs a manual start, unless they already know. The instance was lost
+   * in `incident`, which they could have noticed from the time `since`, in seconds.
    */
-  tell(instance: number, incident: number, since: number): void {
-    if (this.task[instance] !== NOTHING) return;
+  notify(instance: number, incident: number, since: number): void {
+    if (this.task[instance] !== UNASSIGNED) return;
     const { engine, events } = this.context;
-    this.task[instance] = TOLD;
+    this.task[instance] = NOTIFIED;
     events.operatorCalled(instance);
     const time = this.responders.startFrom(instance, incident, since);
     engine.queue.schedule(this.responseTimer + instance, Math.max(engine.queue.now, time));
   }
 
-  /** Somebody is at it from now on, until it starts. */
-  takeUp(instance: number): void {
+  /** Records that responders are working on `instance`, from now until it starts. */
+  beginWork(instance: number): void {
     this.task[instance] = AT_WORK;
     this.tasks[this.context.state.clusterOf(instance)]++;
   }
 
-  /** It starts, or is left to others. */
-  drop(instance: number): void {
+  /** Releases responders from `instance`, because it is starting or the platform will restart it. */
+  release(instance: number): void {
     if (this.task[instance] === AT_WORK) this.tasks[this.context.state.clusterOf(instance)]--;
-    this.task[instance] = NOTHING;
+    this.task[instance] = UNASSIGNED;
     this.context.engine.queue.cancel(this.responseTimer + instance);
   }
 
-  /** Whether they know of it and are not there yet. */
+  /** Returns whether responders have been notified about `instance` but have not arrived yet. */
   areOnTheirWayTo(instance: number): boolean {
-    return this.task[instance] === TOLD;
+    return this.task[instance] === NOTIFIED;
   }
 
-  areAt(instance: number): boolean {
+  areWorkingOn(instance: number): boolean {
     return this.task[instance] === AT_WORK;
   }
 
@@ -85,23 +91,24 @@ export class People {
     return this.tasks[cluster] > 0;
   }
 
-  /** Whether they look at an instance of a cluster, so that others have to wait. */
+  /** Returns whether responders are resetting a guest of `cluster`, in which case other guests must wait. */
   areBusyIn(cluster: number): boolean {
     return this.areBusy[cluster] === 1;
   }
 
   /**
-   * They look at an instance, and at no other of its cluster meanwhile; returns for how long, s. What hangs is reset; a start that
-   * got stuck, by one of its start failures or NONE, takes longer.
+   * Starts a manual reset of `instance`, which occupies the cluster's responders, and returns its duration in
+   * seconds. `stuckBy` is the index of the start failure to fix, which has its own repair time, or `NONE` for
+   * a hung guest.
    */
-  lookAt(instance: number, stuckBy: number): number {
+  beginReset(instance: number, stuckBy: number): number {
     const { model, state, engine } = this.context;
     const { cluster, startFailures } = state.groupOf(instance);
     const { reset } = model.clusters[cluster].recovery;
     const needed = stuckBy === NONE ? reset : startFailures[stuckBy].repair;
-    const duration = sample(needed, engine.streams, this.lookStream[instance]);
+    const duration = sample(needed, engine.streams, this.resetStream[instance]);
     this.areBusy[cluster] = 1;
-    engine.queue.schedule(this.lookTimer + cluster, engine.queue.now + duration);
+    engine.queue.schedule(this.resetTimer + cluster, engine.queue.now + duration);
     return duration;
   }
 }

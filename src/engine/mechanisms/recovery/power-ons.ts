@@ -1,6 +1,7 @@
 /**
- * Power-ons under way. Before it is powered on at another host an instance is handled for some time (evacuated, attached), only so
- * many at once at one host, and of one lost host.
+ * Limits concurrent restarts. Before an instance is powered on, the platform spends a handling time on it,
+ * for example to evacuate it and attach its disks. Meanwhile it occupies one slot at its target host and one
+ * at the host that it was lost with.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -10,14 +11,18 @@ export class PowerOns {
   private readonly context: Context;
   private readonly timer: number;
   private readonly stream: Int32Array;
-  /** By instance being handled: the host it is to run on, or NONE, and the one it was lost with, or NONE. */
+  /** For each instance that is being handled, its target host, or `NONE` for other instances. */
   private readonly to: Int32Array;
+  /** For each instance that is being handled, the host that it was lost with, or `NONE`. */
   private readonly from: Int32Array;
-  /** By host: instances being handled that start there, and that were lost with it. */
+  /** For each host, the number of instances being handled that will start on it. */
   private readonly countTo: Int32Array;
+  /** For each host, the number of instances being handled that were lost with it. */
   private readonly countFrom: Int32Array;
 
-  /** `done` is called when an instance is handled no more: the next one may be. */
+  /**
+   * Creates the limiter, which calls `done` whenever the handling of an instance ends and frees its slots.
+   */
   constructor(context: Context, done: (cluster: number) => void) {
     this.context = context;
     const { model, engine, state } = context;
@@ -32,19 +37,23 @@ export class PowerOns {
     this.countTo = engine.arrays.int32(model.hosts.length);
     this.countFrom = engine.arrays.int32(model.hosts.length);
   }
-  /** Whether a host has room for one more power-on; `mayLeave` the same for the host an instance was lost with. */
+  /** Returns whether `host` has a free slot for another restart onto it. */
   mayBeginAt(host: number): boolean {
     const { clusters, hosts } = this.context.model;
     return this.countTo[host] < clusters[hosts[host].cluster].recovery.concurrencyPerHost;
   }
 
+  /** Returns whether the failed host `lostOn` has a free slot for another restart of one of its instances. */
   mayLeave(lostOn: number): boolean {
     const { clusters, hosts } = this.context.model;
     if (lostOn === NONE) return true;
     return this.countFrom[lostOn] < clusters[hosts[lostOn].cluster].recovery.concurrencyPerLostHost;
   }
 
-  /** Takes an instance up; returns the time until it is powered on, s. */
+  /**
+   * Starts handling `instance` for a restart on `host`, and returns the time until it is powered on, in
+   * seconds.
+   */
   begin(instance: number, host: number, lostOn: number): number {
     const { model, engine } = this.context;
     const { handling } = model.clusters[model.hosts[host].cluster].recovery;
@@ -58,7 +67,7 @@ export class PowerOns {
     return duration;
   }
 
-  /** Powered on, or lost again before that; false if it was not being handled. */
+  /** Frees the slots of an instance that has been powered on or lost again. Returns false if it held none. */
   end(instance: number): boolean {
     const to = this.to[instance];
     if (to === NONE) return false;

@@ -1,12 +1,14 @@
 /**
- * Restart: what was lost is started again, by whoever comes first. A host that is back starts what it still holds, where its
- * platform does so. The platform starts elsewhere what a dead host ran. All else is for people, who are told once and then stay
- * at it.
+ * Decides who restarts each lost instance. Whichever of these acts first does so:
+ * - A returning host starts the instances that are still assigned to it, if its platform does that.
+ * - The platform restarts the instances of a dead host elsewhere.
+ * - Responders start everything else. They are notified once, and keep working on the instance until it
+ *   starts.
  *
- * A guest that hangs is reset once its storage is back: by the platform if it watches its guests, or by people, who look at one
- * after the other.
+ * A hung guest is reset once its storage is back: by the platform if it monitors guests, or else by
+ * responders, one guest at a time.
  *
- * What a start needs, and when it is tried, is in starts.ts.
+ * The conditions for a start, and its retries, are in starts.ts.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -26,7 +28,7 @@ export class Restart {
   private readonly instances: Instances;
   private readonly people: People;
   private readonly starts: Starts;
-  /** By instance: when it was lost, s. */
+  /** For each instance, the time at which it was last lost, in seconds. */
   private readonly lostAt: Times;
 
   constructor(
@@ -42,13 +44,13 @@ export class Restart {
     const people = new People(
       context,
       responders,
-      (instance) => this.peopleRespond(instance),
+      (instance) => this.respondersArrived(instance),
       (cluster) => this.capacityFreed(cluster),
     );
     this.people = people;
-    const needed = { instances, placement, admission, detection, people };
-    this.starts = new Starts(context, needed, (instance) =>
-      this.starts.tellPeople(instance, context.engine.queue.now),
+    const deps = { instances, placement, admission, detection, people };
+    this.starts = new Starts(context, deps, (instance) =>
+      this.starts.notifyResponders(instance, context.engine.queue.now),
     );
     this.lostAt = context.engine.arrays.times(context.model.instances.length);
   }
@@ -57,7 +59,7 @@ export class Restart {
     const { now } = this.context.engine.queue;
     this.starts.instanceLost(instance);
     this.lostAt.set(instance, now);
-    if (this.starts.carriesManagement(instance)) this.starts.tellPeople(instance, now);
+    if (this.starts.carriesManagement(instance)) this.starts.notifyResponders(instance, now);
   }
 
   hostShuttingDown(host: number): void {
@@ -68,7 +70,10 @@ export class Restart {
     this.starts.hostLost(host);
   }
 
-  /** What was lost with a host is to be started elsewhere: by the platform, or by people. */
+  /**
+   * Hands the lost instances of a host that was declared dead to the platform or to responders, for a restart
+   * elsewhere.
+   */
   hostDeclaredDead(host: number): void {
     const { state, engine } = this.context;
     let instance = state.firstOn[host];
@@ -76,27 +81,30 @@ export class Restart {
       const next = state.nextOn[instance];
       if (state.phase[instance] === LOST) {
         const { by } = state.recoveryOf(instance);
-        if (this.starts.isLeftOff(instance)) this.starts.tellPeople(instance, this.lostAt.of(instance));
+        if (this.starts.isLeftOff(instance)) this.starts.notifyResponders(instance, this.lostAt.of(instance));
         else if (by === "automatic" && state.groupOf(instance).restartsElsewhere)
           this.starts.request(instance);
-        else if (by === "operator") this.starts.tellPeople(instance, engine.queue.now);
+        else if (by === "operator") this.starts.notifyResponders(instance, engine.queue.now);
       }
       instance = next;
     }
   }
 
-  /** The platform leaves a lost host alone; people need not. */
+  /**
+   * Notifies responders about the lost instances of a failed host that the platform declines to declare dead.
+   */
   verdictWithheld(host: number): void {
     const { state, engine } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       if (state.phase[instance] === LOST && this.starts.mayStartElsewhere(instance))
-        this.starts.tellPeople(instance, engine.queue.now);
+        this.starts.notifyResponders(instance, engine.queue.now);
     }
   }
 
   /**
-   * A host that is back starts what was powered off for its maintenance, and what it lost and still holds if its platform does
-   * so. The rest is for people, who may have known of the loss for long, unless the platform is about to start it elsewhere.
+   * Restarts the instances on a host that is back: those powered off for its maintenance and, if the platform
+   * does so, those lost with it. The remaining lost instances go to responders, whose response time counts
+   * from the loss, unless the platform is about to restart them elsewhere.
    */
   hostReturned(host: number): void {
     const { model, state } = this.context;
@@ -107,98 +115,117 @@ export class Restart {
       if (this.starts.hasDisks(instance, host)) {
         if (state.phase[instance] === OFF) this.starts.startOn(instance, host, 0);
         else if (state.phase[instance] !== LOST || this.starts.isHung(instance)) {
-          // It runs, is about to, or waits for its reset.
+          // The instance is running, starting, or waiting for a reset, so there is nothing to do.
         } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
           this.starts.resume(instance, host, cluster);
         else if (!this.starts.isRestartedElsewhere(instance, host))
-          this.starts.tellPeople(instance, this.lostAt.of(instance));
+          this.starts.notifyResponders(instance, this.lostAt.of(instance));
       }
       instance = next;
     }
     this.capacityFreed(cluster);
   }
 
-  /** Kills an instance, to be started where there is room, or on its own host if only that can. */
+  /**
+   * Kills `instance` and requests its restart on any host with capacity, or on the same host if it cannot
+   * move.
+   */
   kill(instance: number): void {
     const { state, engine } = this.context;
     if (state.phase[instance] !== LOST) this.instances.lose(instance);
-    this.starts.isOff(instance);
-    if (state.groupOf(instance).recovery !== undefined) this.starts.tellPeople(instance, engine.queue.now);
+    this.starts.markOff(instance);
+    if (state.groupOf(instance).recovery !== undefined)
+      this.starts.notifyResponders(instance, engine.queue.now);
     else this.starts.request(instance);
   }
 
-  /** Whether its guest waits for a reset. */
+  /** Returns whether the guest of `instance` is hung and waiting for a reset. */
   isHung(instance: number): boolean {
     return this.starts.isHung(instance);
   }
 
-  /** Its guest hangs for good: nothing of it works until it is started anew. */
+  /**
+   * Marks the guest of `instance` as permanently hung, and requests a reset from the platform or from
+   * responders.
+   */
   guestHung(instance: number): void {
     const { model, state, engine } = this.context;
-    this.hang(instance);
+    this.markHung(instance);
     if (model.clusters[state.clusterOf(instance)].recovery.monitorsGuests) this.starts.enqueue(instance);
-    else this.starts.tellPeople(instance, engine.queue.now);
+    else this.starts.notifyResponders(instance, engine.queue.now);
   }
 
-  /** Its guest was seen to have crashed. A health check resets it where it is, and needs nobody for that. */
+  /**
+   * Handles a guest crash that has been noticed. The platform's health check resets the guest in place,
+   * without the management plane; otherwise responders are notified.
+   */
   guestCrashed(instance: number, resetBy: "platform" | "people"): void {
     const { state, engine } = this.context;
     if (state.phase[instance] !== RUNNING) return;
-    this.hang(instance);
+    this.markHung(instance);
     if (resetBy === "platform") this.starts.startOn(instance, state.hostOf[instance], 0);
-    else this.starts.tellPeople(instance, engine.queue.now);
+    else this.starts.notifyResponders(instance, engine.queue.now);
   }
 
-  /** Shuts a running instance down in good order, and starts it where it is after so long, s. */
+  /** Shuts down a running instance gracefully, and starts it on the same host after `after` seconds. */
   reboot(instance: number, after: number): void {
     this.instances.powerOff(instance);
     this.starts.startOn(instance, this.context.state.hostOf[instance], after);
   }
 
-  /** Its guest began to start and never began to work, which no platform notices. People know of its loss. */
+  /**
+   * Notifies responders about a guest that got stuck while starting, which no platform detects. Their
+   * response time counts from the original loss of the instance.
+   */
   startStuck(instance: number): void {
     const lostAt = this.lostAt.of(instance);
-    this.hang(instance);
-    this.starts.tellPeople(instance, lostAt);
+    this.markHung(instance);
+    this.starts.notifyResponders(instance, lostAt);
   }
 
-  private hang(instance: number): void {
+  private markHung(instance: number): void {
     this.instances.lose(instance);
-    this.starts.needsReset(instance);
+    this.starts.markHung(instance);
   }
 
-  /** Shuts a running instance down, which takes so long, s, to be started on another host, or where there is room. */
+  /**
+   * Shuts down a running instance gracefully, which takes `shutDown` seconds, and then requests its restart
+   * on any host with capacity.
+   */
   evict(instance: number, shutDown = 0): void {
     this.context.events.instanceStopping(instance);
     this.instances.lose(instance);
     this.starts.requestAfter(instance, shutDown);
   }
 
-  /** The volume of an instance serves again, or not. */
+  /** Retries a waiting start of `instance` after its volume has become available or unavailable. */
   volumeChanged(instance: number): void {
     this.starts.volumeChanged(instance);
   }
 
-  /** An instance there was no room for at the beginning waits for some. */
+  /** Queues an instance that found no capacity during the initial placement. */
   neverStarted(instance: number): void {
     this.starts.neverStarted(instance);
   }
 
-  /** Something has changed that a start may have lacked. */
+  /** Retries the waiting starts of `cluster` after a change that may have unblocked them. */
   capacityFreed(cluster: number): void {
     this.starts.capacityFreed(cluster);
   }
 
-  /** From now on somebody is at it, until it starts; unless the platform is about to start it. */
-  private peopleRespond(instance: number): void {
+  /**
+   * Puts the responders who have just arrived to work on `instance`, unless the platform is about to restart
+   * it.
+   */
+  private respondersArrived(instance: number): void {
     const { state } = this.context;
     const cluster = state.clusterOf(instance);
     const host = state.hostOf[instance];
     if (host !== NONE && this.starts.mayStart(cluster) && this.starts.isRestartedElsewhere(instance, host)) {
-      this.people.drop(instance);
+      this.people.release(instance);
       return;
     }
-    this.people.takeUp(instance);
+    this.people.beginWork(instance);
     if (this.starts.isWaiting(instance)) this.capacityFreed(cluster);
     else this.starts.enqueue(instance);
   }

@@ -1,7 +1,7 @@
 /**
- * Self-fencing: a host that is out of touch with its cluster, or whose cluster lost its management (its quorum), cannot
- * know whether somebody else restarts what it runs; it resets itself after some time if it runs anything that could be
- * restarted (Proxmox VE: the watchdog of a node with active high-availability services).
+ * Watchdog self-fencing, as on a Proxmox VE node with active HA services. A host that is disconnected, or
+ * whose cluster has lost its management plane (its quorum), cannot know whether its instances are being
+ * restarted elsewhere. It therefore resets itself after a timeout if it runs any restartable instance.
  */
 import { HOST_UP, STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
@@ -46,7 +46,7 @@ export class SelfFencing {
   }
 
   private disarm(host: number): void {
-    if (this.context.state.isInTouch(host)) this.context.engine.queue.cancel(this.timer + host);
+    if (this.context.state.isConnected(host)) this.context.engine.queue.cancel(this.timer + host);
   }
 
   private reset(host: number): void {

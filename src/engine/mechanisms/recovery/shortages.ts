@@ -1,38 +1,56 @@
 /**
- * What the instances in a cluster's queue lack, so that not all are tried in vain at each change. After the loss of a zone thousands wait
- * for a host, and after an outage of an array thousands of guests are reset one after the other.
+ * Caches what the instances in a cluster's restart queue are waiting for, so that the whole queue need not be
+ * retried after every change. This matters when thousands of instances wait for a host after the loss of a
+ * zone, or for a manual reset after an array outage.
  *
- * Instances are of a kind if they reserve the same and are under the same rules: what one finds, all would.
+ * Instances are of the same kind if they have the same resource requirements and placement rules. If one of
+ * them finds no host, neither would the others.
  */
-import { numbered } from "../../../model/lists.ts";
+import { denseIds } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
-/** What one lacks, as bits: whatever holds for all in a queue is the AND of them. */
+/**
+ * A shortage is a bit set that describes what a queued instance is waiting for, so the bitwise AND over a
+ * queue gives the shortage common to all its instances. `OTHER` means an unknown or unclassified shortage.
+ */
 export const OTHER = 0;
-/** Nothing but people who are free. */
+/** The shortage of an instance that is waiting only for a free responder. */
 export const PEOPLE = 1;
-/** Nothing but a host, which may have room and be busy with other starts. */
+/**
+ * The shortage of an instance that is waiting only for a host, which may have capacity but no free restart
+ * slot.
+ */
 export const HOST = 2;
-/** The same, and it is known to be stranded. */
-export const ROOM = HOST | 4;
-const ANYTHING = PEOPLE | ROOM;
+/**
+ * The shortage of an instance that is waiting only for a host, and is known to be stranded: no host has
+ * capacity.
+ */
+export const CAPACITY = HOST | 4;
+const ANYTHING = PEOPLE | CAPACITY;
 
 export class Shortages {
   private readonly context: Context;
   private readonly kindOf: Int32Array;
-  /** By cluster, as of the last visit of its queue: what all lacked, of how many kinds they were, and its `hostChanges`. */
-  private readonly lack: Uint8Array;
+  /** For each cluster, the shortage common to all queued instances at the last pass over its queue. */
+  private readonly commonShortage: Uint8Array;
+  /** For each cluster, the number of kinds of instance that stayed queued at the last pass. */
   private readonly kinds: Int32Array;
+  /**
+   * For each cluster, its count of host changes at the last pass. A different count invalidates
+   * `commonShortage`.
+   */
   private readonly hostChanges: Int32Array;
 
-  // The visit under way: what is still known of the one before; kinds that stay, each marked with the visit's number.
+  // The state of the current pass over a queue, with what remains valid from the previous pass. `staysIn`
+  // marks each kind that stays queued with the number of the pass.
   private cluster = 0;
-  private lackBefore = OTHER;
+  private shortageBefore = OTHER;
   private kindsBefore = 0;
-  private visit = 0;
+  private pass = 0;
   private readonly staysIn: Float64Array;
-  // Since the last start: kinds that found no host, each marked with that start's number, and what they lacked.
-  private start = 0;
+  // The state since an instance last left the queue, which advances `epoch`. `failedAfter` marks each kind
+  // that found no host with the epoch, and `found` holds its shortage.
+  private epoch = 0;
   private failed = 0;
   private isAnyStranded = false;
   private readonly failedAfter: Float64Array;
@@ -41,16 +59,17 @@ export class Shortages {
   constructor(context: Context) {
     this.context = context;
     const { model, engine, state } = context;
-    const { start, items } = state.rules.of;
+    const { start, items } = state.rules.ofInstance;
     const ofGroup = model.groups.map(({ cpuClass, numaBound, hugePages }, group) =>
       [state.totals.claimOf[group], cpuClass, numaBound, hugePages].join(),
     );
-    this.kindOf = numbered(
+    this.kindOf = denseIds(
       model.instances.map(
-        ({ group }, one) => `${ofGroup[group]} ${items.subarray(start[one], start[one + 1]).join()}`,
+        ({ group }, instance) =>
+          `${ofGroup[group]} ${items.subarray(start[instance], start[instance + 1]).join()}`,
       ),
     );
-    this.lack = engine.arrays.uint8(model.clusters.length);
+    this.commonShortage = engine.arrays.uint8(model.clusters.length);
     this.kinds = engine.arrays.int32(model.clusters.length);
     this.hostChanges = engine.arrays.int32(model.clusters.length);
     const kinds = new Set(this.kindOf).size;
@@ -59,61 +78,71 @@ export class Shortages {
     this.found = new Uint8Array(kinds);
   }
 
-  /** An instance that is in the queue, or comes into it, may lack something else than before. */
+  /**
+   * Invalidates the cached shortage of a cluster, because `instance` has joined its queue or may now be
+   * waiting for something else.
+   */
   changed(instance: number): void {
-    this.lack[this.context.state.clusterOf(instance)] = OTHER;
+    this.commonShortage[this.context.state.clusterOf(instance)] = OTHER;
   }
 
-  /** The queue of a cluster is visited. */
+  /** Starts a pass over the restart queue of `cluster`. */
   begin(cluster: number): void {
     const changes = this.context.state.totals.hostChanges[cluster];
     this.cluster = cluster;
-    this.lackBefore = this.hostChanges[cluster] === changes ? this.lack[cluster] : OTHER;
+    this.shortageBefore = this.hostChanges[cluster] === changes ? this.commonShortage[cluster] : OTHER;
     this.kindsBefore = this.kinds[cluster];
     this.hostChanges[cluster] = changes;
-    this.lack[cluster] = ANYTHING;
+    this.commonShortage[cluster] = ANYTHING;
     this.kinds[cluster] = 0;
-    this.visit++;
+    this.pass++;
     this.left();
   }
 
-  /** One has left it: what others found before may hold no more. */
+  /** Records that an instance has left the queue, which invalidates the placement failures cached so far. */
   left(): void {
-    this.start++;
+    this.epoch++;
     this.failed = 0;
     this.isAnyStranded = false;
   }
 
-  stays(instance: number, lack: number): void {
+  /** Records that `instance` stays in the queue because of `shortage`. */
+  stays(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
-    this.lack[this.cluster] &= lack;
-    if (this.staysIn[kind] !== this.visit) this.kinds[this.cluster]++;
-    this.staysIn[kind] = this.visit;
+    this.commonShortage[this.cluster] &= shortage;
+    if (this.staysIn[kind] !== this.pass) this.kinds[this.cluster]++;
+    this.staysIn[kind] = this.pass;
   }
 
-  /** An instance has found no host: it lacks HOST or ROOM. */
-  foundNone(instance: number, lack: number): void {
+  /** Records that `instance` found no host. `shortage` is `HOST` or `CAPACITY`. */
+  foundNone(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
-    this.failedAfter[kind] = this.start;
-    this.found[kind] = lack;
+    this.failedAfter[kind] = this.epoch;
+    this.found[kind] = shortage;
     this.failed++;
-    this.isAnyStranded ||= lack === ROOM;
+    this.isAnyStranded ||= shortage === CAPACITY;
   }
 
-  /** What another of its kind has just found lacking; OTHER if none has. */
+  /**
+   * Returns the shortage that another instance of the same kind has just run into, or `OTHER` if there is
+   * none.
+   */
   knownOf(instance: number): number {
     const kind = this.kindOf[instance];
-    return this.failedAfter[kind] === this.start ? this.found[kind] : OTHER;
+    return this.failedAfter[kind] === this.epoch ? this.found[kind] : OTHER;
   }
 
-  /** Whether the visit may end here, as trying the rest of the queue would change nothing. */
+  /**
+   * Returns whether the current pass can stop early, because no instance in the rest of the queue could
+   * start.
+   */
   isRestInVain(arePeopleBusy: boolean): boolean {
-    const before = this.lackBefore;
-    const needed = this.isAnyStranded ? ROOM : HOST;
+    const before = this.shortageBefore;
+    const needed = this.isAnyStranded ? CAPACITY : HOST;
     const isInVain =
       before === PEOPLE ? arePeopleBusy : this.failed >= this.kindsBefore && (before & needed) === needed;
     if (!isInVain) return false;
-    this.lack[this.cluster] &= before;
+    this.commonShortage[this.cluster] &= before;
     this.kinds[this.cluster] = this.kindsBefore;
     return true;
   }

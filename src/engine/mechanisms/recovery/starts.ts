@@ -1,10 +1,10 @@
 /**
- * Starts of instances: each is tried when it can work, and again when what it lacked has changed. It needs a host with room, storage,
- * and management if the platform's starts go through it. What lacks one of these waits in its cluster's queue, highest priority first,
- * and is tried again whenever something has changed there. Some platforms do not wait for storage but try at their own times, and
- * some give up, on storage or on room: then people are told.
+ * Attempts to start lost instances. A start needs a host with free capacity, storage and, on some platforms,
+ * the management plane. An instance that lacks any of these waits in its cluster's queue, highest priority
+ * first, and is retried whenever the cluster changes. Some platforms retry missing storage on a fixed
+ * schedule instead, and some give up on missing storage or capacity and leave the instance to responders.
  *
- * Who is to start what is decided in restart.ts.
+ * restart.ts decides who starts each instance.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -14,15 +14,16 @@ import { HOST_UP, LOST, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
-import { ORDINARY, type Placement, type PlacementWish } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
 import type { Detection } from "./detection.ts";
 import { neededByOwnManagement } from "./management-needs.ts";
 import type { People } from "./people.ts";
 import { PowerOns } from "./power-ons.ts";
-import { HOST, OTHER, PEOPLE, ROOM, Shortages } from "./shortages.ts";
+import { CAPACITY, HOST, OTHER, PEOPLE, Shortages } from "./shortages.ts";
 import { WaitingList } from "./waiting-list.ts";
 
-export interface Needed {
+/** The mechanisms that `Starts` calls directly. */
+export interface StartsDeps {
   readonly instances: Instances;
   readonly placement: Placement;
   readonly admission: AdmissionControl;
@@ -32,58 +33,74 @@ export interface Needed {
 
 export class Starts {
   private readonly context: Context;
-  private readonly needed: Needed;
+  private readonly deps: StartsDeps;
   private readonly people: People;
   private readonly giveUp: (instance: number) => void;
   private readonly powerOns: PowerOns;
   private readonly waiting: WaitingList;
   private readonly shortages: Shortages;
-  private readonly wishes: readonly PlacementWish[];
+  private readonly wishes: readonly PlacementOptions[];
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
   private readonly retryStream: Int32Array;
   private readonly stuckStream: Int32Array;
-  /** By instance: 1 when management of its own cluster rests on it, and nothing is restarted without management. */
-  private readonly ofManagement: Uint8Array;
+  /**
+   * For each instance, 1 if its cluster's management plane depends on it, and restarts in turn depend on that
+   * plane.
+   */
+  private readonly backsManagement: Uint8Array;
 
-  /** The cluster whose queue is being visited, whether its platform may start anything now, and whether its storage is gone. */
+  /** The cluster whose restart queue is being processed. */
   private cluster = NONE;
+  /** Whether the platform may currently start instances in the cluster that is being processed. */
   private isAllowed = false;
+  /** Whether all running hosts of the cluster that is being processed have lost their storage. */
   private isStorageLost = false;
-  /** What the instance lacked that was tried last. */
-  private lack = OTHER;
+  /** The shortage that blocked the most recently attempted start. */
+  private shortage = OTHER;
   private readonly leaves = (instance: number) => {
-    this.lack = OTHER;
+    this.shortage = OTHER;
     const leaves = this.attempt(instance, this.cluster);
     if (leaves) this.shortages.left();
-    else if (this.lack === OTHER && this.lacksOnlyPeople(instance)) this.shortages.stays(instance, PEOPLE);
-    else this.shortages.stays(instance, this.lack);
+    else if (this.shortage === OTHER && this.lacksOnlyPeople(instance))
+      this.shortages.stays(instance, PEOPLE);
+    else this.shortages.stays(instance, this.shortage);
     return leaves;
   };
   private readonly isRestInVain = () => this.shortages.isRestInVain(this.people.areBusyIn(this.cluster));
   private readonly hasSlot = (host: number) => this.powerOns.mayBeginAt(host);
 
-  /** By instance: the host it was lost with, and the incident. */
+  /** For each instance, the host that it was last lost with, or `NONE`. */
   private readonly lostOn: Int32Array;
+  /** For each instance, the incident in which it was last lost. */
   private readonly incident: Int32Array;
-  /** 1 for an instance that was never powered on, because there was no room at the beginning. */
+  /**
+   * For each instance, 1 if it has never been powered on, because the initial placement found no capacity.
+   */
   private readonly isNew: Uint8Array;
-  /** 1 while it needs a reset on the host that holds it; and by which of its start failures its last start got stuck, or NONE. */
+  /** For each instance, 1 while its guest needs a reset on its current host. */
   private readonly hung: Uint8Array;
+  /** For each instance, the index of the start failure that its last start got stuck on, or `NONE`. */
   private readonly stuckBy: Int32Array;
-  /** 1 when it was shut down in good order: then its next start does not get stuck. */
+  /** For each instance, 1 if it was shut down gracefully, in which case its next start cannot get stuck. */
   private readonly wasShutDown: Uint8Array;
-  /** 1 when its last attempt found no storage, for which it waits. */
+  /**
+   * For each instance, 1 if its last start attempt found no storage and it is waiting for the storage to
+   * return.
+   */
   private readonly lackedStorage: Uint8Array;
-  /** Attempts that failed for want of storage, and when the first was made, s. */
+  /** For each instance, the number of start attempts that have failed for lack of storage. */
   private readonly failed: Int32Array;
+  /** For each instance, the time of the first start attempt that failed for lack of storage, in seconds. */
   private readonly firstAttempt: Times;
 
-  /** `giveUp` is called for what the platform does not try to start any more. */
-  constructor(context: Context, needed: Needed, giveUp: (instance: number) => void) {
+  /**
+   * Creates the mechanism, which calls `giveUp` for each instance that the platform stops trying to start.
+   */
+  constructor(context: Context, deps: StartsDeps, giveUp: (instance: number) => void) {
     this.context = context;
-    this.needed = needed;
-    this.people = needed.people;
+    this.deps = deps;
+    this.people = deps.people;
     this.giveUp = giveUp;
     const { model, engine, state } = context;
     const { arrays, timers } = engine;
@@ -91,14 +108,14 @@ export class Starts {
     this.powerOns = new PowerOns(context, (cluster) => this.capacityFreed(cluster));
     this.waiting = new WaitingList(arrays, model.clusters.length, count);
     this.wishes = model.clusters.map(({ recovery }) => ({
-      bendRules: !recovery.respectSeparation,
+      ignoreSeparation: !recovery.respectSeparation,
       useFailoverHosts: true,
     }));
     this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
     this.stuckStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|stuck`));
-    this.ofManagement = neededByOwnManagement(model).map((isNeeded, instance) => {
+    this.backsManagement = neededByOwnManagement(model).map((isNeeded, instance) => {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
@@ -122,75 +139,84 @@ export class Starts {
     this.lostOn[instance] = state.hostOf[instance];
   }
 
-  /** What hung there is off now, like all the rest. */
+  /** Marks all instances on a failed host as off, including hung guests, which no longer need a reset. */
   hostLost(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
-      this.isOff(instance);
+      this.markOff(instance);
   }
 
-  /** What runs there is shut down in good order. */
+  /** Records that the running instances on `host` are being shut down gracefully. */
   hostShuttingDown(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
       if (state.phase[instance] === RUNNING && this.hung[instance] === 0) this.wasShutDown[instance] = 1;
   }
 
-  /** Whether its platform takes it to be off on purpose, as it was shut down in good order. */
+  /**
+   * Returns whether the platform will not restart `instance`, because it treats a graceful shutdown as
+   * deliberate.
+   */
   isLeftOff(instance: number): boolean {
     const { model, state } = this.context;
     const { restartsShutDown } = model.clusters[state.clusterOf(instance)].recovery;
     return this.wasShutDown[instance] === 1 && !restartsShutDown;
   }
 
-  /** Whatever its guest waited for, it is off now. */
-  isOff(instance: number): void {
+  /** Records that `instance` is powered off, which clears a hung guest or a stuck start. */
+  markOff(instance: number): void {
     this.shortages.changed(instance);
     this.hung[instance] = 0;
     this.stuckBy[instance] = NONE;
   }
 
-  /** Whether its guest waits for a reset. */
+  /** Returns whether the guest of `instance` is hung and waiting for a reset. */
   isHung(instance: number): boolean {
     return this.hung[instance] === 1;
   }
 
-  /** Its guest needs a reset on the host that holds it. */
-  needsReset(instance: number): void {
+  /** Records that the guest of `instance` needs a reset on its current host. */
+  markHung(instance: number): void {
     this.hung[instance] = 1;
     this.failed[instance] = 0;
   }
 
-  /** Whether its loss takes management with it, so that only people can start it. */
+  /**
+   * Returns whether the management plane that would restart `instance` depends on it, so that its loss may
+   * need a manual start.
+   */
   carriesManagement(instance: number): boolean {
-    return this.ofManagement[instance] === 1;
+    return this.backsManagement[instance] === 1;
   }
 
-  /** People are told of an instance, which could be noticed from a time on, s. */
-  tellPeople(instance: number, since: number): void {
+  /**
+   * Notifies responders about `instance`, whose loss they could have noticed from the time `since`, in
+   * seconds.
+   */
+  notifyResponders(instance: number, since: number): void {
     this.shortages.changed(instance);
-    this.people.tell(instance, this.incident[instance], since);
+    this.people.notify(instance, this.incident[instance], since);
   }
 
   isWaiting(instance: number): boolean {
     return this.waiting.has(instance);
   }
 
-  /** The volume of an instance serves, or does so no more. */
+  /** Retries a waiting start of `instance` after its volume has become available or unavailable. */
   volumeChanged(instance: number): void {
     if (!this.waiting.has(instance)) return;
     this.shortages.changed(instance);
     this.capacityFreed(this.context.state.clusterOf(instance));
   }
 
-  /** An instance there was no room for at the beginning waits for some. */
+  /** Queues an instance that found no capacity during the initial placement. */
   neverStarted(instance: number): void {
     this.incident[instance] = this.context.engine.queue.incident;
     this.isNew[instance] = 1;
     this.enqueue(instance);
   }
 
-  /** Something has changed that a start may have lacked: all that wait are tried, once this moment is over. */
+  /** Schedules a retry of all waiting starts in `cluster`, after the other events of this instant. */
   capacityFreed(cluster: number): void {
     const { queue } = this.context.engine;
     if (!this.waiting.isEmpty(cluster) && !queue.isPending(this.dispatchTimer + cluster)) {
@@ -198,7 +224,10 @@ export class Starts {
     }
   }
 
-  /** Takes a lost instance off the books of its host, which may come back before the instance finds another place. */
+  /**
+   * Queues a lost instance for restart. If it can run elsewhere, it is first detached from its host, which
+   * may return before the instance has found another.
+   */
   request(instance: number): void {
     const { state } = this.context;
     if (state.groupOf(instance).restartsElsewhere) state.detach(instance);
@@ -212,12 +241,16 @@ export class Starts {
     if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
     this.waiting.add(instance, cluster, priority);
-    // Whom people are to start waits for them, whatever else may start it before.
+    // An instance that is waiting for responders keeps that status, even though something else may start it
+    // first.
     if (!this.people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
     this.capacityFreed(cluster);
   }
 
-  /** An instance that was shut down in good order, which takes so long, s, is to be started where there is room. */
+  /**
+   * Requests the restart of `instance` once its graceful shutdown, which takes `shutDown` seconds, is
+   * complete.
+   */
   requestAfter(instance: number, shutDown: number): void {
     this.wasShutDown[instance] = 1;
     if (shutDown === 0) {
@@ -229,7 +262,10 @@ export class Starts {
     engine.queue.schedule(this.retryTimer + instance, engine.queue.now + shutDown);
   }
 
-  /** A lost instance whose host is back is started there, if nobody needs to be asked who is away. */
+  /**
+   * Starts a lost instance on its returning `host`, or queues it if its volume is down or the start needs a
+   * primary host or management plane that is unavailable.
+   */
   resume(instance: number, host: number, cluster: number): void {
     this.shortages.changed(instance);
     const { detection, needsManagement } = this.context.model.clusters[cluster].recovery;
@@ -238,9 +274,12 @@ export class Starts {
     else this.enqueue(instance);
   }
 
-  /** Whether the platform may start anything: somebody watches, and management is there if it is needed. */
+  /**
+   * Returns whether the platform may start instances in `cluster`: its hosts are being monitored, and the
+   * management plane is up if restarts need it.
+   */
   mayStart(cluster: number): boolean {
-    return this.needed.detection.isWatching(cluster) && this.isManaged(cluster);
+    return this.deps.detection.isWatching(cluster) && this.isManaged(cluster);
   }
 
   private isManaged(cluster: number): boolean {
@@ -261,10 +300,13 @@ export class Starts {
     const { state } = this.context;
     const home = state.hostOf[instance];
     const hasAll = home !== NONE && state.isOpen(home) && state.groupOf(instance).store < 0;
-    return hasAll && this.hung[instance] === 1 && this.people.areAt(instance);
+    return hasAll && this.hung[instance] === 1 && this.people.areWorkingOn(instance);
   }
 
-  /** Tries to start an instance; true when it leaves the queue, started or to be tried at its own time. */
+  /**
+   * Tries to start `instance`. Returns true if it leaves the queue, because it has started, is scheduled for
+   * a later retry, or is left to responders.
+   */
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
     if (state.phase[instance] !== LOST) return true;
@@ -274,8 +316,8 @@ export class Starts {
     const isVolumeDown = state.volumeDown[instance] === 1;
     const home = state.hostOf[instance];
     if (home !== NONE && !isVolumeDown && this.hasDisks(instance, home) && state.draining[home] === 0) {
-      if (this.hung[instance] === 1 && this.people.areAt(instance))
-        return this.lookAt(instance, home, cluster);
+      if (this.hung[instance] === 1 && this.people.areWorkingOn(instance))
+        return this.attemptManualReset(instance, home, cluster);
       if (restartsElsewhere && !this.hasSlot(home)) return false;
       if (restartsElsewhere) this.startHandled(instance, home);
       else this.startOn(instance, home, 0);
@@ -286,53 +328,58 @@ export class Starts {
     return this.mayStartElsewhere(instance) && this.attemptElsewhere(instance, cluster);
   }
 
-  /** People reset a guest, if they are not busy with another one. */
-  private lookAt(instance: number, host: number, cluster: number): boolean {
+  /** Has responders reset a hung guest. Returns false if they are busy with another guest. */
+  private attemptManualReset(instance: number, host: number, cluster: number): boolean {
     if (this.people.areBusyIn(cluster)) {
       if (this.lackedStorage[instance] === 1) this.context.events.instanceWaiting(instance);
       this.lackedStorage[instance] = 0;
       return false;
     }
-    this.startOn(instance, host, this.people.lookAt(instance, this.stuckBy[instance]));
+    this.startOn(instance, host, this.people.beginReset(instance, this.stuckBy[instance]));
     return true;
   }
 
   private attemptElsewhere(instance: number, cluster: number): boolean {
     const { model, events } = this.context;
     const isNew = this.isNew[instance] === 1;
-    if (!isNew) this.lack = HOST;
+    if (!isNew) this.shortage = HOST;
     if (!this.powerOns.mayLeave(this.lostOn[instance])) return false;
-    if (isNew && !this.needed.admission.admits(instance)) {
+    if (isNew && !this.deps.admission.admits(instance)) {
       events.instanceStranded(instance);
       return false;
     }
-    let lack = isNew ? OTHER : this.shortages.knownOf(instance);
-    if (lack === OTHER) {
-      // What has never run is powered on like anything else: no rule is bent for it, no reserve used.
-      const wish = isNew ? ORDINARY : this.wishes[cluster];
-      const host = this.needed.placement.choose(instance, wish, this.hasSlot);
+    let shortage = isNew ? OTHER : this.shortages.knownOf(instance);
+    if (shortage === OTHER) {
+      // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
+      // hosts.
+      const wish = isNew ? DEFAULT_PLACEMENT : this.wishes[cluster];
+      const host = this.deps.placement.choose(instance, wish, this.hasSlot);
       if (host >= 0) {
         this.startHandled(instance, host);
         return true;
       }
-      lack = this.needed.placement.hasPlaceFor(instance, wish) ? HOST : ROOM;
-      if (!isNew) this.shortages.foundNone(instance, lack);
+      shortage = this.deps.placement.hasPlaceFor(instance, wish) ? HOST : CAPACITY;
+      if (!isNew) this.shortages.foundNone(instance, shortage);
     }
-    if (lack === HOST) return false;
-    if (!isNew) this.lack = ROOM;
+    if (shortage === HOST) return false;
+    if (!isNew) this.shortage = CAPACITY;
     events.instanceStranded(instance);
     const { whenNoRoom } = model.clusters[cluster].recovery;
-    if (isNew || whenNoRoom === "wait" || this.people.areAt(instance)) return false;
+    if (isNew || whenNoRoom === "wait" || this.people.areWorkingOn(instance)) return false;
     events.restartFailed(instance);
     this.giveUp(instance);
     return true;
   }
 
-  /** Waits for its storage, as people do; or fails, to be tried again at the platform's times, until people must act. */
+  /**
+   * Handles a start that lacks storage. The instance waits for it if responders are present or the platform
+   * has no retry schedule. Otherwise it is retried on that schedule, and then left to responders. Returns
+   * true if it leaves the queue.
+   */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
     const { attempts, retryEvery } = model.clusters[cluster].recovery;
-    if (attempts.length === 0 || this.people.areAt(instance)) {
+    if (attempts.length === 0 || this.people.areWorkingOn(instance)) {
       this.lackedStorage[instance] = 1;
       events.instanceStranded(instance);
       return false;
@@ -350,13 +397,19 @@ export class Starts {
     return true;
   }
 
-  /** People need nobody who watches, and no management to start what management rests on. */
+  /**
+   * Returns whether responders can start `instance` now. They do not need failure detection, and they do not
+   * need the management plane for an instance that the plane depends on.
+   */
   private mayPeopleStart(instance: number, cluster: number): boolean {
-    if (!this.people.areAt(instance)) return false;
-    return this.ofManagement[instance] === 1 || this.isManaged(cluster);
+    if (!this.people.areWorkingOn(instance)) return false;
+    return this.backsManagement[instance] === 1 || this.isManaged(cluster);
   }
 
-  /** Whether an instance can start on the host that holds it: that is up, with its disks. */
+  /**
+   * Returns whether `host` is up and can reach the disks of `instance`, so that the instance can start in
+   * place.
+   */
   hasDisks(instance: number, host: number): boolean {
     const { state } = this.context;
     const { storage } = state.groupOf(instance);
@@ -364,30 +417,39 @@ export class Starts {
     return isInHost ? state.hostPhase[host] === HOST_UP : state.isServing(host);
   }
 
-  /** Its disks let it start on another host than the one that holds it, and somebody would do that. */
+  /**
+   * Returns whether the disks of `instance` allow a start on another host, and the platform or responders
+   * would perform one.
+   */
   mayStartElsewhere(instance: number): boolean {
     const { state } = this.context;
     const { restartsElsewhere, cluster } = state.groupOf(instance);
     if (!restartsElsewhere) return false;
     if (state.hostOf[instance] === NONE || state.recoveryOf(instance).by !== "nobody") return true;
-    return this.ofManagement[instance] === 1 && !state.isManaged(cluster);
+    return this.backsManagement[instance] === 1 && !state.isManaged(cluster);
   }
 
-  /** Whether the platform still decides what becomes of all that a host lost. */
+  /**
+   * Returns whether the platform is about to declare `host` dead, after which `instance` will be restarted
+   * elsewhere.
+   */
   isRestartedElsewhere(instance: number, host: number): boolean {
-    const isDeciding = this.needed.detection.isDeciding(host);
+    const isDeciding = this.deps.detection.isDeciding(host);
     return isDeciding && this.mayStartElsewhere(instance) && !this.isLeftOff(instance);
   }
 
-  /** Powers an instance on at a host once it has been handled. */
+  /**
+   * Starts `instance` on `host` after the platform's handling time. An instance with ephemeral disks loses
+   * them if it changes hosts.
+   */
   private startHandled(instance: number, host: number): void {
     const lostOn = this.lostOn[instance];
-    const isMadeAnew =
+    const isRecreated =
       this.isNew[instance] === 0 &&
       this.context.state.groupOf(instance).storage === "ephemeral" &&
       lostOn !== host;
     this.startOn(instance, host, this.powerOns.begin(instance, host, lostOn));
-    if (isMadeAnew) this.context.events.instanceDiskLost(instance);
+    if (isRecreated) this.context.events.instanceDiskLost(instance);
   }
 
   startOn(instance: number, host: number, handling: number): void {
@@ -396,12 +458,15 @@ export class Starts {
     this.lackedStorage[instance] = 0;
     this.hung[instance] = 0;
     this.wasShutDown[instance] = 0;
-    this.people.drop(instance);
+    this.people.release(instance);
     this.context.engine.queue.cancel(this.retryTimer + instance);
-    this.needed.instances.startOn(instance, host, handling, this.stuckBy[instance] !== NONE);
+    this.deps.instances.startOn(instance, host, handling, this.stuckBy[instance] !== NONE);
   }
 
-  /** What keeps it from working after this start, or NONE: only after a crash, and not when somebody has just looked at it. */
+  /**
+   * Draws whether this start gets stuck, and returns the index of the start failure, or `NONE`. Only a start
+   * after a crash can get stuck, and not if responders have just fixed the guest.
+   */
   private drawStartFailure(instance: number): number {
     const { state, engine } = this.context;
     if (state.phase[instance] !== LOST || this.stuckBy[instance] !== NONE) return NONE;
@@ -413,7 +478,7 @@ export class Starts {
     return NONE;
   }
 
-  /** Hosts are up but none has its storage. */
+  /** Returns whether `cluster` has hosts that are up, but all of them have lost their storage. */
   private hasNoStorage(cluster: number): boolean {
     const { model, state } = this.context;
     let isAnyUp = false;

@@ -1,7 +1,8 @@
 /**
- * Storage loss: what happens to the instances of a host that has lost its shared storage while others have not. They hang
- * until it is back, or, after some time, they are killed and restarted on a host that can run them (vSphere: VM part
- * protection, conservative). Volumes and external stores are not covered: no other host would have them either.
+ * The response to a host losing its shared storage while other hosts keep theirs. Its instances either hang
+ * until the storage returns, or are killed after a delay and restarted on a host that can run them (the
+ * conservative policy of vSphere VM Component Protection). Instances in datastores are not covered, because
+ * no other host could reach their volumes either.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -34,7 +35,7 @@ export class StorageLoss {
     engine.queue.schedule(this.timer + host, engine.queue.now + delay);
   }
 
-  /** The storage is back, or the host is down. */
+  /** Cancels the pending restarts for `host`, because its storage is back or the host has gone down. */
   hostRecovered(host: number): void {
     this.context.engine.queue.cancel(this.timer + host);
   }
@@ -42,7 +43,7 @@ export class StorageLoss {
   private restartElsewhere(host: number): void {
     const { model, state } = this.context;
     const { respectSeparation } = model.clusters[model.hosts[host].cluster].recovery;
-    const wish = { bendRules: !respectSeparation, useFailoverHosts: true };
+    const wish = { ignoreSeparation: !respectSeparation, useFailoverHosts: true };
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];

@@ -1,4 +1,6 @@
-/** Instances that wait to be restarted: for each cluster a list for each priority, first come first served. */
+/**
+ * The restart queues: one first-come, first-served linked list of instances for each cluster and priority.
+ */
 
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -28,7 +30,7 @@ export class WaitingList {
     return true;
   }
 
-  /** Appends an instance that does not wait yet; its priority is below `RESTART_PRIORITIES`. */
+  /** Appends `instance`, which must not be queued already. `priority` must be below `RESTART_PRIORITIES`. */
   add(instance: number, cluster: number, priority: number): void {
     const list = cluster * RESTART_PRIORITIES + priority;
     this.isWaiting[instance] = 1;
@@ -38,7 +40,10 @@ export class WaitingList {
     this.last[list] = instance;
   }
 
-  /** Shows `leaves` those of a cluster in their order, highest priority first, and drops those that leave; until `isDone`. */
+  /**
+   * Calls `leaves` for each queued instance of `cluster`, highest priority first, and removes those for which
+   * it returns true. Stops early once `isDone` returns true.
+   */
   visit(cluster: number, leaves: (instance: number) => boolean, isDone?: () => boolean): void {
     for (let list = cluster * RESTART_PRIORITIES; list < (cluster + 1) * RESTART_PRIORITIES; list++) {
       let previous = NONE;

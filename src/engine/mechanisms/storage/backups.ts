@@ -1,13 +1,16 @@
-/** Restores need one of the domains that are backups, if the model has any. */
+/** Makes a restore depend on a working backup domain, if the model has any backup domains. */
 import type { Context } from "../context.ts";
 
-/** Until the next try, s. */
-const AGAIN_AFTER = 3600;
+/** The delay before a restore that found no working backup is retried, in seconds. */
+const RETRY_DELAY = 3600;
 
-/** Whether the restore that ends with a timer has worked. If not that is told, and the timer comes again. */
-export function isRestored({ engine, state, events }: Context, timer: number): boolean {
+/**
+ * Returns whether a working backup exists for the restore whose `timer` has just fired. If not, emits
+ * `backupMissed` and reschedules the timer for a retry.
+ */
+export function tryRestore({ engine, state, events }: Context, timer: number): boolean {
   if (state.backups[0] > 0) return true;
-  events.backupMissed();
-  engine.queue.schedule(timer, engine.queue.now + AGAIN_AFTER);
+  events.backupUnavailable();
+  engine.queue.schedule(timer, engine.queue.now + RETRY_DELAY);
   return false;
 }

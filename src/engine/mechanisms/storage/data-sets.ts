@@ -1,56 +1,80 @@
 /**
- * What replicated stores hold before time 0. A data set is what becomes unavailable, is rebuilt and is lost together: one
- * volume where each volume has its pieces on some hosts, all volumes of the store where every host holds a part of each.
- * Its pieces are on hosts, replicas first, then witnesses; pieces in one slot are missing together: a slot is a piece of
- * a volume, or the pieces at one place of a spread store. Where a domain votes it stands for a host, after all others.
+ * The initial layout of replicated datastores. A data set is the unit that becomes unavailable, is rebuilt or
+ * is lost. It is a single volume in the per-volume layout, and all volumes of the datastore in the striped
+ * layout, where every host holds a part of each volume.
+ *
+ * The replicas of a data set are numbered consecutively, with witnesses (replicas that vote but hold no data)
+ * last. Availability is counted in slots. A slot is one replica of a volume, or all replicas at one place
+ * (host or failure domain) of a striped datastore. A domain that acts as a witness is numbered as a
+ * pseudo-host after all real hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { streamKey } from "../../../kernel/streams.ts";
+import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
-import { piecesOf, type ReplicatedStore } from "../../../model/stores.ts";
 
 export interface DataSets {
   readonly count: number;
-  /** By data set: its store; whether every host of the store holds a part of it. */
-  readonly store: readonly ReplicatedStore[];
+  /** The datastore of each data set. `storeIndex` holds its index in the model. */
+  readonly store: readonly ReplicatedDatastore[];
   readonly storeIndex: Int32Array;
-  readonly isSpread: Uint8Array;
-  /** Keys its random streams. */
+  /** 1 for each data set that is striped, so that every host of its datastore holds a part of it. */
+  readonly isStriped: Uint8Array;
+  /** The name of each data set, which seeds its random streams. */
   readonly name: readonly string[];
-  /** Bytes of each of its replicas; of all of them together where it is spread. */
+  /** For each data set, the bytes of one replica, or of all replicas together if it is striped. */
   readonly bytes: Float64Array;
-  /** Copies there are of everything, and slots that may be missing while it stays available. */
+  /** For each data set, the number of copies of its data. */
   readonly copies: Int32Array;
+  /**
+   * For each data set, the number of slots (replicas, witnesses or stripe places) that may be missing while
+   * it stays available.
+   */
   readonly tolerance: Int32Array;
-  /** Replica slots that must serve for a piece to be rebuilt elsewhere. */
-  readonly leastServing: Int32Array;
-  /** Its pieces are numbered from firstPiece[set] to firstPiece[set + 1]; from firstWitness[set] on they hold no data. */
-  readonly firstPiece: Int32Array;
+  /**
+   * For each data set, the number of data slots that must be current and reachable to rebuild a replica
+   * elsewhere.
+   */
+  readonly minServing: Int32Array;
+  /**
+   * The replicas of data set `set`, including witnesses, are numbered from `firstReplica[set]` up to but
+   * excluding `firstReplica[set + 1]`.
+   */
+  readonly firstReplica: Int32Array;
+  /** For each data set, the number of its first witness. Its replicas from that number on hold no data. */
   readonly firstWitness: Int32Array;
-  /** Instances whose volumes are in it. */
+  /** For each data set, the instances whose volumes it contains. */
   readonly instances: Lists;
-  /** By piece. */
+  /** The data set of each replica or witness. */
   readonly setOf: Int32Array;
+  /**
+   * The slot of each replica or witness: its place if its data set is striped, and otherwise its index within
+   * the data set.
+   */
   readonly slotOf: Int32Array;
-  readonly hostAtFirst: Int32Array;
+  readonly initialHostOf: Int32Array;
 }
 
-/** In a cluster with more hosts a volume chooses among so many, drawn by lot: that fills them as evenly but for a piece or so. */
-const DRAWN = 256;
+/**
+ * The number of randomly sampled hosts that a volume chooses among in a larger cluster. Sampling fills the
+ * hosts as evenly as a full search, to within about one replica.
+ */
+const SAMPLED_HOSTS = 256;
 
 interface DataSet {
   readonly name: string;
   readonly storeIndex: number;
-  readonly store: ReplicatedStore;
+  readonly store: ReplicatedDatastore;
   readonly bytes: number;
   readonly instances: readonly number[];
   readonly hosts: readonly number[];
 }
 
 /**
- * Data sets of all replicated stores that hold any volume. Volumes are put where the fewest bytes are, one by one. A piece
- * without a place waits for the first host to join that offers one.
+ * Returns the data sets of all replicated datastores that hold a volume. Volumes are placed one at a time on
+ * the hosts with the fewest bytes. A replica that has no place among the initial hosts waits for the first
+ * suitable host to join.
  */
 export function dataSetsOf(model: Model): DataSets {
   const sets: DataSet[] = [];
@@ -64,11 +88,12 @@ export function dataSetsOf(model: Model): DataSets {
     if (store.layout === "volumes") {
       for (const instance of instances) {
         const { name } = model.instances[instance];
-        const hosts = placesForVolume(model, store, name, disk(instance), bytesOn);
+        const hosts = hostsForVolume(model, store, name, disk(instance), bytesOn);
         sets.push({ name, storeIndex, store, bytes: disk(instance), instances: [instance], hosts });
       }
     } else if (instances.length > 0) {
-      const bytes = instances.reduce((sum, instance) => sum + disk(instance), 0) * piecesOf(store).copies;
+      const bytes =
+        instances.reduce((sum, instance) => sum + disk(instance), 0) * replicaCounts(store).copies;
       sets.push({
         name: `${store.name}|store`,
         storeIndex,
@@ -83,84 +108,95 @@ export function dataSetsOf(model: Model): DataSets {
 }
 
 /**
- * A host for each piece, all at different places: of those that are left, and there first, that with the least bytes; of several
- * any, by the volume's name: neighbours often share a rack, and the copies of a volume are no likelier to.
+ * Returns a host for each replica and witness of a volume, all in different places (hosts or failure
+ * domains). It prefers the hosts that join earliest, and then those with the fewest bytes. Ties are broken
+ * pseudorandomly by the volume's `name`, because choosing adjacent hosts would put replicas in the same rack
+ * too often.
  */
-function placesForVolume(
-  { hosts: all, clusters }: Model,
-  store: ReplicatedStore,
+function hostsForVolume(
+  { hosts: allHosts, clusters }: Model,
+  store: ReplicatedDatastore,
   name: string,
   bytes: number,
   bytesOn: Float64Array,
 ): number[] {
   const { placeOfHost, replicas, witnessAt } = store;
-  const { copies, all: pieces } = piecesOf(store);
+  const { copies, total } = replicaCounts(store);
   const hosts: number[] = [];
-  const lot = lotsOf(name);
+  const tieBreaker = tieBreakerFor(name);
   const isBefore = (a: number, b: number) =>
-    ((all[a].joins ?? 0) - (all[b].joins ?? 0) || bytesOn[a] - bytesOn[b] || lot(a) - lot(b)) < 0;
-  const bestOf = (some: readonly number[]) => {
+    ((allHosts[a].joins ?? 0) - (allHosts[b].joins ?? 0) ||
+      bytesOn[a] - bytesOn[b] ||
+      tieBreaker(a) - tieBreaker(b)) < 0;
+  const bestOf = (candidates: readonly number[]) => {
     let best = NONE;
-    for (const host of some) {
+    for (const host of candidates) {
       if (placeOfHost[host] < 0 || (best !== NONE && !isBefore(host, best))) continue;
       if (!hosts.some((other) => placeOfHost[other] === placeOfHost[host])) best = host;
     }
     return best;
   };
   const members = clusters[store.cluster].hosts;
-  const drawn =
-    members.length <= DRAWN
+  const sampled =
+    members.length <= SAMPLED_HOSTS
       ? members
-      : Array.from({ length: DRAWN }, (_, i) => members[lot(all.length + i) % members.length]);
-  while (hosts.length < (witnessAt === undefined ? pieces : copies)) {
-    let best = bestOf(drawn);
-    if (best === NONE || all[best].joins !== undefined) best = bestOf(members);
+      : Array.from(
+          { length: SAMPLED_HOSTS },
+          (_, i) => members[tieBreaker(allHosts.length + i) % members.length],
+        );
+  while (hosts.length < (witnessAt === undefined ? total : copies)) {
+    let best = bestOf(sampled);
+    if (best === NONE || allHosts[best].joins !== undefined) best = bestOf(members);
     bytesOn[best] += hosts.length < replicas ? bytes : 0;
     hosts.push(best);
   }
-  if (witnessAt !== undefined) hosts.push(witnessAt.index + (witnessAt.kind === "host" ? 0 : all.length));
+  if (witnessAt !== undefined)
+    hosts.push(witnessAt.index + (witnessAt.kind === "host" ? 0 : allHosts.length));
   return hosts;
 }
 
-/** What each host draws for a volume of this name: any number, the same each time. */
-export function lotsOf(name: string): (host: number) => number {
+/**
+ * Returns a deterministic hash function of hosts, seeded by the volume's `name`, that breaks ties in replica
+ * placement.
+ */
+export function tieBreakerFor(name: string): (host: number) => number {
   const [key] = streamKey(`${name}|places`);
   return (host) => {
     const mixed = Math.imul(key ^ (host + 1), 0x9e3779b1);
-    const again = Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);
-    return (again ^ (again >>> 13)) >>> 0;
+    const remixed = Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);
+    return (remixed ^ (remixed >>> 13)) >>> 0;
   };
 }
 
-function hostsByPlace({ placeOfHost }: ReplicatedStore): number[] {
+function hostsByPlace({ placeOfHost }: ReplicatedDatastore): number[] {
   return [...placeOfHost.keys()]
     .filter((host) => placeOfHost[host] >= 0)
     .sort((a, b) => placeOfHost[a] - placeOfHost[b] || a - b);
 }
 
 function columnsOf(sets: readonly DataSet[]): DataSets {
-  const pieces = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
-  const firstPiece = flatten(sets.map(({ hosts }) => hosts)).start;
-  const isSpread = ({ store }: DataSet) => store.layout === "spread";
+  const replicas = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
+  const firstReplica = flatten(sets.map(({ hosts }) => hosts)).start;
+  const isStriped = ({ store }: DataSet) => store.layout === "spread";
   return {
     count: sets.length,
     store: sets.map(({ store }) => store),
     storeIndex: Int32Array.from(sets, ({ storeIndex }) => storeIndex),
-    isSpread: Uint8Array.from(sets, (set) => (isSpread(set) ? 1 : 0)),
+    isStriped: Uint8Array.from(sets, (set) => (isStriped(set) ? 1 : 0)),
     name: sets.map(({ name }) => name),
     bytes: Float64Array.from(sets, ({ bytes }) => bytes),
-    copies: Int32Array.from(sets, ({ store }) => piecesOf(store).copies),
-    tolerance: Int32Array.from(sets, ({ store }) => piecesOf(store).all - store.need),
-    leastServing: Int32Array.from(sets, (set) => (isSpread(set) ? piecesOf(set.store).copies : 1)),
-    firstPiece,
+    copies: Int32Array.from(sets, ({ store }) => replicaCounts(store).copies),
+    tolerance: Int32Array.from(sets, ({ store }) => replicaCounts(store).total - store.need),
+    minServing: Int32Array.from(sets, (set) => (isStriped(set) ? replicaCounts(set.store).copies : 1)),
+    firstReplica,
     firstWitness: Int32Array.from(sets, (set, index) =>
-      isSpread(set) ? firstPiece[index + 1] : firstPiece[index] + piecesOf(set.store).copies,
+      isStriped(set) ? firstReplica[index + 1] : firstReplica[index] + replicaCounts(set.store).copies,
     ),
     instances: flatten(sets.map(({ instances }) => instances)),
-    setOf: Int32Array.from(pieces, ({ set }) => set),
-    slotOf: Int32Array.from(pieces, ({ host, n, set }) =>
-      isSpread(sets[set]) ? sets[set].store.placeOfHost[host] : n,
+    setOf: Int32Array.from(replicas, ({ set }) => set),
+    slotOf: Int32Array.from(replicas, ({ host, n, set }) =>
+      isStriped(sets[set]) ? sets[set].store.placeOfHost[host] : n,
     ),
-    hostAtFirst: Int32Array.from(pieces, ({ host }) => host),
+    initialHostOf: Int32Array.from(replicas, ({ host }) => host),
   };
 }

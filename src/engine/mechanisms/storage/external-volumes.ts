@@ -1,10 +1,12 @@
-/** Volumes of external stores: down while the domain that is the store's backend is. */
+/**
+ * Tracks volumes on external datastores, such as arrays, which are down while their backing domain is down.
+ */
 import { flatten, type Lists } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
 export class ExternalVolumes {
   private readonly context: Context;
-  /** By domain: instances whose volumes are on it. */
+  /** For each failure domain, the instances whose volumes it stores. */
   private readonly instances: Lists;
 
   constructor(context: Context) {
@@ -13,13 +15,15 @@ export class ExternalVolumes {
     const instances: number[][] = model.domains.map(() => []);
     model.instances.forEach(({ group }, instance) => {
       const { store } = model.groups[group];
-      const own = store < 0 ? undefined : model.stores[store];
-      if (own?.kind === "external") instances[own.domain].push(instance);
+      const datastore = store < 0 ? undefined : model.stores[store];
+      if (datastore?.kind === "external") instances[datastore.domain].push(instance);
     });
     this.instances = flatten(instances);
   }
 
-  /** A part became available or not. */
+  /**
+   * Marks the volumes on `part` as up or down, if that component is the domain behind an external datastore.
+   */
   partChanged(part: number, up: boolean): void {
     const { model, parts, state, events } = this.context;
     const domain = part - parts.firstDomain;

@@ -1,7 +1,7 @@
 /**
- * Guests whose disks stand still. Each bears that for its disk timeout, and goes on when the disks are back, or a little later,
- * when its platform resumes it. Past the timeout its file systems are read-only and its processes gone: it is as good as lost, and
- * nothing but a reset helps.
+ * Handles guests whose disk I/O has stalled. A guest tolerates a stall for its disk timeout, and continues
+ * when storage returns, or slightly later if its platform has to resume it. After the timeout its file
+ * systems are read-only and its processes have died, so only a reset recovers it.
  */
 import type { Times } from "../../../kernel/times.ts";
 import { RUNNING } from "../../state/state.ts";
@@ -12,7 +12,7 @@ export class HangingGuests {
   private readonly giveUpTimer: number;
   private readonly resumeTimer: number;
   private readonly resumeStream: Int32Array;
-  /** By instance: since when its disks stand still, s. */
+  /** For each instance, the simulated time at which its disk I/O stalled, in seconds. */
   private readonly since: Times;
 
   constructor(context: Context) {
@@ -25,7 +25,10 @@ export class HangingGuests {
     this.since = engine.arrays.times(count);
   }
 
-  /** The disks of a running instance stand still, or do so no more. */
+  /**
+   * Starts the disk timeout of a running instance whose I/O has stalled. If `hang` is false, cancels the
+   * timeout and schedules the guest to resume.
+   */
   disksHang(instance: number, hang: boolean): void {
     const { model, state, engine } = this.context;
     const { queue, streams } = engine;
@@ -40,9 +43,10 @@ export class HangingGuests {
     if (state.phase[instance] !== RUNNING) return;
     const { resumedWithin } = model.clusters[cluster].recovery;
     if (resumedWithin === 0) return;
-    // Whoever resumes it looks the less often the longer it has hung.
-    const most = Math.min(resumedWithin, queue.now - this.since.of(instance));
-    const delay = most * streams.uniform(this.resumeStream[instance]);
+    // The platform polls less often the longer a guest has hung, so the delay is bounded by the stall's
+    // length.
+    const maxDelay = Math.min(resumedWithin, queue.now - this.since.of(instance));
+    const delay = maxDelay * streams.uniform(this.resumeStream[instance]);
     state.isResuming[instance] = 1;
     queue.schedule(this.resumeTimer + instance, queue.now + delay);
   }

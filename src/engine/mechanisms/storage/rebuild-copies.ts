@@ -1,6 +1,7 @@
 /**
- * Copies of pieces that are rebuilt: at most one of each data set at a time, each over some hosts, at a rate that changes
- * whenever the share of its hosts' networks does, or the number of rebuilds that share what a host gives to them.
+ * Simulates the data copies of replica rebuilds. Each data set has at most one copy at a time, which involves
+ * several hosts. Its rate changes with its share of those hosts' network links, and with the number of
+ * rebuilds that share each host's rebuild bandwidth.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
@@ -8,30 +9,42 @@ import type { Links } from "../links.ts";
 import type { DataSets } from "./data-sets.ts";
 
 export class RebuildCopies {
-  /** Copies at each host. */
+  /** The number of active rebuild copies that involve each host. */
   readonly countAt: Int32Array;
-  /** The copies at each host as linked lists of their ends, and the data set of each end. */
+  /**
+   * For each host, the head of a linked list of copy endpoints, which continues in `nextAt`. A copy has one
+   * endpoint on each host that it involves.
+   */
   readonly firstAt: Int32Array;
   readonly nextAt: Int32Array;
+  /** The data set whose copy each endpoint belongs to. */
   readonly setOfEnd: Int32Array;
 
   private readonly context: Context;
   private readonly links: Links;
   private readonly sets: DataSets;
   private readonly timer: number;
-  /** The ends of a data set's copy: so many from `firstEnd` on, one for each host it is over. */
+  /**
+   * For each data set, the index of its copy's first endpoint. The copy has `ends[set]` consecutive
+   * endpoints, one per host involved.
+   */
   private readonly firstEnd: Int32Array;
   private readonly ends: Int32Array;
   private readonly hostOfEnd: Int32Array;
-  /** How many parts of the copy go over different hosts at once. */
+  /**
+   * For each data set, the number of hosts across which its copy runs in parallel, which multiplies its rate.
+   */
   private readonly width: Int32Array;
   private readonly incident: Int32Array;
-  /** Bytes left as of `settledAt`, and bytes/s since. */
+  /**
+   * For each data set, the bytes left to copy at the time `settledAt`. Since then, the copy has run at `rate`
+   * bytes per second.
+   */
   private readonly remaining: Float64Array;
   private readonly settledAt: Float64Array;
   private readonly rate: Float64Array;
 
-  /** `ended` is told when the copy of a data set is complete; not if it was stopped. */
+  /** `ended` is called when the copy of a data set completes, but not when it is stopped. */
   constructor(context: Context, links: Links, sets: DataSets, ended: (set: number) => void) {
     this.context = context;
     this.links = links;
@@ -42,15 +55,16 @@ export class RebuildCopies {
       this.stop(set);
       ended(set);
     });
-    // A source and a target, or all hosts that hold a part.
-    const most = sets.store.map((_, set) =>
-      sets.isSpread[set] === 1 ? sets.firstPiece[set + 1] - sets.firstPiece[set] : 2,
+    // A volume's copy involves a source and a target, and a striped data set's copy may involve all its
+    // hosts.
+    const maxEnds = sets.store.map((_, set) =>
+      sets.isStriped[set] === 1 ? sets.firstReplica[set + 1] - sets.firstReplica[set] : 2,
     );
     this.firstEnd = new Int32Array(sets.count + 1);
-    most.forEach((ends, set) => {
+    maxEnds.forEach((ends, set) => {
       this.firstEnd[set + 1] = this.firstEnd[set] + ends;
     });
-    this.setOfEnd = Int32Array.from(most.flatMap((ends, set) => new Array<number>(ends).fill(set)));
+    this.setOfEnd = Int32Array.from(maxEnds.flatMap((ends, set) => new Array<number>(ends).fill(set)));
     const ends = this.setOfEnd.length;
     this.countAt = arrays.int32(model.hosts.length);
     this.firstAt = arrays.int32(model.hosts.length).fill(NONE);
@@ -65,14 +79,14 @@ export class RebuildCopies {
     links.subscribe((host) => this.shareChanged(host));
   }
 
-  /** Names one of the hosts the next copy of a data set is over. */
-  over(set: number, host: number): void {
+  /** Adds `host` to the hosts that the next copy of data set `set` involves. Call this before `begin`. */
+  addHost(set: number, host: number): void {
     this.hostOfEnd[this.firstEnd[set] + this.ends[set]++] = host;
   }
 
   /**
-   * Begins to copy over the hosts named. In parts: each host writes and reads an equal part. Otherwise all bytes go
-   * through each of the hosts.
+   * Starts copying `bytes` of data set `set` over the hosts added with `addHost`. If `inParts` is true, each
+   * host reads and writes an equal share in parallel. Otherwise all bytes pass through every host.
    */
   begin(set: number, bytes: number, inParts: boolean, incident: number): void {
     const first = this.firstEnd[set];
@@ -81,7 +95,8 @@ export class RebuildCopies {
     this.incident[set] = incident;
     this.remaining[set] = bytes;
     this.settledAt[set] = this.context.engine.queue.now;
-    // The others at these hosts get their new rates while this copy is not yet in the lists.
+    // Join the links before listing this copy, so that the resulting rate updates affect only the other
+    // copies.
     for (let at = first; at < end; at++) {
       this.countAt[this.hostOfEnd[at]]++;
       this.links.join(this.hostOfEnd[at]);
@@ -91,12 +106,12 @@ export class RebuildCopies {
     this.scheduleEnd(set);
   }
 
-  /** Whether a data set's copy is under way. */
+  /** Returns whether data set `set` has an active rebuild copy. */
   isCopying(set: number): boolean {
     return this.ends[set] > 0;
   }
 
-  /** Ends a copy that is under way; returns the bytes left. */
+  /** Stops the active copy of data set `set`, and returns the bytes that were left to copy. */
   stop(set: number): number {
     this.settle(set);
     this.context.engine.queue.cancel(this.timer + set);
@@ -111,7 +126,9 @@ export class RebuildCopies {
     return this.remaining[set];
   }
 
-  /** Gives every copy at a host its new rate, after booking what it has copied at the old one. */
+  /**
+   * Recomputes the rate of every copy at `host`, after accounting for what each has copied at its old rate.
+   */
   private shareChanged(host: number): void {
     for (let end = this.firstAt[host]; end !== NONE; end = this.nextAt[end]) {
       const set = this.setOfEnd[end];

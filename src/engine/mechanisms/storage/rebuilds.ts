@@ -1,105 +1,122 @@
 /**
- * Rebuilds of pieces that did not come back in time: onto another host, at a place without a piece of the volume, or of a
- * spread data set onto all hosts that are left. A host takes part in so many at once; the rest wait, first come first
- * served, at the host they are to be read from. One piece of a data set is rebuilt after the other. What is copied is
- * kept when the source is lost, and goes on from another one; it is lost with the target.
+ * Rebuilds replicas that did not return in time. A volume's replica is rebuilt on a host in a place (host or
+ * failure domain) that holds no other replica of that volume. A striped data set is rebuilt across all
+ * remaining hosts.
+ *
+ * Each host takes part in a limited number of rebuilds, and the rest wait first come, first served at their
+ * source host. A data set rebuilds one replica at a time. If the source is lost, the rebuild continues from
+ * another source. If the target is lost, it starts over.
  */
-import { Bits } from "../../../kernel/bits.ts";
+import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { Queues } from "../../../kernel/queues.ts";
+import { QueueSet } from "../../../kernel/queue-set.ts";
 import type { Context } from "../context.ts";
 import type { Links } from "../links.ts";
 import type { DataSets } from "./data-sets.ts";
-import { ABSENT, CURRENT, type Pieces } from "./pieces.ts";
 import { RebuildCopies } from "./rebuild-copies.ts";
+import { ABSENT, CURRENT, type Replicas } from "./replicas.ts";
 
 export class Rebuilds {
   private readonly context: Context;
   private readonly sets: DataSets;
-  private readonly pieces: Pieces;
+  private readonly replicas: Replicas;
   private readonly copies: RebuildCopies;
-  private readonly queues: Queues;
+  private readonly queues: QueueSet;
   private readonly rebuilt: (set: number) => void;
-  /** By piece: incident it was lost in; and those that are to be rebuilt. */
+  /** For each replica, the incident in which it was lost. */
   private readonly incident: Int32Array;
-  private readonly due: Bits;
-  /** By data set: the piece that is rebuilt, or -1; onto which host, -1: all; bytes left when nothing is copied. */
-  private readonly piece: Int32Array;
+  /** The replicas and witnesses that need to be rebuilt. */
+  private readonly due: BitSet;
+  /** For each data set, the replica that is being rebuilt, or -1. */
+  private readonly replica: Int32Array;
+  /**
+   * For each data set, the target host of its rebuild, or -1 if none is chosen yet or the rebuild is striped
+   * over all hosts.
+   */
   private readonly target: Int32Array;
+  /** For each data set, the bytes that its rebuild still has to copy. Valid only while no copy is active. */
   private readonly remaining: Float64Array;
 
-  /** `incident` says by piece what it was lost in; `rebuilt` is told of a data set when a piece of it has been rebuilt. */
+  /**
+   * `incident` holds the incident in which each replica was lost. `rebuilt` is called with the data set
+   * whenever one of its replicas has been rebuilt.
+   */
   constructor(
     context: Context,
     links: Links,
-    pieces: Pieces,
+    replicas: Replicas,
     incident: Int32Array,
     rebuilt: (set: number) => void,
   ) {
     this.context = context;
-    this.pieces = pieces;
+    this.replicas = replicas;
     this.incident = incident;
     this.rebuilt = rebuilt;
-    const { sets } = pieces;
+    const { sets } = replicas;
     this.sets = sets;
     const { model, engine } = context;
     const { arrays } = engine;
     this.copies = new RebuildCopies(context, links, sets, (set) => this.copied(set));
-    this.queues = new Queues(arrays, model.hosts.length, sets.count);
-    this.due = new Bits(sets.setOf.length, (length) => arrays.int32(length));
-    this.piece = arrays.int32(sets.count).fill(NONE);
+    this.queues = new QueueSet(arrays, model.hosts.length, sets.count);
+    this.due = new BitSet(sets.setOf.length, (length) => arrays.int32(length));
+    this.replica = arrays.int32(sets.count).fill(NONE);
     this.target = arrays.int32(sets.count).fill(NONE);
     this.remaining = arrays.float64(sets.count);
   }
 
-  /** Rebuilds at a host now. */
+  /** Returns the number of active rebuilds that involve `host`. */
   countAt(host: number): number {
     return this.copies.countAt[host];
   }
 
-  /** A piece is to be rebuilt. `consider` and `beginQueued` are to be called afterwards. */
-  request(piece: number): void {
-    this.due.set(piece, true);
+  /** Marks `replica` as needing a rebuild. The caller must then call `consider` and `beginQueued`. */
+  request(replica: number): void {
+    this.due.set(replica, true);
   }
 
-  isRequested(piece: number): boolean {
-    return this.due.has(piece);
+  isRequested(replica: number): boolean {
+    return this.due.has(replica);
   }
 
-  /** A piece need not be rebuilt: what was copied of it is given up. */
-  withdraw(piece: number): void {
-    if (!this.due.has(piece)) return;
-    this.due.set(piece, false);
-    const set = this.sets.setOf[piece];
-    if (this.piece[set] === piece) this.giveUp(set);
+  /** Withdraws the rebuild request for `replica`, and discards any partial copy of it. */
+  withdraw(replica: number): void {
+    if (!this.due.has(replica)) return;
+    this.due.set(replica, false);
+    const set = this.sets.setOf[replica];
+    if (this.replica[set] === replica) this.abort(set);
   }
 
-  /** Puts witnesses that are to be rebuilt on other hosts, which takes no time. */
+  /**
+   * Recreates the witnesses of data set `set` that need a rebuild. This is instantaneous, because they hold
+   * no data.
+   */
   placeWitnesses(set: number): void {
-    const { firstWitness, firstPiece, storeIndex } = this.sets;
-    for (let piece = firstWitness[set]; piece < firstPiece[set + 1]; piece++) {
-      if (!this.due.has(piece) || !this.pieces.hasSource(set)) continue;
-      const host = this.newHostFor(piece);
+    const { firstWitness, firstReplica, storeIndex } = this.sets;
+    for (let replica = firstWitness[set]; replica < firstReplica[set + 1]; replica++) {
+      if (!this.due.has(replica) || !this.replicas.hasSource(set)) continue;
+      const host = this.newHostFor(replica);
       if (host === NONE) continue;
-      this.withdraw(piece);
-      this.pieces.move(piece, host);
-      this.pieces.setState(piece, CURRENT);
+      this.withdraw(replica);
+      this.replicas.move(replica, host);
+      this.replicas.setState(replica, CURRENT);
       this.context.events.pieceRebuilt(storeIndex[set]);
     }
   }
 
-  /** Begins, or queues, a rebuild of a data set if there is one to do and all it needs. */
+  /**
+   * Starts or queues the next rebuild of data set `set`, if it needs one and has both a source and a target.
+   */
   consider(set: number): void {
-    if (this.copies.isCopying(set) || this.queues.has(set) || !this.pieces.hasSource(set)) return;
-    if (!this.canGoOn(set)) {
-      this.giveUp(set);
-      if (!this.choosePiece(set)) return;
+    if (this.copies.isCopying(set) || this.queues.has(set) || !this.replicas.hasSource(set)) return;
+    if (!this.canResume(set)) {
+      this.abort(set);
+      if (!this.chooseReplica(set)) return;
     }
-    if (this.sets.isSpread[set] === 1) this.beginSpread(set);
+    if (this.sets.isStriped[set] === 1) this.beginStriped(set);
     else this.queues.add(set, this.sourceOf(set));
   }
 
-  /** Begins what is queued as far as its hosts may take one more. */
+  /** Starts as many queued rebuilds as the per-host limits allow. */
   beginQueued(): void {
     const { first, owners: hosts } = this.queues;
     for (let host = hosts.next(0); host !== NONE; host = hosts.next(host + 1)) {
@@ -107,12 +124,15 @@ export class Rebuilds {
     }
   }
 
-  /** A host cannot be reached: rebuilds to it are for nothing, those from it go on from elsewhere. */
+  /**
+   * Restarts the rebuilds whose target is the newly unreachable `host`, and switches those that read from it
+   * to another source.
+   */
   hostLost(host: number): void {
     if (this.due.count === 0) return;
     for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) {
       if (this.target[set] !== host) continue;
-      this.giveUp(set);
+      this.abort(set);
       this.consider(set);
     }
     const { firstAt, setOfEnd } = this.copies;
@@ -128,72 +148,82 @@ export class Rebuilds {
     }
   }
 
-  /** There is a new place for what had none. */
+  /** Retries all waiting rebuilds, because a returned host may give them a target. */
   hostReturned(): void {
     for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
   }
 
-  /** The first data set from one on of which a piece is to be rebuilt, or -1. */
+  /** Returns the first data set numbered `from` or higher that has a replica to rebuild, or -1. */
   private nextDue(from: number): number {
-    const piece = this.due.next(this.sets.firstPiece[from]);
-    return piece === NONE ? NONE : this.sets.setOf[piece];
+    const replica = this.due.next(this.sets.firstReplica[from]);
+    return replica === NONE ? NONE : this.sets.setOf[replica];
   }
 
-  /** Nothing of a data set is to be rebuilt any more. */
+  /** Withdraws all rebuild requests of data set `set`. */
   clear(set: number): void {
-    const { firstPiece } = this.sets;
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) this.withdraw(piece);
+    const { firstReplica } = this.sets;
+    for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) this.withdraw(replica);
   }
 
-  /** A reachable host at a place without another piece of the volume; -1 if there is none. */
-  newHostFor(piece: number): number {
-    return this.hostFor(piece, Number.POSITIVE_INFINITY);
+  /** Returns a reachable host for `replica` in a place that holds no other replica of its volume, or -1. */
+  newHostFor(replica: number): number {
+    return this.hostFor(replica, Number.POSITIVE_INFINITY);
   }
 
-  /** The same among hosts with fewer than `most` rebuilds. Where another piece is being rebuilt is no place either. */
-  private hostFor(piece: number, most: number): number {
-    const set = this.sets.setOf[piece];
-    const reserved = this.piece[set] === piece ? NONE : this.target[set];
-    return this.pieces.hostFor(piece, reserved, this.copies.countAt, most);
+  /**
+   * Returns a target for `replica` among the hosts with fewer than `most` active rebuilds, or -1. The place
+   * where another replica of the volume is being rebuilt is excluded.
+   */
+  private hostFor(replica: number, most: number): number {
+    const set = this.sets.setOf[replica];
+    const reserved = this.replica[set] === replica ? NONE : this.target[set];
+    return this.replicas.hostFor(replica, reserved, this.copies.countAt, most);
   }
 
-  /** Whether there is a part of a copy already that can be completed. */
-  private canGoOn(set: number): boolean {
-    if (this.piece[set] === NONE) return false;
+  /** Returns whether data set `set` has a partial rebuild that can be resumed. */
+  private canResume(set: number): boolean {
+    if (this.replica[set] === NONE) return false;
     if (this.target[set] !== NONE) return true;
-    return this.sets.isSpread[set] === 1 && this.pieces.couldHoldAll(set);
+    return this.sets.isStriped[set] === 1 && this.replicas.couldHoldAll(set);
   }
 
-  /** The next piece of a data set to rebuild; false if there is none, or no place for any. */
-  private choosePiece(set: number): boolean {
-    const { firstPiece, firstWitness, isSpread } = this.sets;
-    const { hostOf, isReachable } = this.pieces;
+  /**
+   * Selects the next replica of data set `set` to rebuild. Returns false if none needs a rebuild or has a
+   * target.
+   */
+  private chooseReplica(set: number): boolean {
+    const { firstReplica, firstWitness, isStriped } = this.sets;
+    const { hostOf, isReachable } = this.replicas;
     const end = firstWitness[set];
     for (
-      let piece = this.due.next(firstPiece[set], end);
-      piece !== NONE;
-      piece = this.due.next(piece + 1, end)
+      let replica = this.due.next(firstReplica[set], end);
+      replica !== NONE;
+      replica = this.due.next(replica + 1, end)
     ) {
-      const isHome = isSpread[set] === 1 && isReachable[hostOf[piece]] === 1;
+      const isHome = isStriped[set] === 1 && isReachable[hostOf[replica]] === 1;
       const hasPlace =
-        isHome || (isSpread[set] === 1 ? this.pieces.couldHoldAll(set) : this.newHostFor(piece) !== NONE);
+        isHome ||
+        (isStriped[set] === 1 ? this.replicas.couldHoldAll(set) : this.newHostFor(replica) !== NONE);
       if (!hasPlace) continue;
-      this.piece[set] = piece;
-      this.target[set] = isHome ? hostOf[piece] : NONE;
-      this.remaining[set] = this.pieces.bytesOf(piece);
+      this.replica[set] = replica;
+      this.target[set] = isHome ? hostOf[replica] : NONE;
+      this.remaining[set] = this.replicas.bytesOf(replica);
       return true;
     }
     return false;
   }
 
-  /** Host of the current piece to read from: that with the fewest rebuilds, the first of several. */
+  /**
+   * Returns the host to rebuild data set `set` from: the holder of a current, reachable replica that has the
+   * fewest active and queued rebuilds. Ties go to the first replica.
+   */
   private sourceOf(set: number): number {
-    const { firstPiece, firstWitness } = this.sets;
+    const { firstReplica, firstWitness } = this.sets;
     let best = NONE;
     let least = Number.POSITIVE_INFINITY;
-    for (let piece = firstPiece[set]; piece < firstWitness[set]; piece++) {
-      if (!this.pieces.serves(piece)) continue;
-      const host = this.pieces.hostOf[piece];
+    for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++) {
+      if (!this.replicas.serves(replica)) continue;
+      const host = this.replicas.hostOf[replica];
       const load = this.copies.countAt[host] + this.queues.lengthAt(host);
       if (load >= least) continue;
       least = load;
@@ -202,65 +232,71 @@ export class Rebuilds {
     return best;
   }
 
-  /** Onto the piece's own host if that is back without it; otherwise all hosts write and read equal parts. */
-  private beginSpread(set: number): void {
-    const { firstPiece } = this.sets;
+  /**
+   * Starts rebuilding a replica of a striped data set. The data goes to the replica's host if that has
+   * returned empty, and otherwise all remaining hosts read and write equal shares.
+   */
+  private beginStriped(set: number): void {
+    const { firstReplica } = this.sets;
     const target = this.target[set];
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
-      if (this.pieces.serves(piece)) this.copies.over(set, this.pieces.hostOf[piece]);
+    for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
+      if (this.replicas.serves(replica)) this.copies.addHost(set, this.replicas.hostOf[replica]);
     }
-    if (target !== NONE) this.copies.over(set, target);
-    this.copies.begin(set, this.remaining[set], target === NONE, this.incident[this.piece[set]]);
+    if (target !== NONE) this.copies.addHost(set, target);
+    this.copies.begin(set, this.remaining[set], target === NONE, this.incident[this.replica[set]]);
   }
 
-  /** Begins the first rebuild queued at a host, or takes it out because no place is left; false: it must wait. */
+  /**
+   * Starts the rebuild of data set `set`, which is first in the queue of `source`, or dequeues it if no
+   * target is left. Returns false if it has to keep waiting.
+   */
   private beginAt(source: number, set: number): boolean {
     const { countAt } = this.copies;
     const { rebuildsPerHost } = this.sets.store[set];
     if (countAt[source] >= rebuildsPerHost) return false;
-    const piece = this.piece[set];
-    if (!this.canGoOn(set)) {
+    const replica = this.replica[set];
+    if (!this.canResume(set)) {
       this.dropTarget(set);
-      const target = this.hostFor(piece, rebuildsPerHost);
+      const target = this.hostFor(replica, rebuildsPerHost);
       if (target === NONE) {
-        if (this.newHostFor(piece) !== NONE) return false;
-        this.giveUp(set);
+        if (this.newHostFor(replica) !== NONE) return false;
+        this.abort(set);
         this.consider(set);
         return true;
       }
       this.target[set] = target;
-      this.pieces.book(piece, target, 1);
+      this.replicas.countBytes(replica, target, 1);
     } else if (countAt[this.target[set]] >= rebuildsPerHost) return false;
     this.queues.remove(set);
-    this.copies.over(set, source);
-    this.copies.over(set, this.target[set]);
-    this.copies.begin(set, this.remaining[set], false, this.incident[piece]);
+    this.copies.addHost(set, source);
+    this.copies.addHost(set, this.target[set]);
+    this.copies.begin(set, this.remaining[set], false, this.incident[replica]);
     return true;
   }
 
   private copied(set: number): void {
-    const piece = this.piece[set];
+    const replica = this.replica[set];
     const target = this.target[set];
-    this.withdraw(piece);
-    if (target !== NONE) this.pieces.move(piece, target);
-    this.pieces.setState(piece, target === NONE ? ABSENT : CURRENT);
+    this.withdraw(replica);
+    if (target !== NONE) this.replicas.move(replica, target);
+    this.replicas.setState(replica, target === NONE ? ABSENT : CURRENT);
     this.context.events.pieceRebuilt(this.sets.storeIndex[set]);
     this.rebuilt(set);
   }
 
-  /** Nothing of a data set is rebuilt or queued, and what was copied is gone. */
-  private giveUp(set: number): void {
-    if (this.piece[set] === NONE) return;
+  /** Cancels the active or queued rebuild of data set `set`, and discards its progress. */
+  private abort(set: number): void {
+    if (this.replica[set] === NONE) return;
     if (this.copies.isCopying(set)) this.copies.stop(set);
     this.queues.remove(set);
     this.dropTarget(set);
-    this.piece[set] = NONE;
+    this.replica[set] = NONE;
   }
 
   private dropTarget(set: number): void {
-    const piece = this.piece[set];
-    if (this.target[set] !== NONE) this.pieces.book(piece, this.target[set], -1);
+    const replica = this.replica[set];
+    if (this.target[set] !== NONE) this.replicas.countBytes(replica, this.target[set], -1);
     this.target[set] = NONE;
-    this.remaining[set] = this.pieces.bytesOf(piece);
+    this.remaining[set] = this.replicas.bytesOf(replica);
   }
 }

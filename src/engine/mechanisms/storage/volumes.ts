@@ -1,49 +1,64 @@
 /**
- * Volumes: the disks of instances, outside the hosts or replicated on them, and when an instance hangs because its volume
- * cannot serve it. A piece of a replicated volume is missing while its host cannot be reached. I/O hangs for a pause, then
- * goes on without it, as long as enough of the others serve; from then on the piece is stale. Back in time, it is
- * brought up to date; otherwise it is rebuilt elsewhere (rebuilds.ts). When nothing current is left anywhere the data are
- * lost, and restored from backup.
+ * Tracks the volumes of instances, on external or replicated datastores, and whether each can serve I/O.
+ *
+ * A replica is missing while its host is unreachable. If enough other replicas remain, I/O pauses briefly and
+ * then continues, which makes the missing replica stale. A replica that returns in time is resynchronized,
+ * and otherwise it is rebuilt elsewhere (rebuilds.ts). If no current replica is left anywhere, the data is
+ * lost and is restored from backup.
  */
 
-import { Bits } from "../../../kernel/bits.ts";
+import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Links } from "../links.ts";
-import { isRestored } from "./backups.ts";
+import { tryRestore } from "./backups.ts";
 import { type DataSets, dataSetsOf } from "./data-sets.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
-import { ABSENT, CURRENT, EMPTY, Pieces, STALE } from "./pieces.ts";
 import { Rebuilds } from "./rebuilds.ts";
+import { ABSENT, CURRENT, EMPTY, Replicas, STALE } from "./replicas.ts";
 
 export class Volumes {
-  readonly pieces: Pieces;
+  readonly replicas: Replicas;
   readonly rebuilds: Rebuilds;
-  /** By data set: I/O hangs although enough pieces serve. */
+  /**
+   * 1 for each data set whose I/O is briefly paused after the loss of a replica, although enough replicas
+   * remain.
+   */
   readonly isPaused: Uint8Array;
 
   private readonly context: Context;
   private readonly external: ExternalVolumes;
   private readonly sets: DataSets;
   private readonly setOfInstance: Int32Array;
-  /** Timers by piece: it is awaited no longer; it is up to date. By data set: I/O goes on; it is restored. */
-  private readonly awaitTimer: number;
+  /**
+   * The first of the per-replica timers that request a rebuild when a missing replica has not returned in
+   * time.
+   */
+  private readonly rebuildTimer: number;
+  /** The first of the per-replica timers that fire when a returned replica has been resynchronized. */
   private readonly resyncTimer: number;
+  /** The first of the per-data-set timers that resume I/O after a pause. */
   private readonly resumeTimer: number;
+  /** The first of the per-data-set timers that fire when a restore from backup ends. */
   private readonly restoreTimer: number;
   private readonly pauseStream: Int32Array;
   private readonly resyncStream: Int32Array;
   private readonly restoreStream: Int32Array;
 
-  /** By piece: the incident it was lost in. */
+  /** For each replica, the incident in which it was lost. */
   private readonly incident: Int32Array;
-  /** By data set: enough pieces serve; when I/O goes on. Those whose data are lost and not yet restored. */
+  /** 1 for each data set that has enough current, reachable replicas to be available. */
   private readonly isUp: Uint8Array;
+  /** For each data set, the simulated time at which its paused I/O resumes, in seconds. */
   private readonly resumesAt: Float64Array;
-  private readonly lost: Bits;
-  /** By cluster: all pieces that maintenance waits for are from the first on, and before the end. */
+  /** The data sets whose data is lost and has not been restored yet. */
+  private readonly lost: BitSet;
+  /**
+   * For each cluster, the first replica that host maintenance may have to wait for. All such replicas are
+   * numbered from this one up to but excluding `awaitedEnd`.
+   */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
 
@@ -53,30 +68,30 @@ export class Volumes {
     const { model, engine } = context;
     const { arrays, timers } = engine;
     const sets = dataSetsOf(model);
-    const pieces = sets.setOf.length;
+    const replicaCount = sets.setOf.length;
     this.sets = sets;
     this.setOfInstance = new Int32Array(model.instances.length).fill(NONE);
-    this.firstAwaited = new Int32Array(model.clusters.length).fill(pieces);
+    this.firstAwaited = new Int32Array(model.clusters.length).fill(replicaCount);
     this.awaitedEnd = new Int32Array(model.clusters.length);
     for (let set = 0; set < sets.count; set++) {
       const { maintenance, cluster } = sets.store[set];
       if (maintenance === "when-whole") {
-        this.awaitedEnd[cluster] = sets.firstPiece[set + 1];
-        this.firstAwaited[cluster] = Math.min(this.firstAwaited[cluster], sets.firstPiece[set]);
+        this.awaitedEnd[cluster] = sets.firstReplica[set + 1];
+        this.firstAwaited[cluster] = Math.min(this.firstAwaited[cluster], sets.firstReplica[set]);
       }
       const { start, items } = sets.instances;
       for (let i = start[set]; i < start[set + 1]; i++) this.setOfInstance[items[i]] = set;
     }
-    this.incident = arrays.int32(pieces);
-    this.pieces = new Pieces(context, sets);
-    this.rebuilds = new Rebuilds(context, links, this.pieces, this.incident, (set) =>
-      this.piecesChanged(set),
+    this.incident = arrays.int32(replicaCount);
+    this.replicas = new Replicas(context, sets);
+    this.rebuilds = new Rebuilds(context, links, this.replicas, this.incident, (set) =>
+      this.replicasChanged(set),
     );
-    this.awaitTimer = timers.block(pieces, (piece) => this.awaited(piece));
-    this.resyncTimer = timers.block(pieces, (piece) => this.resynced(piece));
+    this.rebuildTimer = timers.block(replicaCount, (replica) => this.rebuildDelayExpired(replica));
+    this.resyncTimer = timers.block(replicaCount, (replica) => this.resynced(replica));
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
     this.restoreTimer = timers.block(sets.count, (set) => {
-      if (isRestored(context, this.restoreTimer + set)) this.restore(set);
+      if (tryRestore(context, this.restoreTimer + set)) this.restore(set);
     });
     const streams = (purpose: string) =>
       Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume ${purpose}`));
@@ -86,341 +101,398 @@ export class Volumes {
     this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
     this.resumesAt = arrays.float64(sets.count);
-    this.lost = new Bits(sets.count, (length) => arrays.int32(length));
+    this.lost = new BitSet(sets.count, (length) => arrays.int32(length));
   }
 
-  /** A host went down, came back, or was cut off or reconnected: its pieces may be reachable or not. */
-  reachChanged(host: number): void {
+  /**
+   * Updates the reachability of the replicas on `host` after it has failed, returned, been cut off or
+   * reconnected.
+   */
+  reachabilityChanged(host: number): void {
     const { state } = this.context;
     const canBeReached =
       state.hostPhase[host] === HOST_UP && state.cutOff[host] === 0 && state.partitioned[host] === 0;
-    if (canBeReached === (this.pieces.isReachable[host] === 1)) return;
-    this.turnPieces(host, canBeReached);
+    if (canBeReached === (this.replicas.isReachable[host] === 1)) return;
+    this.setHostReachable(host, canBeReached);
     if (canBeReached) {
-      this.restoreLate();
+      this.retryRestores();
       this.rebuilds.hostReturned();
     } else this.rebuilds.hostLost(host);
     this.rebuilds.beginQueued();
   }
 
-  /** The disks in a host are destroyed, with all pieces on them. */
+  /** Marks all replicas on `host` as destroyed with its disks, and schedules their rebuilds. */
   disksLost(host: number): void {
-    const { firstOn, nextOn } = this.pieces;
-    let piece = firstOn[host];
-    while (piece !== NONE) {
-      const next = nextOn[piece];
-      this.destroyed(piece);
-      piece = next;
+    const { firstOn, nextOn } = this.replicas;
+    let replica = firstOn[host];
+    while (replica !== NONE) {
+      const next = nextOn[replica];
+      this.replicaDestroyed(replica);
+      replica = next;
     }
     this.rebuilds.beginQueued();
   }
 
-  /** A part became available or not: a domain may be the backend of an external store, or vote in a replicated one. */
+  /**
+   * Updates volumes after the component `part` has gone up or down. Only domains matter, because a domain can
+   * back an external datastore or be the witness of a replicated one.
+   */
   partChanged(part: number, up: boolean): void {
     this.external.partChanged(part, up);
     const { model, parts } = this.context;
     if (part < parts.firstDomain || part >= parts.firstQuorum) return;
-    const voter = model.hosts.length + part - parts.firstDomain;
-    if (up === (this.pieces.isReachable[voter] === 1)) return;
-    this.turnPieces(voter, up);
+    const witness = model.hosts.length + part - parts.firstDomain;
+    if (up === (this.replicas.isReachable[witness] === 1)) return;
+    this.setHostReachable(witness, up);
     this.rebuilds.beginQueued();
   }
 
-  /** All pieces of a host, or the votes of a domain, can be reached again, or no more. */
-  private turnPieces(host: number, canBeReached: boolean): void {
-    const { firstOn, nextOn } = this.pieces;
-    this.pieces.setReachable(host, canBeReached);
-    let piece = firstOn[host];
-    while (piece !== NONE) {
-      const next = nextOn[piece];
-      if (canBeReached) this.returned(piece);
-      else this.missing(piece);
-      piece = next;
+  /**
+   * Marks all replicas on `host`, which may be a witness domain, as reachable or unreachable, and handles
+   * each change.
+   */
+  private setHostReachable(host: number, canBeReached: boolean): void {
+    const { firstOn, nextOn } = this.replicas;
+    this.replicas.setReachable(host, canBeReached);
+    let replica = firstOn[host];
+    while (replica !== NONE) {
+      const next = nextOn[replica];
+      if (canBeReached) this.replicaReturned(replica);
+      else this.replicaMissing(replica);
+      replica = next;
     }
   }
 
   /**
-   * Whether a host may be taken out for work: where the store cares, every volume on it that is there, or will be when its
-   * copies are up to date, has to do without it and those that are being emptied.
+   * Returns whether storage allows `host` to enter maintenance. Every volume with a replica there must stay
+   * available without this host and those already draining. Volumes that have no readable copy, and
+   * datastores whose policy is "anytime", are ignored.
    */
   canSpare(host: number): boolean {
-    const { firstOn, nextOn } = this.pieces;
-    for (let piece = firstOn[host]; piece !== NONE; piece = nextOn[piece]) {
-      const set = this.sets.setOf[piece];
-      if (this.sets.store[set].maintenance === "anytime" || !this.pieces.hasSource(set)) continue;
-      if (!this.pieces.isUpWithout(piece)) return false;
+    const { firstOn, nextOn } = this.replicas;
+    for (let replica = firstOn[host]; replica !== NONE; replica = nextOn[replica]) {
+      const set = this.sets.setOf[replica];
+      if (this.sets.store[set].maintenance === "anytime" || !this.replicas.hasSource(set)) continue;
+      if (!this.replicas.isUpWithout(replica)) return false;
     }
     return true;
   }
 
-  /** Whether every piece holds what was written. */
+  /** Whether no replica or witness of any data set is stale or empty. */
   get areWhole(): boolean {
-    const { doubtful, state } = this.pieces;
-    return doubtful
+    const { degraded, state } = this.replicas;
+    return degraded
       .between(0, state.length)
-      .every((piece) => state[piece] !== STALE && state[piece] !== EMPTY);
+      .every((replica) => state[replica] !== STALE && state[replica] !== EMPTY);
   }
 
-  /** Whether all copies are current that have to be before a round of maintenance goes on to this host. */
+  /**
+   * Returns whether a maintenance rollout may proceed to `host`. Datastores of its cluster with the
+   * "when-whole" policy must first be fully replicated.
+   */
   areWholeFor(host: number): boolean {
     const { cluster } = this.context.model.hosts[host];
-    const { doubtful } = this.pieces;
-    const { setOf, store, firstPiece } = this.sets;
+    const { degraded } = this.replicas;
+    const { setOf, store, firstReplica } = this.sets;
     const end = this.awaitedEnd[cluster];
-    for (let piece = doubtful.next(this.firstAwaited[cluster], end); piece !== NONE; ) {
-      const set = setOf[piece];
+    for (let replica = degraded.next(this.firstAwaited[cluster], end); replica !== NONE; ) {
+      const set = setOf[replica];
       const isAwaited = store[set].maintenance === "when-whole" && store[set].cluster === cluster;
-      if (isAwaited && !this.pieces.isWhole(set, host) && this.pieces.hasSource(set)) return false;
-      piece = doubtful.next(firstPiece[set + 1], end);
+      if (isAwaited && !this.replicas.isWhole(set, host) && this.replicas.hasSource(set)) return false;
+      replica = degraded.next(firstReplica[set + 1], end);
     }
     return true;
   }
 
-  /** The host of a piece cannot be reached any more. */
-  private missing(piece: number): void {
+  /**
+   * Handles a replica whose host has become unreachable: starts its rebuild delay and pauses I/O if
+   * necessary.
+   */
+  private replicaMissing(replica: number): void {
     const { engine } = this.context;
     const { queue } = engine;
-    const set = this.sets.setOf[piece];
-    const state = this.pieces.state[piece];
+    const set = this.sets.setOf[replica];
+    const state = this.replicas.state[replica];
     if (this.lost.has(set) || state === EMPTY) return;
-    queue.cancel(this.resyncTimer + piece);
-    this.incident[piece] = queue.incident;
+    queue.cancel(this.resyncTimer + replica);
+    this.incident[replica] = queue.incident;
     if (state === ABSENT) return;
     const { rebuildAfter, rebuildAfterWork } = this.sets.store[set];
-    const awaited = this.isWorkedOn(piece) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
-    queue.schedule(this.awaitTimer + piece, queue.now + awaited);
-    this.review(set);
-    // If I/O could not go on anyway, it does not when the piece is lost but when it can again.
-    if (state === CURRENT && this.isUp[set] === 1) this.pause(set, piece);
+    const delay = this.isInMaintenance(replica) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
+    queue.schedule(this.rebuildTimer + replica, queue.now + delay);
+    this.reevaluate(set);
+    // An unavailable data set has no I/O to pause. Its I/O resumes when it becomes available again.
+    if (state === CURRENT && this.isUp[set] === 1) this.pause(set, replica);
   }
 
-  /** The host of a piece can be reached again: what the piece holds is of use, or its disks are new. */
-  private returned(piece: number): void {
-    const set = this.sets.setOf[piece];
+  /**
+   * Handles a replica whose host is reachable again. It is rebuilt if its disks were replaced, and otherwise
+   * reused.
+   */
+  private replicaReturned(replica: number): void {
+    const set = this.sets.setOf[replica];
     if (this.lost.has(set)) return;
-    this.context.engine.queue.cancel(this.awaitTimer + piece);
-    if (this.pieces.state[piece] === EMPTY) this.rebuilds.request(piece);
-    else this.rebuilds.withdraw(piece);
-    this.review(set);
+    this.context.engine.queue.cancel(this.rebuildTimer + replica);
+    if (this.replicas.state[replica] === EMPTY) this.rebuilds.request(replica);
+    else this.rebuilds.withdraw(replica);
+    this.reevaluate(set);
   }
 
-  private destroyed(piece: number): void {
+  private replicaDestroyed(replica: number): void {
     const { queue } = this.context.engine;
-    const { state } = this.pieces;
-    const set = this.sets.setOf[piece];
-    if (this.lost.has(set) || state[piece] === EMPTY || state[piece] === ABSENT) return;
-    this.pieces.setState(piece, EMPTY);
-    this.incident[piece] = queue.incident;
-    if (!this.rebuilds.isRequested(piece)) {
-      queue.schedule(this.awaitTimer + piece, queue.now + this.sets.store[set].rebuildAfterDiskLoss);
+    const { state } = this.replicas;
+    const set = this.sets.setOf[replica];
+    if (this.lost.has(set) || state[replica] === EMPTY || state[replica] === ABSENT) return;
+    this.replicas.setState(replica, EMPTY);
+    this.incident[replica] = queue.incident;
+    if (!this.rebuilds.isRequested(replica)) {
+      queue.schedule(this.rebuildTimer + replica, queue.now + this.sets.store[set].rebuildAfterDiskLoss);
     }
-    this.review(set);
+    this.reevaluate(set);
   }
 
-  /** A piece is awaited no longer. */
-  private awaited(piece: number): void {
-    this.rebuilds.request(piece);
-    this.piecesChanged(this.sets.setOf[piece]);
+  /** Requests the rebuild of a replica that has not returned within the rebuild delay. */
+  private rebuildDelayExpired(replica: number): void {
+    this.rebuilds.request(replica);
+    this.replicasChanged(this.sets.setOf[replica]);
   }
 
-  /** A piece that returned has been brought up to date, unless there was nothing left to do that from. */
-  private resynced(piece: number): void {
-    const set = this.sets.setOf[piece];
-    if (this.pieces.hasSource(set)) this.pieces.setState(piece, CURRENT);
-    this.piecesChanged(set);
+  /**
+   * Marks a returned replica as current when its resynchronization ends, provided that a source is still
+   * available.
+   */
+  private resynced(replica: number): void {
+    const set = this.sets.setOf[replica];
+    if (this.replicas.hasSource(set)) this.replicas.setState(replica, CURRENT);
+    this.replicasChanged(set);
   }
 
-  /** -1 where the volume is not on hosts. */
+  /**
+   * Returns the data set that holds the volume of `instance`, or -1 if it is not on a replicated datastore.
+   */
   dataSetOf(instance: number): number {
     return this.setOfInstance[instance];
   }
 
-  /** Shows `visit` each part that holds a piece of an instance's volume; none where it is not on hosts. */
+  /**
+   * Calls `visit` with each host or domain that holds a replica or witness of the volume of `instance`. Does
+   * nothing if the volume is not on a replicated datastore.
+   */
   visitHolders(instance: number, visit: (part: number) => void): void {
     const { model, parts } = this.context;
     const set = this.setOfInstance[instance];
     if (set === NONE) return;
-    const { firstPiece } = this.sets;
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
-      if (this.pieces.state[piece] === ABSENT) continue;
-      const host = this.pieces.hostOf[piece];
+    const { firstReplica } = this.sets;
+    for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
+      if (this.replicas.state[replica] === ABSENT) continue;
+      const host = this.replicas.hostOf[replica];
       visit(host < model.hosts.length ? host : parts.firstDomain + host - model.hosts.length);
     }
   }
 
-  /** A piece of a data set is current that was not, or is to be rebuilt. */
-  private piecesChanged(set: number): void {
-    this.review(set);
+  /**
+   * Reevaluates data set `set`, starts queued rebuilds and emits `redundancyRestored`, after a replica has
+   * become current or due for a rebuild.
+   */
+  private replicasChanged(set: number): void {
+    this.reevaluate(set);
     this.rebuilds.beginQueued();
     this.context.events.redundancyRestored(this.sets.store[set].cluster);
   }
 
-  /** I/O of a data set that stays available hangs, because of a piece just lost; not if its host left in order, or it only votes. */
-  private pause(set: number, piece: number): void {
+  /**
+   * Briefly pauses the I/O of a data set that stays available after losing `replica`. The pause is zero if
+   * the replica is a witness or its host entered maintenance.
+   */
+  private pause(set: number, replica: number): void {
     const { queue, streams } = this.context.engine;
-    const goesOn = this.isWorkedOn(piece) || piece >= this.sets.firstWitness[set];
-    const pause = goesOn ? 0 : sample(this.sets.store[set].pause, streams, this.pauseStream[set]);
+    const isSeamless = this.isInMaintenance(replica) || replica >= this.sets.firstWitness[set];
+    const pause = isSeamless ? 0 : sample(this.sets.store[set].pause, streams, this.pauseStream[set]);
     this.resumesAt[set] = Math.max(this.resumesAt[set], queue.now + pause);
     if (this.resumesAt[set] > queue.now) this.isPaused[set] = 1;
     queue.schedule(this.resumeTimer + set, this.resumesAt[set]);
-    this.tell(set);
+    this.reportChanges(set);
   }
 
-  private isWorkedOn(piece: number): boolean {
-    return this.context.state.hostPhase[this.pieces.hostOf[piece]] === HOST_IN_MAINTENANCE;
+  private isInMaintenance(replica: number): boolean {
+    return this.context.state.hostPhase[this.replicas.hostOf[replica]] === HOST_IN_MAINTENANCE;
   }
 
-  /** I/O goes on: whatever is missing now misses what is written. */
+  /** Resumes the I/O of data set `set`, which makes its unreachable replicas stale. */
   private resume(set: number): void {
-    const { state, hostOf, isReachable } = this.pieces;
+    const { state, hostOf, isReachable } = this.replicas;
     this.isPaused[set] = 0;
     for (
-      let piece = this.pieces.nextDoubtful(set);
-      piece !== NONE;
-      piece = this.pieces.nextDoubtful(set, piece + 1)
+      let replica = this.replicas.nextDegraded(set);
+      replica !== NONE;
+      replica = this.replicas.nextDegraded(set, replica + 1)
     ) {
-      if (state[piece] === CURRENT && isReachable[hostOf[piece]] === 0) this.pieces.setState(piece, STALE);
+      if (state[replica] === CURRENT && isReachable[hostOf[replica]] === 0)
+        this.replicas.setState(replica, STALE);
     }
-    this.tell(set);
+    this.reportChanges(set);
   }
 
-  /** Draws all conclusions from what the pieces of a data set are now. */
-  private review(set: number): void {
+  /**
+   * Updates the availability, data loss, resynchronization and rebuilds of data set `set` from its replicas'
+   * states.
+   */
+  private reevaluate(set: number): void {
     this.rebuilds.placeWitnesses(set);
-    if (this.pieces.isLost(set)) {
+    if (this.replicas.isLost(set)) {
       this.lose(set);
       return;
     }
-    const isUp = this.pieces.isUp(set);
-    if (isUp !== (this.isUp[set] === 1)) this.turn(set, isUp);
-    if (this.pieces.hasSource(set)) this.resyncReturned(set);
+    const isUp = this.replicas.isUp(set);
+    if (isUp !== (this.isUp[set] === 1)) this.setAvailable(set, isUp);
+    if (this.replicas.hasSource(set)) this.resyncReturned(set);
     this.rebuilds.consider(set);
-    this.tell(set);
+    this.reportChanges(set);
   }
 
-  /** A data set becomes available or unavailable. Nothing is written in between, so nothing becomes stale. */
-  private turn(set: number, isUp: boolean): void {
+  /**
+   * Marks data set `set` as available or unavailable. No replica becomes stale while it is unavailable,
+   * because nothing is written.
+   */
+  private setAvailable(set: number, isUp: boolean): void {
     const { queue } = this.context.engine;
     this.isUp[set] = isUp ? 1 : 0;
     this.isPaused[set] = 0;
     this.resumesAt[set] = queue.now;
-    // After all that happens at this instant: what returns together is current together.
+    // Resume I/O after all other events of this instant, so that replicas that return together all stay
+    // current.
     if (isUp) queue.schedule(this.resumeTimer + set, queue.now);
     else {
       queue.cancel(this.resumeTimer + set);
-      this.countDown(set);
+      this.reportDown(set);
     }
   }
 
-  /** Pieces that are back are brought up to date. */
+  /**
+   * Schedules the resynchronization of the replicas of data set `set` that are reachable again but out of
+   * date.
+   */
   private resyncReturned(set: number): void {
     const { queue, streams } = this.context.engine;
     const { store } = this.sets;
-    const { state, hostOf, isReachable } = this.pieces;
+    const { state, hostOf, isReachable } = this.replicas;
     for (
-      let piece = this.pieces.nextDoubtful(set);
-      piece !== NONE;
-      piece = this.pieces.nextDoubtful(set, piece + 1)
+      let replica = this.replicas.nextDegraded(set);
+      replica !== NONE;
+      replica = this.replicas.nextDegraded(set, replica + 1)
     ) {
-      const isBehind = state[piece] === STALE || state[piece] === ABSENT;
-      if (!isBehind || isReachable[hostOf[piece]] === 0) continue;
-      if (queue.isPending(this.resyncTimer + piece)) continue;
+      const isBehind = state[replica] === STALE || state[replica] === ABSENT;
+      if (!isBehind || isReachable[hostOf[replica]] === 0) continue;
+      if (queue.isPending(this.resyncTimer + replica)) continue;
       const current = queue.incident;
-      queue.incident = this.incident[piece];
+      queue.incident = this.incident[replica];
       const duration = sample(store[set].resync, streams, this.resyncStream[set]);
-      queue.schedule(this.resyncTimer + piece, queue.now + duration);
+      queue.schedule(this.resyncTimer + replica, queue.now + duration);
       queue.incident = current;
     }
   }
 
-  /** All copies of something in a data set are gone: it is restored from backup. */
+  /** Marks the data of data set `set` as lost, and schedules its restore from backup. */
   private lose(set: number): void {
     const { engine, events } = this.context;
     const { queue, streams } = engine;
-    const { firstPiece, instances, store } = this.sets;
+    const { firstReplica, instances, store } = this.sets;
     this.lost.set(set, true);
     this.rebuilds.clear(set);
-    for (let piece = firstPiece[set]; piece < firstPiece[set + 1]; piece++) {
-      queue.cancel(this.awaitTimer + piece);
-      queue.cancel(this.resyncTimer + piece);
-      this.pieces.setState(piece, EMPTY);
+    for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
+      queue.cancel(this.rebuildTimer + replica);
+      queue.cancel(this.resyncTimer + replica);
+      this.replicas.setState(replica, EMPTY);
     }
-    if (this.isUp[set] === 1) this.turn(set, false);
+    if (this.isUp[set] === 1) this.setAvailable(set, false);
     const duration = sample(store[set].restore, streams, this.restoreStream[set]);
     queue.schedule(this.restoreTimer + set, queue.now + duration);
     for (let i = instances.start[set]; i < instances.start[set + 1]; i++)
       events.volumeLost(instances.items[i]);
-    this.tell(set);
+    this.reportChanges(set);
   }
 
-  /** Fresh pieces on reachable hosts; without any, when one returns. */
+  /**
+   * Restores data set `set` from backup onto reachable hosts. If there are too few, the data set stays lost
+   * until a host returns.
+   */
   private restore(set: number): void {
-    const { firstPiece, isSpread } = this.sets;
-    const { state, hostOf, isReachable } = this.pieces;
-    const end = firstPiece[set + 1];
-    for (let piece = firstPiece[set]; piece < end; piece++) {
-      if (isReachable[hostOf[piece]] === 1) this.pieces.setState(piece, CURRENT);
-      else if (isSpread[set] === 1) this.pieces.setState(piece, ABSENT);
-      else this.restoreElsewhere(piece);
+    const { firstReplica, isStriped } = this.sets;
+    const { state, hostOf, isReachable } = this.replicas;
+    const end = firstReplica[set + 1];
+    for (let replica = firstReplica[set]; replica < end; replica++) {
+      if (isReachable[hostOf[replica]] === 1) this.replicas.setState(replica, CURRENT);
+      else if (isStriped[set] === 1) this.replicas.setState(replica, ABSENT);
+      else this.restoreElsewhere(replica);
     }
-    if (!this.pieces.couldHoldAll(set)) {
-      for (let piece = firstPiece[set]; piece < end; piece++) this.pieces.setState(piece, EMPTY);
+    if (!this.replicas.couldHoldAll(set)) {
+      for (let replica = firstReplica[set]; replica < end; replica++) this.replicas.setState(replica, EMPTY);
       return;
     }
     this.lost.set(set, false);
-    for (let piece = firstPiece[set]; piece < end; piece++) {
-      if (state[piece] === EMPTY) this.rebuilds.request(piece);
+    for (let replica = firstReplica[set]; replica < end; replica++) {
+      if (state[replica] === EMPTY) this.rebuilds.request(replica);
     }
-    this.piecesChanged(set);
+    this.replicasChanged(set);
   }
 
-  private restoreElsewhere(piece: number): void {
-    const host = this.rebuilds.newHostFor(piece);
+  private restoreElsewhere(replica: number): void {
+    const host = this.rebuilds.newHostFor(replica);
     if (host === NONE) return;
-    this.pieces.move(piece, host);
-    this.pieces.setState(piece, CURRENT);
+    this.replicas.move(replica, host);
+    this.replicas.setState(replica, CURRENT);
   }
 
-  /** Restores what could not be when it was time for it. */
-  private restoreLate(): void {
+  /** Retries the restores that ended while too few hosts were reachable. */
+  private retryRestores(): void {
     for (let set = this.lost.next(0); set !== NONE; set = this.lost.next(set + 1)) {
       if (!this.context.engine.queue.isPending(this.restoreTimer + set)) this.restore(set);
     }
   }
 
-  private countDown(set: number): void {
+  private reportDown(set: number): void {
     const { start, items } = this.sets.instances;
     for (let i = start[set]; i < start[set + 1]; i++) this.context.events.volumeDown(items[i]);
   }
 
-  /** It ran on the copy beside it, perhaps, which nobody else can reach. */
+  /**
+   * Reevaluates the volume of a lost instance, which may have been running on a local replica that no other
+   * host can reach.
+   */
   instanceLost(instance: number): void {
     const set = this.setOfInstance[instance];
-    if (set !== NONE && this.isUp[set] === 0) this.tell(set);
+    if (set !== NONE && this.isUp[set] === 0) this.reportChanges(set);
   }
 
-  /** Whether a guest has its volume: as everybody, or, where its host is cut off, from the copy on that. */
+  /**
+   * Returns whether data set `set` currently serves I/O to `instance`. Even if the data set is unavailable, a
+   * running guest on a cut-off host may continue on its local replica.
+   */
   serves(set: number, instance: number): boolean {
     if (this.isUp[set] === 1) return this.isPaused[set] === 0;
     const { phase, hostOf, hostPhase } = this.context.state;
     const host = hostOf[instance];
-    return phase[instance] === RUNNING && hostPhase[host] === HOST_UP && this.pieces.isEnoughOn(host, set);
+    return phase[instance] === RUNNING && hostPhase[host] === HOST_UP && this.replicas.isEnoughOn(host, set);
   }
 
-  /** Tells of the volumes of a data set if they serve now and did not, or the other way round. */
-  private tell(set: number): void {
+  /**
+   * Updates `volumeDown` and emits `volumeChanged` for each instance of data set `set` whose volume has
+   * started or stopped serving I/O.
+   */
+  private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // Where there are several it is the same with all, and they are told in this order.
-    if (this.isTold(set, items[start[set]]) && this.isTold(set, items[start[set + 1] - 1])) return;
+    // All instances of a data set change together and are updated in order, so checking the first and last
+    // suffices.
+    if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
-      if (this.isTold(set, items[i])) continue;
+      if (this.isReported(set, items[i])) continue;
       state.volumeDown[items[i]] ^= 1;
       events.volumeChanged(items[i]);
     }
   }
 
-  private isTold(set: number, instance: number): boolean {
+  private isReported(set: number, instance: number): boolean {
     return this.serves(set, instance) === (this.context.state.volumeDown[instance] === 0);
   }
 }

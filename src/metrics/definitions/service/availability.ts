@@ -1,4 +1,4 @@
-/** How much and how often a service is down, on average. */
+/** Defines the metrics for a service's long-run availability, downtime and outage frequency. */
 
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval, ninesInterval } from "../../../statistics/nines.ts";
@@ -9,7 +9,7 @@ import {
   formatNumber,
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { timesAYear } from "../estimators.ts";
+import { ratePerYear } from "../estimators.ts";
 import type { ServiceMetrics } from "./source.ts";
 
 export const AVAILABILITY = {
@@ -17,29 +17,30 @@ export const AVAILABILITY = {
     unit: "1",
     label: "availability",
     description: "Share of the observed time in which the service is available.",
-    tell: formatAvailability,
+    format: formatAvailability,
     estimate: ({ unavailability }) => complementInterval(unavailability),
   },
   nines: {
     unit: "1",
     label: "nines of availability",
     description: "Availability as a number of nines: 3 for 99.9 %.",
-    tell: formatNines,
+    format: formatNines,
     estimate: ({ unavailability }) => ninesInterval(unavailability),
   },
   downtime_per_year: {
     unit: "s/year",
     label: "expected downtime per year",
     description: "Expected downtime per year.",
-    tell: formatDurationInterval,
+    format: formatDurationInterval,
     estimate: ({ unavailability }) => scaleInterval(unavailability, YEAR),
   },
   outages_per_year: {
     unit: "1/year",
     label: "outages per year",
     description: "Expected number of outages per year.",
-    tell: formatNumber,
-    estimate: ({ record, ...sure }) => timesAYear(record.outageCounts.values(), record.observed, sure),
+    format: formatNumber,
+    estimate: ({ accumulator, ...options }) =>
+      ratePerYear(accumulator.outageCounts.values(), accumulator.observed, options),
   },
 } satisfies ServiceMetrics;
 
@@ -50,7 +51,7 @@ export const BY_INFRASTRUCTURE = {
     detail: "alone",
     description:
       "Availability without outages caused by software, changes or operator errors. Present if the scenario has such causes.",
-    tell: formatAvailability,
+    format: formatAvailability,
     estimate: ({ byInfrastructure }) => byInfrastructure && complementInterval(byInfrastructure),
   },
 } satisfies ServiceMetrics;

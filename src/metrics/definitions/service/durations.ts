@@ -1,22 +1,24 @@
-/** How long the outages of a service last; nothing is said without one. */
+/**
+ * Defines the metrics for the duration of a service's outages. They are absent if the service had no outage.
+ */
 
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
 import { quantileInterval } from "../../../statistics/quantile-interval.ts";
 import { survivalCurve, survivalQuantile } from "../../../statistics/survival.ts";
-import { rowsByHalf } from "../../../statistics/uncertainty/worlds.ts";
+import { rowsByHalf } from "../../../statistics/uncertainty/parameter-samples.ts";
 import { weightedQuantileInterval } from "../../../statistics/weighted-quantile.ts";
 import { formatDuration, formatDurationInterval, formatExpected } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { timeOfEach } from "../estimators.ts";
+import { timePerEvent } from "../estimators.ts";
 import { exact } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
 const LONGEST = "longest seen";
-const LONGEST_CUT_OFF = "longest seen, cut off by the horizon";
-/** Years; what is rarer need not be told apart. */
-const SELDOM = 1e6;
+const LONGEST_CENSORED = "longest seen, cut off by the horizon";
+/** The longest return period that is printed as a number, in years. */
+const RETURN_PERIOD_MAX = 1e6;
 
-const AS_LONG = "; one as long comes ";
+const RETURN_PERIOD_PREFIX = "; one as long comes ";
 
 export const DURATIONS = {
   outage_duration_mean: {
@@ -24,19 +26,19 @@ export const DURATIONS = {
     label: "mean outage duration",
     detail: "page",
     description: "Downtime divided by the number of outages. Censored outages count up to the horizon.",
-    tell: formatDurationInterval,
-    estimate: ({ record, ...sure }) => {
-      if (record.outages.length === 0) return undefined;
-      const downtimes = record.downtimeShares.values().map((share) => share * record.observed);
-      const mean = timeOfEach(downtimes, record.outageCounts.values(), sure);
-      return { ...mean, observations: record.replications };
+    format: formatDurationInterval,
+    estimate: ({ accumulator, ...options }) => {
+      if (accumulator.outages.length === 0) return undefined;
+      const downtimes = accumulator.downtimeShares.values().map((share) => share * accumulator.observed);
+      const mean = timePerEvent(downtimes, accumulator.outageCounts.values(), options);
+      return { ...mean, observations: accumulator.replications };
     },
   },
   outage_duration_median: {
     unit: "s",
     label: "median outage duration",
     description: "Median outage duration.",
-    tell: formatDurationInterval,
+    format: formatDurationInterval,
     estimate: (source) => quantile(source, 0.5),
   },
   outage_duration_p95: {
@@ -44,7 +46,7 @@ export const DURATIONS = {
     label: "p95 outage duration",
     detail: "alone",
     description: "95th percentile of outage duration.",
-    tell: formatDurationInterval,
+    format: formatDurationInterval,
     estimate: (source) => quantile(source, 0.95),
   },
   outage_duration_longest: {
@@ -53,47 +55,61 @@ export const DURATIONS = {
     detail: "alone",
     description:
       "Longest simulated outage. No interval. `method` states whether it is censored and, with importance sampling, its return period.",
-    tell: ({ estimate, method }) => ({
-      estimate: `${method.startsWith(LONGEST_CUT_OFF) ? "> " : ""}${formatDuration(estimate)}`,
-      interval: method.split(AS_LONG)[1] ?? "",
+    format: ({ estimate, method }) => ({
+      estimate: `${method.startsWith(LONGEST_CENSORED) ? "> " : ""}${formatDuration(estimate)}`,
+      interval: method.split(RETURN_PERIOD_PREFIX)[1] ?? "",
     }),
-    estimate: ({ record }) => {
-      const { longest, longestCensored, longestWeight, replications, observed } = record;
-      if (record.outages.length === 0) return undefined;
-      const seen = longestCensored ? LONGEST_CUT_OFF : LONGEST;
+    estimate: ({ accumulator }) => {
+      const { longest, longestCensored, longestWeight, replications, observed } = accumulator;
+      if (accumulator.outages.length === 0) return undefined;
+      const seen = longestCensored ? LONGEST_CENSORED : LONGEST;
       const years = Number(((replications * observed) / longestWeight / YEAR).toPrecision(1));
-      const often =
-        years > SELDOM ? "less than once in 1 M years" : `about once in ${formatExpected(years)} years`;
-      return exact(longest, replications, record.hasBranches ? `${seen}${AS_LONG}${often}` : seen);
+      const frequency =
+        years > RETURN_PERIOD_MAX
+          ? "less than once in 1 M years"
+          : `about once in ${formatExpected(years)} years`;
+      return exact(
+        longest,
+        replications,
+        accumulator.hasBranches ? `${seen}${RETURN_PERIOD_PREFIX}${frequency}` : seen,
+      );
     },
   },
 } satisfies ServiceMetrics;
 
 function quantile(source: ServiceSource, probability: number): Interval | undefined {
   const pooled = pooledQuantile(source, probability);
-  if (pooled === undefined || source.doubt.isNone) return pooled;
-  const { durations, weights, histories, replications } = source.record.outages;
+  if (pooled === undefined || source.uncertainty.isNone) return pooled;
+  const { durations, weights, replicationIndexes, replications } = source.accumulator.outages;
   const [duration, weight] = [durations.values(), weights.values()];
-  const halves = Float64Array.from(rowsByHalf(histories.values(), replications), (rows) => {
-    let left = probability * rows.reduce((sum, row) => sum + weight[row], 0);
+  const halves = Float64Array.from(rowsByHalf(replicationIndexes.values(), replications), (rows) => {
+    let remaining = probability * rows.reduce((sum, row) => sum + weight[row], 0);
     for (const row of rows.sort((a, b) => duration[a] - duration[b])) {
-      left -= weight[row];
-      if (left <= 0) return duration[row];
+      remaining -= weight[row];
+      if (remaining <= 0) return duration[row];
     }
     return Number.NaN;
   });
-  return clampInterval(source.doubt.among(pooled, halves), 0, Number.POSITIVE_INFINITY);
+  return clampInterval(source.uncertainty.fromHalves(pooled, halves), 0, Number.POSITIVE_INFINITY);
 }
 
 /**
- * Kaplan-Meier where the horizon cut outages off, order statistics where it did not. With branches, weighted: outages cut off count as
- * far as they were seen, as hardly any are.
+ * Estimates a quantile of outage duration over all replications, using Kaplan-Meier if any outage is censored
+ * and order statistics otherwise. With importance sampling, it uses a weighted quantile and treats the rare
+ * censored outages as complete.
  */
-function pooledQuantile({ record, confidence }: ServiceSource, probability: number): Interval | undefined {
-  const { length, durations, ended, replications, weights, histories } = record.outages;
+function pooledQuantile(
+  { accumulator, confidence }: ServiceSource,
+  probability: number,
+): Interval | undefined {
+  const { length, durations, ended, replications, weights, replicationIndexes } = accumulator.outages;
   if (length === 0) return undefined;
-  if (record.hasBranches) {
-    const outages = { values: durations.values(), weights: weights.values(), clusters: histories.values() };
+  if (accumulator.hasBranches) {
+    const outages = {
+      values: durations.values(),
+      weights: weights.values(),
+      clusters: replicationIndexes.values(),
+    };
     return { ...weightedQuantileInterval(outages, probability, confidence), observations: replications };
   }
   const interval = ended.values().includes(0)

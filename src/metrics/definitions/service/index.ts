@@ -1,10 +1,10 @@
-/** All metrics of a service, in the order in which they are told. */
+/** Lists all metrics of a service in display order. */
 import { AVAILABILITY, BY_INFRASTRUCTURE } from "./availability.ts";
-import { DAY_AND_NIGHT } from "./day-and-night.ts";
-import { BY_INPUT, LUCK } from "./doubt.ts";
+import { BUSINESS_HOURS_METRICS } from "./business-hours.ts";
 import { DURATIONS } from "./durations.ts";
 import { OBJECTIVE } from "./objective.ts";
 import { BY_OBJECTIVE } from "./thresholds.ts";
+import { BY_PARAMETER, SAMPLING_ERROR_METRICS } from "./uncertainty.ts";
 import { YEARS } from "./years.ts";
 
 const { availability, outages_per_year, ...others } = AVAILABILITY;
@@ -13,13 +13,13 @@ export const SERVICE_METRICS = {
   availability,
   ...BY_INFRASTRUCTURE,
   ...others,
-  ...LUCK,
+  ...SAMPLING_ERROR_METRICS,
   outages_per_year,
   ...DURATIONS,
-  ...DAY_AND_NIGHT,
+  ...BUSINESS_HOURS_METRICS,
   ...YEARS,
   ...OBJECTIVE,
 };
 
-/** Those of which it has one for each objective or input. */
-export const SERVICE_FAMILIES = { ...BY_OBJECTIVE, ...BY_INPUT };
+/** The service metrics that have one value per yearly SLO or per uncertain parameter. */
+export const SERVICE_FAMILIES = { ...BY_OBJECTIVE, ...BY_PARAMETER };

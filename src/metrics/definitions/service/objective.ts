@@ -1,4 +1,7 @@
-/** How a service stands against its objective: whether it is met, in how many years, and what is left of the downtime it allows. */
+/**
+ * Defines the SLO metrics of a service: the verdict, the share of years that meet the SLO, and the error
+ * budget.
+ */
 
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -9,37 +12,39 @@ import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import { wholeYears } from "../../accumulators/yearly-downtime.ts";
 import { exact } from "../metric.ts";
+import { replicationsUpTo } from "./periods.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
-import { historiesUpTo } from "./spans.ts";
-import { OBJECTIVE_TOLERANCE, yearsKeeping } from "./years.ts";
+import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
 
 /**
+ * The outcome of testing an SLO.
  * - `met`: the whole confidence interval is at or above the SLO.
  * - `missed`: the whole confidence interval is below the SLO.
  * - `undecided`: the confidence interval includes the SLO, or there are too few replications.
  */
-export type Verdict = "met" | "missed" | "undecided";
+export type SloVerdict = "met" | "missed" | "undecided";
 
 export interface Objective {
   /** The target availability, from 0 to 1. */
   readonly availability: number;
-  readonly verdict: Verdict;
+  readonly verdict: SloVerdict;
 }
 
 /**
- * Fewer replications than this decide nothing. Downtime is so skewed that the interval from a handful often holds none
- * of the bad years: of 20 runs, 10 of four replications, 4 of ten and none of twenty had one below the true mean.
+ * The minimum number of replications for an SLO verdict. Downtime is so skewed that a small sample often
+ * contains no bad year. Out of 20 runs, the interval lay below the true mean in 10 runs with four
+ * replications, in 4 with ten, and in none with twenty.
  */
 export const REPLICATIONS_TO_DECIDE_MIN = 20;
 
-/** What came of an objective; undefined when none is stated (NaN). */
-export function objectiveOf(wanted: number, availability: Interval): Objective | undefined {
-  return Number.isNaN(wanted)
+/** Returns the availability SLO `target` with its verdict, or undefined if `target` is NaN (no SLO). */
+export function objectiveOf(target: number, availability: Interval): Objective | undefined {
+  return Number.isNaN(target)
     ? undefined
-    : { availability: wanted, verdict: verdictOf(availability, wanted) };
+    : { availability: target, verdict: verdictOf(availability, target) };
 }
 
-export function verdictOf(availability: Interval, objective: number): Verdict {
+export function verdictOf(availability: Interval, objective: number): SloVerdict {
   if (availability.observations < REPLICATIONS_TO_DECIDE_MIN) return "undecided";
   if (availability.lower >= objective) return "met";
   return availability.upper < objective ? "missed" : "undecided";
@@ -47,7 +52,7 @@ export function verdictOf(availability: Interval, objective: number): Verdict {
 
 const YEARS_THAT_MEET = "share of years meeting the SLO";
 
-/** Nothing is said without an objective. */
+/** The SLO metrics of a service. They are absent if the service has no SLO. */
 export const OBJECTIVE = {
   chance_of_meeting_objective: {
     unit: "1",
@@ -58,19 +63,19 @@ export const OBJECTIVE = {
         : `share of periods (${formatSpan(observed)}) meeting the SLO`,
     description:
       "Share of years that meet all SLOs of the service. Share of replications if those are shorter than a year, as `method` states.",
-    tell: formatShare,
+    format: formatShare,
     estimate: (source) => {
-      const { record, years, objective, yearly = [], confidence, doubt } = source;
+      const { accumulator, years, objective, yearly = [], confidence, uncertainty } = source;
       if (Number.isNaN(objective) && yearly.length === 0) return undefined;
-      const availability = Math.max(objective || 0, ...yearly.map((one) => one.availability ?? 0));
-      const longest = Math.min(...yearly.map((one) => one.longest ?? Infinity));
-      if (years !== undefined) return shareOf("years", yearsKeeping(source, { availability, longest }));
-      const { observed } = record;
-      const meeting = historiesUpTo(
-        record,
+      const availability = Math.max(objective || 0, ...yearly.map((slo) => slo.availability ?? 0));
+      const longest = Math.min(...yearly.map((slo) => slo.longest ?? Infinity));
+      if (years !== undefined) return shareOf("years", compliantYearShare(source, { availability, longest }));
+      const { observed } = accumulator;
+      const meeting = replicationsUpTo(
+        accumulator,
         (1 - objective + OBJECTIVE_TOLERANCE) * observed,
         confidence,
-        doubt,
+        uncertainty,
       );
       return shareOf(`histories of ${formatSpan(observed)}`, meeting);
     },
@@ -80,17 +85,17 @@ export const OBJECTIVE = {
     label: "error budget per year",
     detail: "page",
     description: "Downtime per year that the SLO allows. Exact.",
-    tell: ({ estimate }) => ({ estimate: formatDuration(estimate), interval: "" }),
-    estimate: ({ record, objective }) =>
+    format: ({ estimate }) => ({ estimate: formatDuration(estimate), interval: "" }),
+    estimate: ({ accumulator, objective }) =>
       Number.isNaN(objective)
         ? undefined
-        : exact((1 - objective) * YEAR, record.replications, "downtime that the objective allows"),
+        : exact((1 - objective) * YEAR, accumulator.replications, "downtime that the objective allows"),
   },
   error_budget_left: {
     unit: "s/year",
     label: "error budget remaining per year",
     description: "Error budget minus expected downtime. Negative if the budget is exceeded.",
-    tell: formatDurationInterval,
+    format: formatDurationInterval,
     estimate: (source) =>
       Number.isNaN(source.objective) ? undefined : scaleInterval(budgetLeft(source), YEAR),
   },
@@ -99,7 +104,7 @@ export const OBJECTIVE = {
     label: "share of error budget remaining",
     detail: "alone",
     description: "Remaining share of the error budget. Absent for an SLO of 100 %.",
-    tell: formatShareLeft,
+    format: formatShareLeft,
     estimate: (source) =>
       source.objective < 1 ? scaleInterval(budgetLeft(source), 1 / (1 - source.objective)) : undefined,
   },
@@ -109,28 +114,30 @@ export const OBJECTIVE = {
     detail: "alone",
     description:
       "Approximate total replications for an 80 % chance of a verdict; null if it cannot be estimated. Present if the verdict is undecided and no parameter is uncertain.",
-    tell: (replications) => ({ estimate: formatReplicationsToDecide(replications), interval: "" }),
-    estimate: ({ record, objective, unavailability, confidence, doubt }) => {
+    format: (replications) => ({ estimate: formatReplicationsToDecide(replications), interval: "" }),
+    estimate: ({ accumulator, objective, unavailability, confidence, uncertainty }) => {
       if (
-        !doubt.isNone ||
+        !uncertainty.isNone ||
         objectiveOf(objective, complementInterval(unavailability))?.verdict !== "undecided"
       )
         return undefined;
-      const number = replicationsToDecide(record.downtimeShares.values(), 1 - objective, confidence);
+      const number = replicationsToDecide(accumulator.downtimeShares.values(), 1 - objective, confidence);
       return exact(
         Math.max(number, REPLICATIONS_TO_DECIDE_MIN),
-        record.replications,
+        accumulator.replications,
         "probably, by the estimate and its variance so far",
       );
     },
   },
 } satisfies ServiceMetrics;
 
-function shareOf(what: string, share: Interval | undefined): Interval | undefined {
-  return share && { ...share, method: `share of ${what}; ${share.method}` };
+function shareOf(periods: string, share: Interval | undefined): Interval | undefined {
+  return share && { ...share, method: `share of ${periods}; ${share.method}` };
 }
 
-/** Share of the time that may still be down. */
+/**
+ * Returns the remaining error budget as a share of time: the allowed unavailability minus the estimated one.
+ */
 function budgetLeft({ objective, unavailability }: ServiceSource): Interval {
   const allowed = 1 - objective;
   return {

@@ -1,16 +1,19 @@
-/** What the downtime of a service is booked to: families of shares, each of which sums up to all of it, the largest first. */
+/**
+ * Defines the shares of a service's downtime by root cause, level and recovery phase. Each family adds up to
+ * 1 and is sorted by share, largest first.
+ */
 import { PHASES } from "../../../engine/attribution/phases.ts";
 import { shareInterval } from "../../../statistics/share.ts";
-import type { BookedDowntime, Division } from "../../accumulators/booked-downtime.ts";
-import type { RecordedModel } from "../../accumulators/record.ts";
-import type { Sureness } from "../estimators.ts";
-import { type Family, known, type ValueFor } from "../metric.ts";
+import type { AttributedDowntime, Breakdown } from "../../accumulators/attributed-downtime.ts";
+import type { ModelSummary } from "../../accumulators/run-accumulator.ts";
+import type { IntervalOptions } from "../estimators.ts";
+import { type FamilyValue, type MetricFamily, normalizeInterval } from "../metric.ts";
 
-interface SharesSource extends Sureness {
-  readonly booked: BookedDowntime;
-  /** Replications with outages. */
+interface SharesSource extends IntervalOptions {
+  readonly attributed: AttributedDowntime;
+  /** The number of replications in which the service had an outage. */
   readonly replications: number;
-  readonly names: Pick<RecordedModel, "causes" | "levels">;
+  readonly names: Pick<ModelSummary, "causes" | "levels">;
 }
 
 export const DOWNTIME_SHARES = {
@@ -18,35 +21,40 @@ export const DOWNTIME_SHARES = {
     unit: "1",
     each: "CAUSE",
     description: "Share of the downtime by root cause.",
-    estimate: (source) => shares(source, source.booked.byCause, source.names.causes),
+    estimate: (source) => shares(source, source.attributed.byCause, source.names.causes),
   },
   downtime_share_level: {
     unit: "1",
     each: "LEVEL",
     description:
       "Share of the downtime by the level at which the incident began, such as host, rack or common cause.",
-    estimate: (source) => shares(source, source.booked.byLevel, source.names.levels.names),
+    estimate: (source) => shares(source, source.attributed.byLevel, source.names.levels.names),
   },
   downtime_share_phase: {
     unit: "1",
     each: "PHASE",
     description: "Share of the downtime by recovery phase, as in the phase columns of outages.arrow.",
-    estimate: (source) => shares(source, source.booked.byPhase, PHASES),
+    estimate: (source) => shares(source, source.attributed.byPhase, PHASES),
   },
-} satisfies Readonly<Record<string, Family<SharesSource>>>;
+} satisfies Readonly<Record<string, MetricFamily<SharesSource>>>;
 
 function shares(
-  { booked, replications: observations, confidence, doubt }: SharesSource,
-  division: Division,
+  { attributed, replications: observations, confidence, uncertainty }: SharesSource,
+  breakdown: Breakdown,
   names: readonly string[],
-): ValueFor[] {
-  const all = booked.downtimes.values();
-  return division
-    .entries(all.length)
+): FamilyValue[] {
+  const totals = attributed.downtimes.values();
+  return breakdown
+    .entries(totals.length)
     .map(([code, seconds]) => ({
       of: code < 0 ? "unknown" : names[code],
-      value: known({
-        ...doubt.ratio(shareInterval(seconds, all, confidence), booked.inAll(seconds), booked.inAll(all), 1),
+      value: normalizeInterval({
+        ...uncertainty.ratio(
+          shareInterval(seconds, totals, confidence),
+          attributed.expand(seconds),
+          attributed.expand(totals),
+          1,
+        ),
         observations,
       }),
     }))

@@ -1,24 +1,27 @@
-/** What the metrics of a service are estimated from. */
+/** Defines the data from which the metrics of a service are estimated. */
 
 import type { Hours } from "../../../model/hours.ts";
-import type { Promised } from "../../../model/services.ts";
+import type { ServiceObjectives } from "../../../model/services.ts";
 import type { Interval } from "../../../statistics/interval.ts";
-import type { ServiceRecord } from "../../accumulators/service-record.ts";
-import type { Sureness } from "../estimators.ts";
-import type { Catalogue, Family } from "../metric.ts";
-import type { Spans } from "./spans.ts";
+import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import type { IntervalOptions } from "../estimators.ts";
+import type { MetricCatalog, MetricFamily } from "../metric.ts";
+import type { PeriodEstimators } from "./periods.ts";
 
-export interface ServiceSource extends Promised, Sureness {
-  readonly record: ServiceRecord;
-  /** How it fares in single years; undefined where a history is shorter than one. */
-  readonly years: Spans | undefined;
-  /** Share of the time in which it was down: see unavailability.ts. */
+export interface ServiceSource extends ServiceObjectives, IntervalOptions {
+  readonly accumulator: ServiceAccumulator;
+  /** The estimators for single years. Undefined if a replication is shorter than a year. */
+  readonly years: PeriodEstimators | undefined;
+  /** The share of time in which the service is down, as estimated in unavailability.ts. */
   readonly unavailability: Interval;
-  /** The same by outages that infrastructure set off, where there are other causes too. */
+  /**
+   * The unavailability from infrastructure failures alone. Present only if the scenario also has other
+   * causes.
+   */
   readonly byInfrastructure?: Interval;
-  /** When the first people are at work. */
+  /** The business hours of the first response team. */
   readonly hours?: Hours;
 }
 
-export type ServiceMetrics = Catalogue<ServiceSource>;
-export type ServiceFamilies = Readonly<Record<string, Family<ServiceSource>>>;
+export type ServiceMetrics = MetricCatalog<ServiceSource>;
+export type ServiceFamilies = Readonly<Record<string, MetricFamily<ServiceSource>>>;

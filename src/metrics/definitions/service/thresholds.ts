@@ -1,13 +1,13 @@
-/** All that is promised of a service, and what came of it. */
+/** Evaluates all SLOs of a service, long-run and yearly. */
 
-import type { Promised, YearObjective } from "../../../model/services.ts";
+import type { ServiceObjectives, YearObjective } from "../../../model/services.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { formatExactPercent } from "../../../text/format/format.ts";
-import { formatKept } from "../../../text/format/objective.ts";
-import type { ValueFor } from "../metric.ts";
-import { type Verdict, verdictOf } from "./objective.ts";
+import { formatAnnualSlo } from "../../../text/format/objective.ts";
+import type { FamilyValue } from "../metric.ts";
+import { type SloVerdict, verdictOf } from "./objective.ts";
 import type { ServiceFamilies } from "./source.ts";
-import { yearsKeeping } from "./years.ts";
+import { compliantYearShare } from "./years.ts";
 
 /** One SLO and its verdict. Without `years`, it is a long-run availability SLO. */
 export interface Threshold extends Partial<YearObjective> {
@@ -15,7 +15,7 @@ export interface Threshold extends Partial<YearObjective> {
   readonly words: string;
   /** The estimated availability or share of years that comply. Undefined if there is too little data. */
   readonly reached: Interval | undefined;
-  readonly verdict: Verdict;
+  readonly verdict: SloVerdict;
 }
 
 export const BY_OBJECTIVE = {
@@ -25,41 +25,49 @@ export const BY_OBJECTIVE = {
     description: "Share of years that meet one SLO that has the key `years`.",
     estimate: (source) =>
       (source.yearly ?? []).flatMap((objective) => {
-        const value = yearsKeeping(source, objective);
-        return value === undefined ? [] : { of: wordsOf(objective), value };
+        const value = compliantYearShare(source, objective);
+        return value === undefined ? [] : { of: describeObjective(objective), value };
       }),
   },
 } satisfies ServiceFamilies;
 
-/** `kept` are the values of `years_keeping`. */
+/**
+ * Returns all SLOs of a service with their verdicts, the long-run SLO first. `compliance` holds the values of
+ * the metric `years_keeping`.
+ */
 export function thresholdsOf(
-  { objective, yearly = [] }: Promised,
+  { objective, yearly = [] }: ServiceObjectives,
   availability: Interval,
-  kept: readonly ValueFor[],
+  compliance: readonly FamilyValue[],
 ): Threshold[] {
-  const ofYears = yearly.map((one): Threshold => {
-    const words = wordsOf(one);
-    const reached = kept.find(({ of }) => of === words)?.value;
+  const yearlyThresholds = yearly.map((slo): Threshold => {
+    const words = describeObjective(slo);
+    const reached = compliance.find(({ of }) => of === words)?.value;
     return {
-      ...one,
+      ...slo,
       words,
       reached,
-      verdict: reached === undefined ? "undecided" : verdictOf(reached, one.years),
+      verdict: reached === undefined ? "undecided" : verdictOf(reached, slo.years),
     };
   });
-  if (Number.isNaN(objective)) return ofYears;
+  if (Number.isNaN(objective)) return yearlyThresholds;
   const verdict = verdictOf(availability, objective);
   return [
     { availability: objective, words: formatExactPercent(objective), reached: availability, verdict },
-    ...ofYears,
+    ...yearlyThresholds,
   ];
 }
 
-/** Missed if any is, met if all are; undefined of none. */
-export function verdictOnAll(all: readonly { readonly verdict: Verdict }[]): Verdict | undefined {
-  return (["missed", "undecided", "met"] as const).find((one) => all.some(({ verdict }) => verdict === one));
+/**
+ * Returns the worst verdict of `slos`: missed if any is missed, and met only if all are met. Returns
+ * undefined for an empty list.
+ */
+export function overallVerdict(slos: readonly { readonly verdict: SloVerdict }[]): SloVerdict | undefined {
+  return (["missed", "undecided", "met"] as const).find((candidate) =>
+    slos.some(({ verdict }) => verdict === candidate),
+  );
 }
 
-function wordsOf(objective: YearObjective): string {
-  return `${formatKept(objective)} in ${formatExactPercent(objective.years)} of years`;
+function describeObjective(objective: YearObjective): string {
+  return `${formatAnnualSlo(objective)} in ${formatExactPercent(objective.years)} of years`;
 }

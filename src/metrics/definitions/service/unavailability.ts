@@ -1,82 +1,104 @@
-/** Share of the time in which services are down, from which much else follows. */
+/** Estimates the unavailability of services, from which most other service metrics are derived. */
 
 import { unseenShare } from "../../../engine/rare-events/source-classes.ts";
-import { comparedNeeds } from "../../../model/needs-less.ts";
+import { implicationTestOf } from "../../../model/service-implication.ts";
 import { availabilityInterval } from "../../../statistics/availability.ts";
 import type { Interval } from "../../../statistics/interval.ts";
-import { NO_DOUBT } from "../../../statistics/uncertainty/doubt.ts";
-import type { ExperimentRecord } from "../../accumulators/record.ts";
-import type { ServiceRecord } from "../../accumulators/service-record.ts";
-import type { WatchedModel } from "../../accumulators/service-records.ts";
+import { NO_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { RunAccumulator } from "../../accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import type { ObservedModel } from "../../accumulators/service-accumulators.ts";
 import { shareOfTime } from "../estimators.ts";
 
 /**
- * Of the services with these numbers, each from at least one replication. A service that needs no more than another is never down
- * without it, so that each bounds the other: what was never seen down is known at least as well as what sometimes was.
+ * Estimates the unavailability of the services whose indexes are in `numbers`, from at least one replication.
+ * If one service's dependencies are a subset of another's, it is never down alone, so each interval bounds
+ * the other. This tightens the upper bound of a service that was never observed down.
  */
 export function unavailabilities(
-  { services, sources = [], horizon }: WatchedModel,
+  { services, sources = [], horizon }: ObservedModel,
   numbers: readonly number[],
-  recordOf: (service: number) => ServiceRecord,
+  accumulatorOf: (service: number) => ServiceAccumulator,
   confidence: number,
-  doubt = NO_DOUBT,
+  uncertainty = NO_UNCERTAINTY,
 ): Interval[] {
-  const needsLess = comparedNeeds(services);
-  const all = numbers.map((service) => {
-    const { downtimeShares, hasBranches, replications } = recordOf(service);
-    const own = shareOfTime(downtimeShares.values(), { confidence, doubt });
+  const needsLess = implicationTestOf(services);
+  const estimates = numbers.map((service) => {
+    const { downtimeShares, hasBranches, replications } = accumulatorOf(service);
+    const interval = shareOfTime(downtimeShares.values(), { confidence, uncertainty });
     const unseen = hasBranches ? unseenShare(sources, horizon, replications) : 0;
-    const margin = Math.sqrt((own.estimate - own.lower) ** 2 + (unseen * own.estimate) ** 2);
-    return { service, own: unseen === 0 ? own : { ...own, lower: Math.max(0, own.estimate - margin) } };
-  });
-  return all.map(({ service, own }) => {
-    let { lower, upper } = own;
-    for (const other of all) {
-      if (needsLess(service, other.service)) upper = Math.min(upper, other.own.upper);
-      if (needsLess(other.service, service)) lower = Math.max(lower, other.own.lower);
-    }
-    if (lower === own.lower && upper === own.upper) return own;
-    const method = `${own.method}; bounded by a service that needs ${upper < own.upper ? "more" : "less"}`;
+    const margin = Math.sqrt((interval.estimate - interval.lower) ** 2 + (unseen * interval.estimate) ** 2);
     return {
-      ...own,
-      lower: Math.min(lower, own.estimate),
-      upper: Math.max(upper, own.estimate),
+      service,
+      interval: unseen === 0 ? interval : { ...interval, lower: Math.max(0, interval.estimate - margin) },
+    };
+  });
+  return estimates.map(({ service, interval }) => {
+    let { lower, upper } = interval;
+    for (const other of estimates) {
+      if (needsLess(service, other.service)) upper = Math.min(upper, other.interval.upper);
+      if (needsLess(other.service, service)) lower = Math.max(lower, other.interval.lower);
+    }
+    if (lower === interval.lower && upper === interval.upper) return interval;
+    const method = `${interval.method}; bounded by a service that needs ${upper < interval.upper ? "more" : "less"}`;
+    return {
+      ...interval,
+      lower: Math.min(lower, interval.estimate),
+      upper: Math.max(upper, interval.estimate),
       method,
     };
   });
 }
 
-/** The same of all services of a record. */
+/** Estimates the unavailability of every service of a run. */
 export function unavailabilitiesOf(
-  { model, services, doubt }: ExperimentRecord,
+  { model, services, uncertainty }: RunAccumulator,
   confidence: number,
 ): Interval[] {
-  return unavailabilities(model, [...services.keys()], (service) => services[service], confidence, doubt);
+  return unavailabilities(
+    model,
+    [...services.keys()],
+    (service) => services[service],
+    confidence,
+    uncertainty,
+  );
 }
 
-/** The same with intervals by luck alone: what more replications make narrower. */
-export function unavailabilitiesByLuck(record: ExperimentRecord, confidence: number): Interval[] {
-  if (record.doubt.isNone) return unavailabilitiesOf(record, confidence);
-  return record.services.map(({ downtimeShares }) => {
+/**
+ * Estimates the unavailability of every service, with intervals for sampling error only. Unlike parameter
+ * uncertainty, sampling error shrinks with more replications.
+ */
+export function unavailabilitiesWithSamplingError(
+  accumulator: RunAccumulator,
+  confidence: number,
+): Interval[] {
+  if (accumulator.uncertainty.isNone) return unavailabilitiesOf(accumulator, confidence);
+  return accumulator.services.map(({ downtimeShares }) => {
     const shares = downtimeShares.values();
-    return record.doubt.luck(availabilityInterval(shares, confidence), shares);
+    return accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);
   });
 }
 
-/** By the outages of a service that infrastructure set off, which is no more than `byAll`; undefined where nothing else can. */
+/**
+ * Estimates a service's unavailability from infrastructure failures alone, bounded by its total
+ * unavailability `overall`. Returns undefined if the scenario has no other causes.
+ */
 export function unavailabilityByInfrastructure(
-  { model, booked, services, doubt }: ExperimentRecord,
+  { model, attributed, services, uncertainty }: RunAccumulator,
   service: number,
-  byAll: Interval,
+  overall: Interval,
 ): Interval | undefined {
   const { softwareCauses = [] } = model;
   if (softwareCauses.length === 0) return undefined;
-  const { byCause, downtimes } = booked[service];
+  const { byCause, downtimes } = attributed[service];
   const shares = new Float64Array(downtimes.length);
   for (const [cause, seconds] of byCause.entries(downtimes.length)) {
     if (softwareCauses.includes(cause)) continue;
     for (let i = 0; i < seconds.length; i++) shares[i] += seconds[i] / services[service].observed;
   }
-  const own = shareOfTime(booked[service].inAll(shares), { confidence: byAll.confidence, doubt });
-  return { ...own, upper: Math.max(own.estimate, Math.min(own.upper, byAll.upper)) };
+  const interval = shareOfTime(attributed[service].expand(shares), {
+    confidence: overall.confidence,
+    uncertainty,
+  });
+  return { ...interval, upper: Math.max(interval.estimate, Math.min(interval.upper, overall.upper)) };
 }

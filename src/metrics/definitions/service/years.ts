@@ -1,4 +1,7 @@
-/** How a service fares in one year and another; nothing is said where a replication is shorter than a year. */
+/**
+ * Defines the metrics for the variation of a service's downtime from year to year. They are absent if a
+ * replication is shorter than a year.
+ */
 
 import type { YearObjective } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
@@ -14,52 +17,53 @@ export const YEARS = {
     label: "median downtime per year",
     detail: "page",
     description: "Median of annual availability.",
-    tell: formatYear,
-    estimate: (source) => pickedYear(source, 0.5),
+    format: formatYear,
+    estimate: (source) => yearlyQuantile(source, 0.5),
   },
   availability_worst_year_in_10: {
     unit: "1",
     label: "p90 downtime per year",
     description: "10th percentile of annual availability, printed as p90 downtime per year.",
-    tell: formatYear,
-    estimate: (source) => pickedYear(source, 0.1),
+    format: formatYear,
+    estimate: (source) => yearlyQuantile(source, 0.1),
   },
   availability_worst_year_in_100: {
     unit: "1",
     label: "p99 downtime per year",
     detail: "alone",
     description: "1st percentile of annual availability, printed as p99 downtime per year.",
-    tell: formatYear,
-    estimate: (source) => pickedYear(source, 0.01),
+    format: formatYear,
+    estimate: (source) => yearlyQuantile(source, 0.01),
   },
   share_of_years_without_outage: {
     unit: "1",
     label: "share of years without an outage",
     detail: "page",
     description: "Share of years without downtime.",
-    tell: formatShare,
+    format: formatShare,
     estimate: ({ years }) => years?.upTo(0),
   },
   chance_of_outage_over_an_hour: {
     unit: "1",
     label: "share of years with an outage > 1 h",
     description: "Probability that at least one outage longer than 1 h starts in a year.",
-    tell: formatShare,
+    format: formatShare,
     estimate: (source) => {
-      const without = yearsKeeping(source, { longest: HOUR });
+      const without = compliantYearShare(source, { longest: HOUR });
       return without && complementInterval(without);
     },
   },
 } satisfies ServiceMetrics;
 
-/** Rounding that an availability may differ by and still be the objective itself. */
+/** The rounding error by which an availability may fall short of an SLO and still meet it. */
 export const OBJECTIVE_TOLERANCE = 1e-12;
 
 /**
- * Share of years with such an availability and no longer outage. Each of the others is down for some time, so the mean downtime bounds
- * how many they can be (Markov's inequality): that tells most where none was seen.
+ * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
+ * Every other year has a known minimum downtime, so the mean downtime bounds their share (Markov's
+ * inequality). That bound helps most if no such year was observed.
  */
-export function yearsKeeping(
+export function compliantYearShare(
   { years, unavailability }: ServiceSource,
   { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
 ): Interval | undefined {
@@ -68,18 +72,18 @@ export function yearsKeeping(
     longest >= allowed
       ? years?.upTo(allowed)
       : years?.withoutOutageOver(longest, availability > 0 ? allowed : undefined);
-  const least = 1 - (unavailability.upper * YEAR) / Math.min(allowed, longest);
-  if (share === undefined || least <= share.lower || least > share.estimate) return share;
-  return { ...share, lower: least, method: `${share.method}; bounded by the mean downtime` };
+  const markovBound = 1 - (unavailability.upper * YEAR) / Math.min(allowed, longest);
+  if (share === undefined || markovBound <= share.lower || markovBound > share.estimate) return share;
+  return { ...share, lower: markovBound, method: `${share.method}; bounded by the mean downtime` };
 }
 
-/** Availability of a year so bad that only a share `chance` of all is as bad or worse. */
-function pickedYear({ years }: ServiceSource, chance: number): Interval | undefined {
+/** Estimates the yearly availability that a share `chance` of all years does not exceed. */
+function yearlyQuantile({ years }: ServiceSource, chance: number): Interval | undefined {
   const downtime = years?.exceededBy(chance);
   return downtime && complementInterval(scaleInterval(downtime, 1 / YEAR));
 }
 
-/** People read how long it was down. */
+/** Formats a yearly availability as downtime per year, which is easier to read. */
 function formatYear(availability: Interval) {
   return formatYearDowntime(scaleInterval(complementInterval(availability), YEAR));
 }

@@ -1,53 +1,61 @@
-/** The time that is shown, which all sites on the page share, and the ways to move it. */
+/** Defines the playback clock that all sites on the playground page share, with its controls. */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { Chapter } from "../../../report/narrative/story.ts";
-import { countUpTo, Film, LEAD } from "../../../report/timeline/film.ts";
+import type { TimeSegment } from "../../../report/narrative/incident-narrative.ts";
+import { countUpTo, LEAD, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
 import type { Site } from "./site.ts";
 
-/** A frame that comes later, as in a tab that was hidden, counts so much, s. */
+/**
+ * The maximum wall-clock time that a frame counts for, in seconds. Frames come much later in a hidden tab.
+ */
 const FRAME_MAX = 0.1;
-/** Events of each site that a frame may pass. */
+/** The maximum number of events per site that playback may pass in a single frame. */
 const EVENTS_AHEAD = 200;
 
 export class Clock {
-  /** s */
+  /** The simulated time on display, in seconds. */
   readonly time = signal(0);
   readonly isPlaying = signal(false);
-  /** It plays one chapter, and stops at its end. */
+  /** Whether playback is following a single incident and will stop at its end. */
   readonly isWatching = signal(false);
   readonly speed = signal(1);
-  /** Simulated seconds that a second showed in the last frame. */
+  /** The simulated seconds per wall-clock second in the last frame. */
   readonly rate = signal(0);
-  /** Start of the chapter that is followed whatever else happens, s; playing stops at its end. */
+  /**
+   * The start time, in seconds, of the incident that playback follows to its end, or NaN if there is none.
+   */
   readonly #watched = signal(Number.NaN);
   readonly #sites: ReadonlySignal<readonly Site[]>;
   #frame = 0;
 
-  /** s: the end of the history, and of what all sites have recorded of it. */
+  /** The end of the timeline, in seconds. */
   readonly horizon = computed(() => Math.min(...this.#sites.value.map(({ plan }) => plan.model.horizon)));
+  /** The time up to which all sites have been recorded, in seconds. */
   readonly until = computed(() => Math.min(...this.#sites.value.map(({ recorded }) => recorded.value.until)));
   readonly isWaiting = computed(() => this.time.value > this.until.value);
 
-  /** Start of the chapter at hand, s: that which is watched, is about to begin, or had the last event. */
-  readonly #atHand = computed(() => {
+  /**
+   * The start time, in seconds, of the current incident: the one being followed, or else the one that is
+   * about to begin or had the latest event.
+   */
+  readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];
     if (time >= watched - LEAD && time <= this.#endOf(watched) + LEAD) return watched;
-    const last = this.#stories().flatMap((story) => {
-      const event = story.events[countUpTo(story.events, time + LEAD, (one) => one.time) - 1];
-      return event === undefined ? [] : { time: event.time, start: story.chapterOf(event)?.start };
+    const last = this.#narratives().flatMap((narrative) => {
+      const event = narrative.events[countUpTo(narrative.events, time + LEAD, (event) => event.time) - 1];
+      return event === undefined ? [] : { time: event.time, start: narrative.segmentOf(event)?.start };
     });
     return last.sort((a, b) => b.time - a.time)[0]?.start;
   });
 
-  /** By site: that chapter, if it has it too. */
-  readonly chapters = computed(() => this.#chaptersFrom(this.#atHand.value));
+  /** The current incident on each site, or undefined for a site on which it does not occur. */
+  readonly segments = computed(() => this.#segmentsAt(this.#currentStart.value));
 
   constructor(sites: ReadonlySignal<readonly Site[]>) {
     this.#sites = sites;
   }
 
-  /** Goes to a time, s, and stands still. */
+  /** Moves to `time`, in seconds, and pauses. */
   seek(time: number): void {
     cancelAnimationFrame(this.#frame);
     batch(() => {
@@ -67,28 +75,33 @@ export class Clock {
     else this.#play(this.time.value < this.horizon.value ? this.time.value : 0);
   }
 
-  /** The same as `seek`, within the chapter at hand, which stays so. */
+  /** Moves to `time` like `seek`, but keeps the current incident selected. */
   scrub(time: number): void {
-    this.#watched.value = this.#atHand.value ?? Number.NaN;
+    this.#watched.value = this.#currentStart.value ?? Number.NaN;
     this.seek(time);
   }
 
-  /** Plays the chapter that begins at `start` to its end; both in s. */
+  /**
+   * Plays the incident that begins at `start` until its end, starting at `from`. Both times are in seconds.
+   */
   watch(start: number, from = start - LEAD): void {
     this.#watched.value = start;
     this.#play(from, true);
   }
 
-  /** To the next instant at which something happens (1), or the one before (-1). */
+  /** Moves to the next event if `direction` is 1, or to the previous event if it is -1. */
   step(direction: 1 | -1): void {
-    const times = this.#stories().flatMap(({ events }) => events.map(({ time }) => time));
+    const times = this.#narratives().flatMap(({ events }) => events.map(({ time }) => time));
     this.seek(nearest(times, this.time.value, direction) ?? (direction < 0 ? 0 : this.until.value));
   }
 
-  /** The same for the beginning of an outage; false if none is known. */
+  /**
+   * Moves to the start of the next (1) or previous (-1) outage. Returns false if no such outage has been
+   * recorded.
+   */
   toOutage(direction: 1 | -1): boolean {
     const time = nearest(
-      this.#stories().flatMap(({ outages }) => outages.map(({ from }) => from)),
+      this.#narratives().flatMap(({ outages }) => outages.map(({ from }) => from)),
       this.time.value,
       direction,
     );
@@ -113,48 +126,58 @@ export class Clock {
     this.#frame = requestAnimationFrame(frame);
   }
 
-  /** By so many seconds on the wall. */
+  /** Advances playback by `seconds` of wall-clock time. */
   #advance(seconds: number): void {
     const [time, until, horizon] = [this.time.value, this.until.value, this.horizon.value];
     if (time > until) return;
     const end = this.isWatching.value ? Math.max(time, this.#endOf(this.#watched.value)) : horizon;
-    const film = this.#filmAround(time);
+    const timeScale = this.#timeScaleAround(time);
     const next = Math.max(
       time,
-      Math.min(end, film.timeAt(film.positionOf(time) + seconds * this.speed.value)),
+      Math.min(end, timeScale.timeAt(timeScale.positionOf(time) + seconds * this.speed.value)),
     );
     this.rate.value = (next - time) / seconds;
     this.time.value = next;
-    // What has not been recorded for a while after its last event may still go on.
+    // Pause only when the recording extends well past the incident's last event, because it may still
+    // continue.
     if (next === end && until >= Math.min(horizon, end + 2 * DAY)) this.pause();
   }
 
-  /** As much of the film of the whole history as a frame needs. */
-  #filmAround(time: number): Film {
-    const near = this.#sites.value.flatMap(({ recorded, told }) =>
-      recorded.value.story.events
-        .slice(Math.max(0, told.value - 1), told.value + EVENTS_AHEAD)
+  /**
+   * Returns the nonlinear playback time scale around `time`, covering only as many events as a frame needs.
+   */
+  #timeScaleAround(time: number): TimeScale {
+    const near = this.#sites.value.flatMap(({ recorded, eventCount }) =>
+      recorded.value.narrative.events
+        .slice(Math.max(0, eventCount.value - 1), eventCount.value + EVENTS_AHEAD)
         .map((event) => event.time),
     );
-    return new Film(Math.max(0, ...near.filter((one) => one <= time)), this.until.value, near);
+    return new TimeScale(
+      Math.max(0, ...near.filter((eventTime) => eventTime <= time)),
+      this.until.value,
+      near,
+    );
   }
 
-  #stories() {
-    return this.#sites.value.map(({ recorded }) => recorded.value.story);
+  #narratives() {
+    return this.#sites.value.map(({ recorded }) => recorded.value.narrative);
   }
 
-  /** Those with an incident that opened then; of several that are one chapter it may be a later one. */
-  #chaptersFrom(start = Number.NaN): (Chapter | undefined)[] {
-    return this.#stories().map(({ chapters }) => {
-      const chapter = chapters[countUpTo(chapters, start, (one) => one.start) - 1];
-      return chapter?.events[countUpTo(chapter.events, start, ({ time }) => time) - 1].time === start
-        ? chapter
+  /**
+   * Returns each site's narrative segment that has an event at the time `start`. Incidents that begin close
+   * together share a segment, so the segment may have begun earlier.
+   */
+  #segmentsAt(start = Number.NaN): (TimeSegment | undefined)[] {
+    return this.#narratives().map(({ segments }) => {
+      const segment = segments[countUpTo(segments, start, (candidate) => candidate.start) - 1];
+      return segment?.events[countUpTo(segment.events, start, ({ time }) => time) - 1].time === start
+        ? segment
         : undefined;
     });
   }
 
   #endOf(start: number): number {
-    return Math.max(start, ...this.#chaptersFrom(start).map((chapter) => chapter?.end ?? start));
+    return Math.max(start, ...this.#segmentsAt(start).map((segment) => segment?.end ?? start));
   }
 }
 

@@ -1,38 +1,41 @@
-/** The answer for one design, which sharpens in threads of its own. */
+/**
+ * Estimates the long-run availability of one design in dedicated web workers, refining the estimate as
+ * replications finish.
+ */
 import { signal } from "@preact/signals";
 import { proxy } from "comlink";
 import type { ReplicationTask } from "../../../../workers/task.ts";
-import type { Answer } from "../../../analysis/live/sharpen.ts";
-import type { Design } from "../../simulator.ts";
+import type { LiveEstimate } from "../../../analysis/live/live-estimate.ts";
+import type { PlaygroundDesign } from "../../simulator.ts";
 import type { Clock } from "./clock.ts";
 import { startThread } from "./thread.ts";
 
-/** Cores are left for the page and its history. */
+/** The number of workers for an estimate. Two cores are left for the page and for recording the timeline. */
 const THREADS = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 2));
 
-/** With two cores there is none to spare, and the answer waits while a failure is being watched. */
-const GIVES_WAY = navigator.hardwareConcurrency <= 2;
+/** Whether the estimate pauses while an incident is playing, which is necessary with at most two cores. */
+const YIELDS_TO_PLAYBACK = navigator.hardwareConcurrency <= 2;
 
 export class LongRun {
-  readonly answer = signal<Answer | undefined>(undefined);
+  readonly estimate = signal<LiveEstimate | undefined>(undefined);
   readonly isWorking = signal(false);
-  /** Their names, in the order of the answer. */
+  /** The service names, in the same order as the estimated unavailabilities. */
   readonly services: readonly string[];
-  readonly #design: Design;
+  readonly #design: PlaygroundDesign;
   readonly #seed: string;
   readonly #clock: Clock;
   #work = new AbortController();
 
-  constructor(design: Design, seed: string, services: readonly string[], clock: Clock) {
+  constructor(design: PlaygroundDesign, seed: string, services: readonly string[], clock: Clock) {
     this.#clock = clock;
     this.#design = design;
     this.#seed = seed;
     this.services = services;
   }
 
-  /** Works until the answer is final, unless it is, or is being worked on. */
+  /** Runs replications until the estimate is final. Does nothing if it is already final or in progress. */
   async start(): Promise<void> {
-    if (this.isWorking.peek() || this.answer.peek()?.isFinal) return;
+    if (this.isWorking.peek() || this.estimate.peek()?.isFinal) return;
     this.#work = new AbortController();
     this.isWorking.value = true;
     const { signal: ended } = this.#work;
@@ -41,25 +44,25 @@ export class LongRun {
     );
     let tasks = 0;
     const run = async (task: ReplicationTask) => {
-      while (GIVES_WAY && this.#clock.isWatching.peek()) await new Promise(requestAnimationFrame);
+      while (YIELDS_TO_PLAYBACK && this.#clock.isWatching.peek()) await new Promise(requestAnimationFrame);
       return threads[tasks++ % THREADS].run(task);
     };
-    const tell = (answer: Answer) => {
-      if (answer.replications >= (this.answer.peek()?.replications ?? 0)) this.answer.value = answer;
-      if (answer.isFinal) this.stop();
+    const onEstimate = (estimate: LiveEstimate) => {
+      if (estimate.replications >= (this.estimate.peek()?.replications ?? 0)) this.estimate.value = estimate;
+      if (estimate.isFinal) this.stop();
     };
-    await threads[0].sharpen(this.#seed, THREADS, proxy(run), proxy(tell));
+    await threads[0].refineEstimate(this.#seed, THREADS, proxy(run), proxy(onEstimate));
   }
 
-  /** The scenario that it is the answer of. */
+  /** Returns the YAML of the scenario that is being estimated. */
   async text(): Promise<string> {
     const asking = new AbortController();
-    const { scenario } = await (await startThread(this.#design, asking.signal)).asText([]);
+    const { scenario } = await (await startThread(this.#design, asking.signal)).exportYaml([]);
     asking.abort();
     return scenario;
   }
 
-  /** What is known so far stays. */
+  /** Stops the workers and keeps the current estimate. */
   stop(): void {
     this.#work.abort();
     this.isWorking.value = false;

@@ -1,35 +1,38 @@
-/** What a person has chosen, changed and broken, and the sites that follow from it. */
+/**
+ * Holds the state of a playground session: the user's choices, edits and injected faults, and the sites that
+ * result.
+ */
 import { batch, signal } from "@preact/signals";
 import {
-  type Act,
-  type Deed,
-  endOfAct,
+  endOfFault,
+  type InjectedFault,
   instantAfter,
   secondsOf,
-  withAct,
-} from "../../../analysis/live/acts.ts";
-import type { History } from "../../../analysis/replay/history.ts";
-import type { Opening } from "../../contents.ts";
-import type { Design } from "../../simulator.ts";
+  type UserAction,
+  withFault,
+} from "../../../analysis/live/injected-faults.ts";
+import type { SamplePath } from "../../../analysis/replay/sample-path.ts";
+import type { InitialView } from "../../contents.ts";
+import type { PlaygroundDesign } from "../../simulator.ts";
 import { Clock } from "./clock.ts";
 import { LongRun } from "./long-run.ts";
 import { Site } from "./site.ts";
 import { CONTENTS, startThread } from "./thread.ts";
 
-export interface Choices {
-  readonly opening: Opening;
+export interface SessionChoices {
+  readonly opening: InitialView;
   readonly text: string;
-  /** By path, as in a variant. */
+  /** The user's edits, keyed by scenario path as in a variant. */
   readonly changes: Readonly<Record<string, unknown>>;
-  readonly history: History;
-  /** Nothing fails by chance, or by the script of the scenario. */
+  readonly history: SamplePath;
+  /** Whether random failures and the scenario's script are disabled, so that only injected faults occur. */
   readonly isQuiet: boolean;
-  /** In what the site beside it differs. */
-  readonly beside: Pick<Design, "platform" | "variant"> | undefined;
+  /** The platform or variant of a second site shown for comparison, or undefined if there is none. */
+  readonly beside: Pick<PlaygroundDesign, "platform" | "variant"> | undefined;
 }
 
-/** As the command wrote it. */
-export function choicesOf(opening: Opening): Choices {
+/** Returns the initial choices for a scenario embedded in the page, before any edits. */
+export function choicesOf(opening: InitialView): SessionChoices {
   return {
     opening,
     text: opening.written.text,
@@ -44,92 +47,104 @@ export class Session {
   readonly choices = signal(choicesOf(CONTENTS.openings[0]));
   readonly sites = signal<readonly Site[]>([]);
   readonly clock = new Clock(this.sites);
-  readonly acts = signal<readonly Act[]>([]);
-  /** Choices whose sites are being set up. */
-  readonly wanted = signal<Choices | undefined>(undefined);
-  /** What could not be done. */
+  readonly faults = signal<readonly InjectedFault[]>([]);
+  /** The choices whose sites are still being set up, if any. */
+  readonly pending = signal<SessionChoices | undefined>(undefined);
+  /** The error message to display, or an empty string if there is none. */
   readonly problem = signal("");
-  /** For each deed: the acts before it, and the time, s. */
-  readonly #undone: { readonly acts: readonly Act[]; readonly time: number }[] = [];
+  /** The injected faults and the simulated time, in seconds, before each user action. */
+  readonly #undoStack: { readonly faults: readonly InjectedFault[]; readonly time: number }[] = [];
   readonly #longRuns = new Map<string, LongRun>();
   #shown = new AbortController();
   #coming: AbortController | undefined;
 
-  /** That of the scenario without changes. */
-  get asWritten(): LongRun | undefined {
+  /** The long-run estimate of the unedited scenario, if one has been created. */
+  get originalLongRun(): LongRun | undefined {
     const choices = choicesOf(this.choices.value.opening);
     return this.#longRuns.get(keyOf(designOf(choices), choices));
   }
 
-  /** Sets the sites up anew. Until they are there, and if they cannot be, those before stay. */
-  async choose(some: Partial<Choices>): Promise<void> {
-    const choices = { ...(this.wanted.value ?? this.choices.value), ...some };
+  /**
+   * Applies `updates` to the choices and rebuilds the sites. The previous sites stay on display until the new
+   * ones are ready, or if these cannot be built.
+   */
+  async choose(updates: Partial<SessionChoices>): Promise<void> {
+    const choices = { ...(this.pending.value ?? this.choices.value), ...updates };
     const design = designOf(choices);
     const designs = choices.beside === undefined ? [design] : [design, { ...design, ...choices.beside }];
     this.#coming?.abort();
     const coming = new AbortController();
     this.#coming = coming;
-    this.wanted.value = choices;
+    this.pending.value = choices;
     this.problem.value = "";
     try {
-      const sites = await Promise.all(designs.map((one) => this.#open(one, choices, coming.signal)));
+      const sites = await Promise.all(
+        designs.map((siteDesign) => this.#open(siteDesign, choices, coming.signal)),
+      );
       batch(() => this.#show(choices, sites, coming));
     } catch (error) {
       coming.abort();
       this.problem.value = error instanceof Error ? error.message : String(error);
     }
     this.#coming = undefined;
-    this.wanted.value = undefined;
+    this.pending.value = undefined;
   }
 
-  /** The act that keeps a part failed now. */
-  holding(part: string): Act | undefined {
+  /** Returns the injected fault that keeps `part` failed at the current time, if any. */
+  activeFault(part: string): InjectedFault | undefined {
     const time = this.clock.time.value;
-    return this.acts.value.find(
-      (act) => act.verb === "fail" && act.part === part && secondsOf(act.at) <= time && time < endOfAct(act),
+    return this.faults.value.find(
+      (fault) =>
+        fault.verb === "fail" &&
+        fault.part === part &&
+        secondsOf(fault.at) <= time &&
+        time < endOfFault(fault),
     );
   }
 
-  /** Does it now, on all sites, and plays what follows unless more is to be done first. */
-  do(deed: Deed, plays: boolean): void {
-    const at = instantAfter(this.clock.time.value, this.acts.value);
+  /**
+   * Applies `action` to all sites at the current time. Playback continues if `plays` is true, and otherwise
+   * pauses so that the user can inject more faults.
+   */
+  inject(action: UserAction, plays: boolean): void {
+    const at = instantAfter(this.clock.time.value, this.faults.value);
     batch(() => {
-      this.#change(withAct(this.acts.value, { ...deed, at }));
+      this.#change(withFault(this.faults.value, { ...action, at }));
       this.clock.watch(secondsOf(at), secondsOf(at));
       if (!plays) this.clock.pause();
     });
   }
 
-  mend(act: Act): void {
-    const mendedAfter = instantAfter(this.clock.time.value, this.acts.value) - act.at;
-    const mended = mendedAfter < (act.lasts ?? Infinity) ? { ...act, mendedAfter } : act;
+  repair(fault: InjectedFault): void {
+    const repairedAfter = instantAfter(this.clock.time.value, this.faults.value) - fault.at;
+    const repaired = repairedAfter < (fault.lasts ?? Infinity) ? { ...fault, repairedAfter } : fault;
     batch(() => {
-      this.#change(this.acts.value.map((one) => (one === act ? mended : one)));
-      this.clock.watch(secondsOf(act.at), endOfAct(mended));
+      this.#change(this.faults.value.map((existing) => (existing === fault ? repaired : existing)));
+      this.clock.watch(secondsOf(fault.at), endOfFault(repaired));
     });
   }
 
-  /** Takes back what was done last, and goes to just before it. */
+  /** Undoes the most recent action and moves to the time just before it. */
   undo(): void {
-    const before = this.#undone.pop();
+    const before = this.#undoStack.pop();
     if (before === undefined) return;
     batch(() => {
-      this.#setActs(before.acts);
+      this.#setFaults(before.faults);
       this.clock.seek(before.time);
     });
   }
 
-  #change(acts: readonly Act[]): void {
-    this.#undone.push({ acts: this.acts.value, time: this.clock.time.value });
-    this.#setActs(acts);
+  #change(faults: readonly InjectedFault[]): void {
+    this.#undoStack.push({ faults: this.faults.value, time: this.clock.time.value });
+    this.#setFaults(faults);
   }
 
-  #setActs(acts: readonly Act[]): void {
-    this.acts.value = acts;
-    for (const site of this.sites.value) site.setActs(acts);
+  #setFaults(faults: readonly InjectedFault[]): void {
+    this.faults.value = faults;
+    for (const site of this.sites.value) site.setFaults(faults);
   }
 
-  async #open(design: Design, choices: Choices, ended: AbortSignal): Promise<Site> {
+  async #open(design: PlaygroundDesign, choices: SessionChoices, ended: AbortSignal): Promise<Site> {
     const { history, isQuiet } = choices;
     const thread = await startThread(
       isQuiet ? { ...design, overrides: { ...design.overrides, only: "script", script: null } } : design,
@@ -149,33 +164,33 @@ export class Session {
     return new Site(thread, begun, this.clock, longRun);
   }
 
-  #show(choices: Choices, sites: readonly Site[], life: AbortController): void {
+  #show(choices: SessionChoices, sites: readonly Site[], life: AbortController): void {
     const isNew = this.sites.value.length === 0 || choices.opening !== this.choices.value.opening;
     this.#shown.abort();
     this.#shown = life;
     this.choices.value = choices;
     this.sites.value = sites;
-    if (isNew) this.#undone.length = 0;
-    this.#setActs(isNew ? [] : this.acts.value);
+    if (isNew) this.#undoStack.length = 0;
+    this.#setFaults(isNew ? [] : this.faults.value);
     this.clock.seek(isNew ? choices.opening.at : this.clock.time.value);
-    const needed = [this.asWritten, ...sites.map(({ longRun }) => longRun)];
+    const needed = [this.originalLongRun, ...sites.map(({ longRun }) => longRun)];
     for (const longRun of this.#longRuns.values()) if (!needed.includes(longRun)) longRun.stop();
     for (const site of sites) {
       site.work(life.signal);
-      // That of thousands of hosts takes long, and is begun on request.
+      // The estimate for a site with hundreds of hosts or more takes long, so it starts only on request.
       if (site.plan.scale !== "folded") void site.longRun.start();
     }
   }
 }
 
-function designOf({ opening: { written }, text, changes }: Choices): Design {
+function designOf({ opening: { written }, text, changes }: SessionChoices): PlaygroundDesign {
   return { ...written, text, overrides: { ...written.overrides, ...changes } };
 }
 
-function keyOf(design: Design, { history }: Choices): string {
+function keyOf(design: PlaygroundDesign, { history }: SessionChoices): string {
   return JSON.stringify([design, history.seed]);
 }
 
-/** There is one on a page. */
+/** The single session of the playground page. */
 export const session = new Session();
 export const { clock } = session;

@@ -1,75 +1,86 @@
-/** One site on the page: what has been recorded of its history, and the thread that records more and looks ahead. */
+/**
+ * Holds the state of one site on the playground page: its recorded timeline, and the worker that records more
+ * of it and forecasts the effect of failures.
+ */
 import { batch, computed, effect, signal } from "@preact/signals";
 import type { Remote } from "comlink";
-import { type Act, sameUntil } from "../../../analysis/live/acts.ts";
-import { Tape } from "../../../analysis/live/tape.ts";
+import { type InjectedFault, sameUntil } from "../../../analysis/live/injected-faults.ts";
+import { StateLog } from "../../../analysis/live/state-log.ts";
 import { isInService } from "../../../model/moment.ts";
-import { Story } from "../../../report/narrative/story.ts";
-import { countUpTo } from "../../../report/timeline/film.ts";
+import { IncidentNarrative } from "../../../report/narrative/incident-narrative.ts";
+import { countUpTo } from "../../../report/timeline/time-scale.ts";
+import {
+  type BlastRadii,
+  blastRadiiOf,
+  faultsFor,
+  LOOK_AHEAD,
+} from "../../../report/topology/blast-radius.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
-import { type Fates, fatesOf, LOOK_AHEAD, lossesOf } from "../../../report/topology/fates.ts";
-import { partsInSight, planOf, type SitePlan } from "../../../report/topology/plan.ts";
-import type { Simulator } from "../../simulator.ts";
+import { planOf, type SitePlan, visibleParts } from "../../../report/topology/plan.ts";
+import type { PlaygroundSimulator } from "../../simulator.ts";
 import type { Clock } from "./clock.ts";
 import type { LongRun } from "./long-run.ts";
 
-/** The thread is asked for so much work at a time, s, so that it is soon free for what a person wants. */
-const PATIENCE = 0.15;
-/** Parts that it looks at in about that time. */
-const LOOKS = { rows: 40, tiles: 16, folded: 6 };
-/** Recording pauses so many changes, or events, ahead of the clock. */
+/** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
+const RECORD_BUDGET = 0.15;
+/** The number of components forecast per request at each diagram scale, which takes about `RECORD_BUDGET`. */
+const FORECASTS_PER_REQUEST = { rows: 40, tiles: 16, folded: 6 };
+/** Recording pauses when it is this many state changes or events ahead of the playback clock. */
 const AHEAD_MAX = 400_000;
 
-const NO_FATES: Fates = new Map();
+const NO_BLAST_RADII: BlastRadii = new Map();
 
 export class Site {
-  readonly thread: Remote<Simulator>;
-  readonly begun: ReturnType<Simulator["begin"]>;
+  readonly thread: Remote<PlaygroundSimulator>;
+  /** The model, editable settings and initial state that the worker returned when it started. */
+  readonly begun: ReturnType<PlaygroundSimulator["begin"]>;
   readonly plan: SitePlan;
   readonly longRun: LongRun;
-  /** Up to `until`, s. */
-  readonly recorded = signal({ until: 0, story: new Story([]) });
+  /** The events recorded so far, which cover the timeline up to `until`, in seconds. */
+  readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
   readonly unfolded = signal<ReadonlySet<Box>>(new Set());
-  /** Those of the beginning, as far as they are needed to say what is worse now. */
-  readonly firstFates = signal(NO_FATES);
-  readonly #looked = signal({ time: Number.NaN, fates: NO_FATES });
+  /** The blast radii of components at time 0, computed only where needed to show which have grown. */
+  readonly initialBlastRadii = signal(NO_BLAST_RADII);
+  readonly #forecast = signal({ time: Number.NaN, blastRadii: NO_BLAST_RADII });
   readonly #isBusy = signal(false);
   readonly #clock: Clock;
-  readonly #tape: Tape;
-  #acts: readonly Act[] = [];
+  readonly #stateLog: StateLog;
+  #faults: readonly InjectedFault[] = [];
 
-  /** At the time of the clock: the state, how many events of the story have happened, and what has been looked ahead at. */
+  /** The state of all components at the playback time. */
   readonly moment = computed(() =>
-    this.#tape.at(Math.min(this.#clock.time.value, this.recorded.value.until)),
+    this.#stateLog.at(Math.min(this.#clock.time.value, this.recorded.value.until)),
   );
-  readonly told = computed(() =>
-    countUpTo(this.recorded.value.story.events, this.#clock.time.value, ({ time }) => time),
+  /** The number of recorded events that have happened by the playback time. */
+  readonly eventCount = computed(() =>
+    countUpTo(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
   );
-  readonly fates = computed(() =>
-    this.#looked.value.time === this.#clock.time.value ? this.#looked.value.fates : NO_FATES,
+  /** The blast radius of each component that has been forecast at the playback time. */
+  readonly blastRadii = computed(() =>
+    this.#forecast.value.time === this.#clock.time.value ? this.#forecast.value.blastRadii : NO_BLAST_RADII,
   );
 
-  constructor(thread: Remote<Simulator>, begun: Site["begun"], clock: Clock, longRun: LongRun) {
+  constructor(thread: Remote<PlaygroundSimulator>, begun: Site["begun"], clock: Clock, longRun: LongRun) {
     this.thread = thread;
     this.begun = begun;
     this.plan = planOf(begun.model);
     this.longRun = longRun;
     this.#clock = clock;
-    this.#tape = new Tape(begun.moment);
-    this.recorded.peek().story.add(begun.events);
+    this.#stateLog = new StateLog(begun.moment);
+    this.recorded.peek().narrative.add(begun.events);
   }
 
-  /** Keeps the thread at what is most urgent, until `ended`. */
+  /** Keeps the worker busy with the most urgent job until the signal `ended` is aborted. */
   work(ended: AbortSignal): void {
     const stop = effect(() => {
       const job = this.#isBusy.value ? undefined : this.#nextJob();
       if (job === undefined) return;
       this.#isBusy.value = true;
-      const acts = this.#acts;
+      const faults = this.#faults;
       void job.then((keep) =>
         batch(() => {
-          // Otherwise it is of a history that is no more.
-          if (acts === this.#acts) keep();
+          // Discard the result if the injected faults changed while the job was running.
+          if (faults === this.#faults) keep();
           this.#isBusy.value = false;
         }),
       );
@@ -77,61 +88,69 @@ export class Site {
     ended.addEventListener("abort", stop);
   }
 
-  /** What they change is forgotten, and recorded anew. */
-  setActs(acts: readonly Act[]): void {
-    const { until: before, story } = this.recorded.peek();
-    const until = Math.min(before, sameUntil(this.#acts, acts));
-    this.#acts = acts;
-    void this.thread.setActs(acts);
-    this.#tape.cutAfter(until);
-    this.#looked.value = { time: Number.NaN, fates: NO_FATES };
-    this.recorded.value = { until, story: new Story(story.events.filter(({ time }) => time <= until)) };
+  /**
+   * Replaces the injected faults and discards the part of the recording that they affect, to be recorded
+   * again.
+   */
+  setFaults(faults: readonly InjectedFault[]): void {
+    const { until: before, narrative } = this.recorded.peek();
+    const until = Math.min(before, sameUntil(this.#faults, faults));
+    this.#faults = faults;
+    void this.thread.setFaults(faults);
+    this.#stateLog.cutAfter(until);
+    this.#forecast.value = { time: Number.NaN, blastRadii: NO_BLAST_RADII };
+    this.recorded.value = {
+      until,
+      narrative: new IncidentNarrative(narrative.events.filter(({ time }) => time <= until)),
+    };
   }
 
-  /** A job ends in a function that keeps what it found. */
+  /** Starts the most urgent job, if there is one. The job resolves to a function that stores its result. */
   #nextJob(): Promise<() => void> | undefined {
-    const { until, story } = this.recorded.value;
+    const { until, narrative } = this.recorded.value;
     const time = this.#clock.time.value;
-    const ahead = Math.max(this.#tape.ahead, story.events.length - this.told.value);
+    const ahead = Math.max(this.#stateLog.ahead, narrative.events.length - this.eventCount.value);
     const isMore = until < this.plan.model.horizon;
     if (isMore && until <= time) return this.#record();
-    const look = this.#clock.isPlaying.value ? undefined : this.#lookAhead(time);
-    return look ?? (isMore && ahead < AHEAD_MAX ? this.#record() : undefined);
+    const forecast = this.#clock.isPlaying.value ? undefined : this.#lookAhead(time);
+    return forecast ?? (isMore && ahead < AHEAD_MAX ? this.#record() : undefined);
   }
 
   async #record() {
-    const { story, until: from } = this.recorded.peek();
-    const { until, changes, events } = await this.thread.record(from, PATIENCE);
+    const { narrative, until: from } = this.recorded.peek();
+    const { until, changes, events } = await this.thread.record(from, RECORD_BUDGET);
     return () => {
-      this.#tape.append(changes);
-      story.add(events);
-      this.recorded.value = { until, story };
+      this.#stateLog.append(changes);
+      narrative.add(events);
+      this.recorded.value = { until, narrative };
     };
   }
 
   #lookAhead(time: number) {
-    const [known, first] = [this.fates.value, this.firstFates.value];
-    const open = partsInSight(this.plan, this.unfolded.value).filter(
+    const [known, first] = [this.blastRadii.value, this.initialBlastRadii.value];
+    const open = visibleParts(this.plan, this.unfolded.value).filter(
       (part) => !known.has(part) && isInService(this.moment.value, part),
     );
     if (open.length > 0) {
-      return this.#more(known, time, open).then((fates) => () => {
-        this.#looked.value = { time, fates };
+      return this.#forecastBatch(known, time, open).then((blastRadii) => () => {
+        this.#forecast.value = { time, blastRadii };
       });
     }
-    const felt = [...known].flatMap(([part, { length }]) => (length > 0 && !first.has(part) ? part : []));
-    if (felt.length === 0 || time === 0) return undefined;
-    return this.#more(first, 0, felt).then((fates) => () => {
-      this.firstFates.value = fates;
+    const withImpact = [...known].flatMap(([part, { length }]) =>
+      length > 0 && !first.has(part) ? part : [],
+    );
+    if (withImpact.length === 0 || time === 0) return undefined;
+    return this.#forecastBatch(first, 0, withImpact).then((blastRadii) => () => {
+      this.initialBlastRadii.value = blastRadii;
     });
   }
 
-  /** With the first few of the open parts. */
-  async #more(known: Fates, time: number, open: readonly number[]): Promise<Fates> {
-    const parts = open.slice(0, LOOKS[this.plan.scale]);
+  /** Forecasts the blast radii of the first few components in `open` and returns them merged with `known`. */
+  async #forecastBatch(known: BlastRadii, time: number, open: readonly number[]): Promise<BlastRadii> {
+    const parts = open.slice(0, FORECASTS_PER_REQUEST[this.plan.scale]);
     return new Map([
       ...known,
-      ...fatesOf(parts, await this.thread.lookAhead(time, lossesOf(this.plan, parts), LOOK_AHEAD)),
+      ...blastRadiiOf(parts, await this.thread.lookAhead(time, faultsFor(this.plan, parts), LOOK_AHEAD)),
     ]);
   }
 }

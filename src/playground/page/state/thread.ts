@@ -1,14 +1,20 @@
-/** Threads: all simulating is done in them, so that the page never stands still. */
+/** Starts the web workers in which all simulation runs, so that the page stays responsive. */
 import { type Remote, wrap } from "comlink";
 import type { Contents } from "../../contents.ts";
-import type { Design, Simulator } from "../../simulator.ts";
+import type { PlaygroundDesign, PlaygroundSimulator } from "../../simulator.ts";
 
 export const CONTENTS: Contents = JSON.parse(document.getElementById("contents")!.textContent);
 
 const SCRIPT = URL.createObjectURL(new Blob([CONTENTS.worker], { type: "text/javascript" }));
 
-/** A thread that `signal` ends; what it was asked then is never answered. Rejects with what is wrong in the design. */
-export function startThread(design: Design, signal: AbortSignal): Promise<Remote<Simulator>> {
+/**
+ * Starts a worker for `design`, and rejects if the design is invalid. Aborting `signal` terminates the
+ * worker, and its pending calls then never settle.
+ */
+export function startThread(
+  design: PlaygroundDesign,
+  signal: AbortSignal,
+): Promise<Remote<PlaygroundSimulator>> {
   const worker = new Worker(SCRIPT);
   signal.addEventListener("abort", () => worker.terminate());
   return new Promise((resolve, reject) => {
@@ -18,6 +24,6 @@ export function startThread(design: Design, signal: AbortSignal): Promise<Remote
           message || "The browser blocked the web worker that runs the simulation. Try another browser.",
         ),
       );
-    new (wrap<typeof Simulator>(worker))(design).then(resolve, reject);
+    new (wrap<typeof PlaygroundSimulator>(worker))(design).then(resolve, reject);
   });
 }

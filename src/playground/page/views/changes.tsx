@@ -1,10 +1,13 @@
-/** Change and see: values of the scenario, or all its text, below the answer that follows from them. */
+/**
+ * Renders the scenario editor, with fields for common settings and the full YAML, below the resulting
+ * downtime estimates.
+ */
 import { useRef } from "preact/hooks";
-import type { Knob } from "../../../analysis/live/knobs.ts";
+import type { EditableSetting } from "../../../analysis/live/editable-settings.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { session } from "../state/session.ts";
-import { Save } from "./acts.tsx";
-import { Answers } from "./answer.tsx";
+import { DowntimeEstimates } from "./estimates.tsx";
+import { Save } from "./injected-faults.tsx";
 
 export function Changes() {
   const [site] = session.sites.value;
@@ -13,13 +16,13 @@ export function Changes() {
   const isChanged = text !== opening.written.text || Object.keys(changes).length > 0;
   return (
     <section class="changes" aria-label="Edit scenario">
-      <Answers />
+      <DowntimeEstimates />
       <div class="knobs">
-        {grouped(site.begun.knobs, ({ heading }) => heading).map(([heading, knobs]) => (
+        {grouped(site.begun.settings, ({ heading }) => heading).map(([heading, settings]) => (
           <fieldset key={heading}>
             <legend>{heading}</legend>
-            {knobs.map((knob) => (
-              <Field key={knob.path} knob={knob} />
+            {settings.map((setting) => (
+              <Field key={setting.path} setting={setting} />
             ))}
           </fieldset>
         ))}
@@ -56,10 +59,10 @@ export function Changes() {
   );
 }
 
-function Field({ knob: { label, path, value, choices } }: { readonly knob: Knob }) {
-  const wanted = session.wanted.value?.changes[path];
+function Field({ setting: { label, path, value, choices } }: { readonly setting: EditableSetting }) {
+  const wanted = session.pending.value?.changes[path];
   const isChanged = Object.hasOwn(session.choices.value.changes, path);
-  // What is being typed stays while the change of another field takes effect.
+  // Preserve text that is being typed when an edit to another field causes a re-render.
   const typed = useRef<string | undefined>(undefined);
   const textOf = ({ currentTarget }: Event) => (currentTarget as HTMLInputElement).value;
   const field = {
@@ -70,8 +73,8 @@ function Field({ knob: { label, path, value, choices } }: { readonly knob: Knob 
     },
     onChange: (event: Event) => {
       typed.current = undefined;
-      const { changes } = session.wanted.value ?? session.choices.value;
-      void session.choose({ changes: { ...changes, [path]: asWritten(textOf(event).trim()) } });
+      const { changes } = session.pending.value ?? session.choices.value;
+      void session.choose({ changes: { ...changes, [path]: scenarioValueOf(textOf(event).trim()) } });
     },
   };
   return (
@@ -92,8 +95,8 @@ function Field({ knob: { label, path, value, choices } }: { readonly knob: Knob 
   );
 }
 
-/** Nothing takes the key away. */
-function asWritten(text: string): string | number | null {
+/** Converts the text of a field to a scenario value. Empty text becomes null, which removes the key. */
+function scenarioValueOf(text: string): string | number | null {
   if (text === "") return null;
   return Number.isFinite(Number(text)) ? Number(text) : text;
 }

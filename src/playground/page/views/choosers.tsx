@@ -1,20 +1,20 @@
-/** Which site, which history, and what is beside it. */
-import { type Choices, choicesOf, session } from "../state/session.ts";
+/** Renders the drop-down lists that select the scenario, the timeline and a second site for comparison. */
+import { choicesOf, type SessionChoices, session } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
 import { CONTENTS } from "../state/thread.ts";
 
-/** Histories to choose from, besides the one that the page opened with. */
-const HISTORIES = 20;
+/** The number of replications offered, in addition to the one with which the page opened. */
+const REPLICATION_CHOICES = 20;
 
 const BASE = "baseline";
 
-interface Option {
+interface ChooserOption {
   readonly label: string;
-  readonly chosen: Partial<Choices>;
+  readonly chosen: Partial<SessionChoices>;
   readonly isChosen: boolean;
 }
 
-/** What tells a site from the one beside it. */
+/** Returns the label that distinguishes `site` from the other site on the page. */
 export function nameOf(site: Site): string {
   const { beside, opening } = session.choices.value;
   if (beside?.platform !== undefined && site === session.sites.value[1]) return beside.platform;
@@ -23,7 +23,7 @@ export function nameOf(site: Site): string {
 }
 
 export function Choosers() {
-  const choices = session.wanted.value ?? session.choices.value;
+  const choices = session.pending.value ?? session.choices.value;
   const sites = CONTENTS.openings.map((opening) => ({
     label: opening.name,
     chosen: choicesOf(opening),
@@ -32,13 +32,13 @@ export function Choosers() {
   return (
     <>
       <Chooser label="Scenario" options={sites} />
-      <Chooser label="Timeline" options={historiesOf(choices)} />
-      <Chooser label="Compare with" options={othersOf(choices)} />
+      <Chooser label="Timeline" options={timelineOptions(choices)} />
+      <Chooser label="Compare with" options={comparisonOptions(choices)} />
     </>
   );
 }
 
-function historiesOf({ opening, history, isQuiet }: Choices): Option[] {
+function timelineOptions({ opening, history, isQuiet }: SessionChoices): ChooserOption[] {
   const { seed, replication: first } = opening.history;
   const worst = {
     label: "worst case of the run",
@@ -52,7 +52,7 @@ function historiesOf({ opening, history, isQuiet }: Choices): Option[] {
       chosen: { history: { seed, replication: first }, isQuiet: true },
       isChosen: isQuiet,
     },
-    ...[...new Set([...Array(HISTORIES).keys(), first])].map((replication) => ({
+    ...[...new Set([...Array(REPLICATION_CHOICES).keys(), first])].map((replication) => ({
       label: `replication ${replication}`,
       chosen: { history: { seed, replication }, isQuiet: false },
       isChosen: replication === history.replication,
@@ -60,7 +60,7 @@ function historiesOf({ opening, history, isQuiet }: Choices): Option[] {
   ];
 }
 
-function othersOf({ opening, beside }: Choices): Option[] {
+function comparisonOptions({ opening, beside }: SessionChoices): ChooserOption[] {
   const { variants, platforms } = session.sites.value[0].begun;
   return [
     { label: "none", chosen: { beside: undefined }, isChosen: beside === undefined },
@@ -79,8 +79,8 @@ function othersOf({ opening, beside }: Choices): Option[] {
   ];
 }
 
-/** Shows the first that is chosen. */
-function Chooser({ label, options }: { readonly label: string; readonly options: readonly Option[] }) {
+/** Renders a drop-down list in which the first option with `isChosen` is selected. */
+function Chooser({ label, options }: { readonly label: string; readonly options: readonly ChooserOption[] }) {
   if (options.length < 2) return null;
   return (
     <label>

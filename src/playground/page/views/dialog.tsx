@@ -7,11 +7,15 @@ interface DialogProps {
   readonly children: ComponentChildren;
 }
 
-/** Open as long as it is drawn. Submitting closes it, and so do Escape and a click beside it; the focus then goes back. */
+/**
+ * Renders a modal dialog that is open while it is mounted. Submitting, pressing Escape or clicking outside
+ * closes it and restores the focus.
+ */
 export function Dialog({ title, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  // Before the button does its work, after which it may be drawn no more, and submit nothing.
+  // Close before the button's handler runs, because the handler may unmount the button and so prevent the
+  // submit.
   const closeFirst = ({ target }: Event) => {
     if ((target as Element).matches("[type=submit]")) dialog.current?.close();
   };
@@ -28,9 +32,12 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   );
 }
 
-/** What a thread answers; undefined until it has, also after the `question` has changed. */
-export function useAnswer<T>(ask: () => Promise<T>, question: string): T | undefined {
+/**
+ * A hook that calls `request` whenever the key `question` changes. Returns the result, or undefined while the
+ * result for the current key is pending.
+ */
+export function useAsyncResult<T>(request: () => Promise<T>, question: string): T | undefined {
   const [known, setKnown] = useState<{ question: string; answer: T }>();
-  useEffect(() => void ask().then((answer) => setKnown({ question, answer })), [question]);
+  useEffect(() => void request().then((answer) => setKnown({ question, answer })), [question]);
   return known?.question === question ? known.answer : undefined;
 }

@@ -1,8 +1,11 @@
-/** Time: the clock with its controls, a close-up of the failure at hand, the whole history. */
+/**
+ * Renders the playground's footer: the clock and playback controls, a close-up of the current incident, and
+ * an overview of the whole timeline.
+ */
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { downtimeText, headingOf } from "../../../report/narrative/story.ts";
-import { CloseUp, filmOf } from "../../../report/timeline/close-up.tsx";
+import { downtimeText, headingOf } from "../../../report/narrative/incident-narrative.ts";
+import { CloseUp, timeScaleOf } from "../../../report/timeline/close-up.tsx";
 import { Overview, type OverviewRow } from "../../../report/timeline/overview.tsx";
 import { counted } from "../../../report/topology/names.ts";
 import { formatDayTime } from "../../../text/format/day-time.ts";
@@ -15,7 +18,7 @@ const SPEEDS = [0.5, 1, 3, 10, 30];
 
 const now = computed(() => formatDayTime(clock.time.value));
 const pace = computed(() => {
-  if (clock.isWaiting.value || session.wanted.value !== undefined) return "simulating …";
+  if (clock.isWaiting.value || session.pending.value !== undefined) return "simulating …";
   return clock.rate.value > 0
     ? `(${formatExpected(Number(clock.rate.value.toPrecision(2)))}× real time)`
     : "";
@@ -30,23 +33,23 @@ export function Dock() {
           {now}
         </p>
         <p class="buttons">
-          <Control label="Previous outage" icon="M2 3h2v10H2zM14 3v10L5 8z" act={() => toOutage(-1)} />
+          <Control label="Previous outage" icon="M2 3h2v10H2zM14 3v10L5 8z" onPress={() => toOutage(-1)} />
           <Control
             label="Previous event"
             icon="M10 3l1.4 1.4L7.8 8l3.6 3.6L10 13 5 8z"
-            act={() => clock.step(-1)}
+            onPress={() => clock.step(-1)}
           />
           <Control
             label={isPlaying ? "Pause" : "Play"}
             icon={isPlaying ? "M3 2h4v12H3zM9 2h4v12H9z" : "M4 2l10 6-10 6z"}
-            act={() => clock.toggle()}
+            onPress={() => clock.toggle()}
           />
           <Control
             label="Next event"
             icon="M6 3L4.6 4.4 8.2 8l-3.6 3.6L6 13l5-5z"
-            act={() => clock.step(1)}
+            onPress={() => clock.step(1)}
           />
-          <Control label="Next outage" icon="M12 3h2v10h-2zM2 3v10l9-5z" act={() => toOutage(1)} />
+          <Control label="Next outage" icon="M12 3h2v10h-2zM2 3v10l9-5z" onPress={() => toOutage(1)} />
         </p>
         <p class="pace">
           <select
@@ -66,8 +69,8 @@ export function Dock() {
           <span class="quiet">{pace}</span>
         </p>
       </div>
-      <AtHand />
-      <Whole />
+      <IncidentCloseUp />
+      <FullTimeline />
     </footer>
   );
 }
@@ -75,14 +78,14 @@ export function Dock() {
 function Control({
   label,
   icon,
-  act,
+  onPress,
 }: {
   readonly label: string;
   readonly icon: string;
-  readonly act: () => void;
+  readonly onPress: () => void;
 }) {
   return (
-    <button type="button" aria-label={label} title={label} onClick={act}>
+    <button type="button" aria-label={label} title={label} onClick={onPress}>
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d={icon} />
       </svg>
@@ -90,55 +93,56 @@ function Control({
   );
 }
 
-function AtHand() {
+function IncidentCloseUp() {
   const sites = session.sites.value;
-  const chapters = clock.chapters.value;
-  const courses = chapters.flatMap((chapter, i) =>
-    chapter === undefined ? [] : { ...chapter, name: sites.length > 1 ? nameOf(sites[i]) : undefined },
+  const segments = clock.segments.value;
+  const courses = segments.flatMap((segment, i) =>
+    segment === undefined ? [] : { ...segment, name: sites.length > 1 ? nameOf(sites[i]) : undefined },
   );
-  // Recording goes on, and mostly adds nothing to it.
+  // Memoize the view, because ongoing recording rarely adds anything to the current incident.
   return useMemo(() => {
     if (courses.length === 0)
       return <p class="at-hand quiet">No failure yet. Playback slows down when one occurs.</p>;
-    const film = filmOf(courses);
+    const timeScale = timeScaleOf(courses);
     return (
       <div class="at-hand strip">
         <CloseUp
-          film={film}
-          courses={courses}
+          scale={timeScale}
+          tracks={courses}
           lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
         />
         <Playhead
           label={`Position in the current failure (${headingOf(courses[0])})`}
-          shareOf={(time) => film.positionOf(time) / film.length}
-          go={(share) => clock.scrub(film.timeAt(share * film.length))}
+          shareOf={(time) => timeScale.positionOf(time) / timeScale.length}
+          go={(share) => clock.scrub(timeScale.timeAt(share * timeScale.length))}
         />
       </div>
     );
-  }, [chapters[0], chapters[1], String(courses.map(({ events }) => events.length))]);
+  }, [segments[0], segments[1], String(courses.map(({ events }) => events.length))]);
 }
 
-function Whole() {
+function FullTimeline() {
   const sites = session.sites.value;
   const [horizon, until] = [clock.horizon.value, clock.until.value];
-  const stories = sites.map(({ recorded }) => recorded.value.story);
-  const { chapters } = stories[0];
+  const narratives = sites.map(({ recorded }) => recorded.value.narrative);
+  const { segments } = narratives[0];
   const rows: OverviewRow[] = [
     ...sites.map((site, i) => ({
       name: `outages on ${nameOf(site)}`,
       kind: "down" as const,
-      spans: stories[i].outages,
+      spans: narratives[i].outages,
     })),
-    { name: "failures", kind: "failed", spans: chapters.map(({ start }) => ({ from: start, to: start })) },
+    { name: "failures", kind: "failed", spans: segments.map(({ start }) => ({ from: start, to: start })) },
   ];
   const downtimes = sites.map(
-    (site, i) => `${sites.length > 1 ? `${nameOf(site)}: ` : ""}${downtimeText(stories[i].outages, until)}`,
+    (site, i) =>
+      `${sites.length > 1 ? `${nameOf(site)}: ` : ""}${downtimeText(narratives[i].outages, until)}`,
   );
   return (
     <div class="whole">
       <p title={downtimes.join("\n")}>
         <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
-        {counted(chapters.length, "failure")}; {downtimes.join("; ")}
+        {counted(segments.length, "failure")}; {downtimes.join("; ")}
       </p>
       <div class="strip">
         <Overview rows={rows} horizon={horizon} until={until} />
@@ -154,12 +158,13 @@ function Whole() {
 
 interface PlayheadProps {
   readonly label: string;
-  /** Between times, s, and shares of the width. */
+  /** Converts a time in seconds to a fraction of the strip's width. */
   readonly shareOf: (time: number) => number;
+  /** Moves playback to the time at the fraction `share` of the strip's width. */
   readonly go: (share: number) => void;
 }
 
-/** A slider that lies over a strip. */
+/** Renders a slider on top of a timeline strip. */
 function Playhead({ label, shareOf, go }: PlayheadProps) {
   return (
     <input

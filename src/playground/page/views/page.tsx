@@ -1,16 +1,19 @@
-/** The live page: choices on top, a pane for each site, time below. */
+/**
+ * Renders the live playground page: selectors at the top, a pane for each site, and time controls at the
+ * bottom.
+ */
 import { useComputed, useSignal } from "@preact/signals";
-import { servicesDown } from "../../../report/narrative/troubles.ts";
+import { servicesDown } from "../../../report/narrative/status.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { Services, Title, Warning } from "../../services.tsx";
 import { clock, session } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
-import { Account } from "./account.tsx";
-import { ShortAnswer } from "./answer.tsx";
 import { Changes } from "./changes.tsx";
 import { Choosers, nameOf } from "./choosers.tsx";
 import { Dock } from "./dock.tsx";
-import { Stage } from "./stage.tsx";
+import { AvailabilityEstimate } from "./estimates.tsx";
+import { EventLog } from "./event-log.tsx";
+import { LiveTopology } from "./live-topology.tsx";
 
 export function Page() {
   const sites = session.sites.value;
@@ -32,7 +35,7 @@ export function Page() {
         <Problem />
         <Warning text={session.choices.value.opening.warning} />
       </header>
-      <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.wanted.value !== undefined}>
+      <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.pending.value !== undefined}>
         {isChanging.value && <Changes />}
         {sites.map((site) => (
           <Pane key={site} site={site} />
@@ -68,7 +71,7 @@ function Pane({ site }: { readonly site: Site }) {
   const down = servicesDown(plan, moment);
   const live = {
     since: (service: number) => <Since site={site} service={service} />,
-    answer: (service: number) => <ShortAnswer site={site} service={service} />,
+    answer: (service: number) => <AvailabilityEstimate site={site} service={service} />,
     pointed: pointed.value,
     point: (service: number | undefined) => {
       pointed.value = service;
@@ -89,8 +92,8 @@ function Pane({ site }: { readonly site: Site }) {
       <p class="unseen" role="status">
         {nameOf(site)}: {down === "" ? "all services are up" : `services down: ${down}`}
       </p>
-      <Stage site={site} pointed={pointed.value} />
-      <Account site={site} />
+      <LiveTopology site={site} pointed={pointed.value} />
+      <EventLog site={site} />
     </section>
   );
 }
@@ -99,7 +102,7 @@ function Since({ site, service }: { readonly site: Site; readonly service: numbe
   const { name } = site.plan.model.services[service];
   const text = useComputed(() => {
     const time = clock.time.value;
-    const outage = site.recorded.value.story.outages.findLast(
+    const outage = site.recorded.value.narrative.outages.findLast(
       ({ part, from }) => part === name && from <= time,
     );
     return outage === undefined || time - outage.from < 1 ? "" : formatDuration(time - outage.from);

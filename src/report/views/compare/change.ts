@@ -1,4 +1,4 @@
-/** The change of a variant against the baseline. */
+/** Formats the change in a metric between a variant and the baseline. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { roughChance, roughly, type Scale } from "../../../text/format/rough.ts";
@@ -12,7 +12,7 @@ export const DIFFERENCE_VERDICTS = {
   alike: { estimate: "identical", interval: "", tone: undefined },
 } as const satisfies Record<Difference["verdict"], Cell>;
 
-/** `pairs` are the differences of one service and metric. Their baseline is the first variant that has the service. */
+/** Finds the difference between variant `name` and the baseline among `pairs` of one service and metric. */
 export function againstBaseline(pairs: readonly Difference[], name: string): Difference | undefined {
   return pairs.find(({ variant, than }) => variant === name && than === pairs[0].than);
 }
@@ -26,7 +26,7 @@ export function mapped({ estimate, lower, upper }: Estimate, map: (value: number
   };
 }
 
-/** The signed change, multiplied by `factor`. */
+/** Formats the signed change of variant `name` against the baseline, multiplied by `factor`. */
 export function changeCell(
   pairs: readonly Difference[],
   name: string,
@@ -48,7 +48,7 @@ export function changeCell(
   };
 }
 
-/** The share of parameter samples in which the variant is better. Undefined if no parameter is uncertain. */
+/** Formats the share of parameter samples in which variant `name` beats the baseline, if there are any. */
 export function chanceOfBetter(pairs: readonly Difference[], name: string): string | undefined {
   const change = againstBaseline(pairs, name);
   if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
@@ -56,7 +56,7 @@ export function chanceOfBetter(pairs: readonly Difference[], name: string): stri
   return chanceText(change.chance_better);
 }
 
-/** A share of parameter samples resolves no probability below 1 %. */
+/** Formats a probability in whole percent, because the parameter samples cannot resolve less than 1 %. */
 export function chanceText(chance: number): string {
   return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
 }

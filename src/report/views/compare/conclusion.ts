@@ -1,4 +1,4 @@
-/** The conclusion of a comparison in sentences: which variant is better, by how much, and how certain that is. */
+/** The conclusion of a comparison: which variant is better, by how much, and with what confidence. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import {
@@ -13,11 +13,11 @@ import { chanceText } from "./change.ts";
 
 export interface Conclusion {
   readonly service: string;
-  /** Whether one variant is better than all others, some are better than some, or none is. */
+  /** Whether one variant beats all others (`best`), only some pairs differ (`some`), or none do (`none`). */
   readonly kind: "best" | "some" | "none";
   /** The best variant, if there is one. */
   readonly best?: string;
-  /** With the kind `some`: the variants that are worse than at least one other. */
+  /** The variants that are worse than at least one other. It is set only if `kind` is `some`. */
   readonly beaten?: readonly string[];
   readonly sentences: readonly string[];
 }
@@ -36,29 +36,29 @@ export function neverDown(runs: readonly Pick<Result, "services">[]): Set<string
   return new Set(services.map(({ name }) => name).filter((name) => !down.includes(name)));
 }
 
-/** Concludes by downtime for each service that two variants have. `never` names the services without outages. */
+/** Returns a conclusion on the downtime of each compared service. `never` has those without outages. */
 export function conclusionsOf(differences: readonly Difference[], never: ReadonlySet<string>): Conclusion[] {
   const downtimes = differences.filter(({ metric }) => metric === "downtime_per_year");
   const services = [...new Set(downtimes.map(({ service }) => service))];
   return services.map((service) => {
-    const contest = new Contest(downtimes, service);
-    return never.has(service) ? neverDownConclusion(service, contest) : conclude(service, contest);
+    const pairwise = new VariantPairs(downtimes, service);
+    return never.has(service) ? neverDownConclusion(service, pairwise) : conclude(service, pairwise);
   });
 }
 
-function neverDownConclusion(service: string, { variants, first }: Contest): Conclusion {
+function neverDownConclusion(service: string, { variants, first }: VariantPairs): Conclusion {
   const replications = formatCount(first.replications);
   const sentence = `The service had no outage in ${replications} replications of ${joined(variants, "or")}.`;
   return { service, kind: "none", sentences: [sentence] };
 }
 
-/** The pairs of variants of one service, seen from either side. */
-class Contest {
+/** The pairwise differences between the variants of one service, which can be queried in either order. */
+class VariantPairs {
   readonly variants: readonly string[];
   readonly #differences: readonly Difference[];
 
   constructor(differences: readonly Difference[], service: string) {
-    this.#differences = differences.filter((one) => one.service === service);
+    this.#differences = differences.filter((pair) => pair.service === service);
     this.variants = [...new Set(this.#differences.flatMap(({ than, variant }) => [than, variant]))];
   }
 
@@ -85,61 +85,67 @@ class Contest {
   }
 }
 
-function conclude(service: string, contest: Contest): Conclusion {
-  const { variants } = contest;
+function conclude(service: string, pairwise: VariantPairs): Conclusion {
+  const { variants } = pairwise;
   const others = (variant: string) => variants.filter((other) => other !== variant);
-  const best = variants.find((variant) => others(variant).every((other) => contest.isBetter(variant, other)));
+  const best = variants.find((variant) =>
+    others(variant).every((other) => pairwise.isBetter(variant, other)),
+  );
   if (best !== undefined) {
-    return { service, kind: "best", best, sentences: bestSentences(contest, best, others(best)) };
+    return { service, kind: "best", best, sentences: bestSentences(pairwise, best, others(best)) };
   }
   const beaten = variants.filter((variant) =>
-    others(variant).some((other) => contest.isBetter(other, variant)),
+    others(variant).some((other) => pairwise.isBetter(other, variant)),
   );
   const open = variants.filter((variant) => !beaten.includes(variant));
   const sentences = [
-    ...beaten.map((variant) => beatenSentence(contest, variant, others(variant))),
-    ...openSentences(contest, open),
+    ...beaten.map((variant) => beatenSentence(pairwise, variant, others(variant))),
+    ...openSentences(pairwise, open),
   ];
   return beaten.length > 0
     ? { service, kind: "some", beaten, sentences }
     : { service, kind: "none", sentences };
 }
 
-function bestSentences(contest: Contest, best: string, others: readonly string[]): string[] {
-  const savings = others.map((other) => `${savedText(contest, best, other)} less than ${other}`);
+function bestSentences(pairwise: VariantPairs, best: string, others: readonly string[]): string[] {
+  const savings = others.map((other) => `${savedText(pairwise, best, other)} less than ${other}`);
   const claim = others.length === 1 ? "is better" : `is the best of ${others.length + 1}`;
-  return [`${best} ${claim}: its downtime per year is ${joined(savings)}, ${confidenceText(contest.first)}.`];
+  return [
+    `${best} ${claim}: its downtime per year is ${joined(savings)}, ${confidenceText(pairwise.first)}.`,
+  ];
 }
 
-function beatenSentence(contest: Contest, beaten: string, others: readonly string[]): string {
+function beatenSentence(pairwise: VariantPairs, beaten: string, others: readonly string[]): string {
   const excesses = others
-    .filter((other) => contest.isBetter(other, beaten))
-    .map((better) => `${savedText(contest, better, beaten)} more than ${better}`);
-  return `${beaten} is worse: its downtime per year is ${joined(excesses)}, ${confidenceText(contest.first)}.`;
+    .filter((other) => pairwise.isBetter(other, beaten))
+    .map((better) => `${savedText(pairwise, better, beaten)} more than ${better}`);
+  return `${beaten} is worse: its downtime per year is ${joined(excesses)}, ${confidenceText(pairwise.first)}.`;
 }
 
-function savedText(contest: Contest, better: string, worse: string): string {
-  return inBrackets(roughly(contest.saved(better, worse), TIME));
+function savedText(pairwise: VariantPairs, better: string, worse: string): string {
+  return inBrackets(roughly(pairwise.saved(better, worse), TIME));
 }
 
 function confidenceText({ confidence }: Difference): string {
   return `with ${formatExactPercent(confidence)} confidence`;
 }
 
-/** `open` are the variants of which none is significantly better than another. */
-function openSentences(contest: Contest, open: readonly string[]): string[] {
+/** Describes the `open` variants, none of which is significantly better than another. */
+function openSentences(pairwise: VariantPairs, open: readonly string[]): string[] {
   if (open.length < 2) return [];
-  const pairs = open.flatMap((a, i) => open.slice(i + 1).map((b) => contest.between(a, b)));
+  const pairs = open.flatMap((a, i) => open.slice(i + 1).map((b) => pairwise.between(a, b)));
   const undecided = pairs.filter(({ verdict }) => verdict === "undecided");
   if (undecided.length === 0)
-    return [`${joined(open)} were identical in all ${formatCount(contest.first.replications)} replications.`];
+    return [
+      `${joined(open)} were identical in all ${formatCount(pairwise.first.replications)} replications.`,
+    ];
   return [
     `There is no significant difference between ${joined(open)}${boundText(undecided)}.`,
     outlook(undecided),
   ];
 }
 
-/** Says how large the differences can still be. */
+/** Describes the largest difference that the confidence intervals still allow. */
 function boundText(undecided: readonly Difference[]): string {
   const largest = Math.max(...undecided.flatMap(({ lower, upper }) => [Math.abs(lower), Math.abs(upper)]));
   if (!Number.isFinite(largest)) return "";
@@ -151,7 +157,7 @@ function boundText(undecided: readonly Difference[]): string {
   return `: ${bound}, ${confidenceText(first)}`;
 }
 
-/** A difference that needs more replications than this is too small to look for. */
+/** The most replications that the conclusion ever recommends for detecting a difference. */
 const NEEDED_MAX = 1e7;
 
 function outlook(undecided: readonly Difference[]): string {

@@ -5,11 +5,14 @@ import type { Estimate } from "../../../text/format/format.ts";
 import { inBrackets, money, rough, roughly, type Scale } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
-import { numeric, type Table, table } from "../../document/document.ts";
+import { numeric, type TableBlock, table } from "../../document/document.ts";
 import { withCi } from "../services.ts";
 import { chanceText, changeCell, mapped } from "./change.ts";
 
-export function costTable(runs: readonly Result[], differences: readonly Difference[]): Table | undefined {
+export function costTable(
+  runs: readonly Result[],
+  differences: readonly Difference[],
+): TableBlock | undefined {
   const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
   if (cost === undefined) return undefined;
   const scale = money(cost.currency);
@@ -44,8 +47,8 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * One sentence for each variant whose price differs from the baseline's. If downtime has no price, the sentence
- * gives the price of an hour of downtime of `service` at which the more expensive of the two breaks even.
+ * Returns a sentence for each variant whose price differs from the baseline's. If downtime has no price, it
+ * gives the cost per hour of `service` downtime at which the more expensive of the two breaks even.
  */
 export function breakEvenLines(
   runs: readonly Result[],
@@ -80,7 +83,7 @@ export function breakEvenLines(
   });
 }
 
-/** `avoided` is the cost of the downtime that the `extra` price avoids. `chance` is NaN if no parameter is uncertain. */
+/** Compares the `extra` price with the `avoided` downtime cost. `chance` is NaN without uncertainty. */
 function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";
   const price = `, and its break-even price (the downtime cost that it avoids) is ${inBrackets(roughly(avoided, scale))}.`;
@@ -91,7 +94,7 @@ function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale:
     : `${price} The chance that it pays off is ${chanceText(chance)}.`;
 }
 
-/** `hours` is the downtime that the `extra` price avoids. */
+/** States the hourly downtime cost at which the `extra` price pays off, given the `hours` that it saves. */
 function breakEvenRate(extra: number, hours: Estimate, service: string, scale: Scale): string {
   if (!(hours.lower > 0)) return ` and does not significantly reduce the downtime of ${service}.`;
   const rate = roughly(

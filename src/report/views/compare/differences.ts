@@ -1,5 +1,5 @@
-/** The paired differences between variants: the chart against the baseline, and the table of all pairs. */
-import { type Difference, ofServices } from "../../../analysis/compare/comparison.ts";
+/** The paired differences between variants: a chart against the baseline, and a table of all pairs. */
+import { type Difference, serviceDifferencesOf } from "../../../analysis/compare/comparison.ts";
 import { AVAILABILITY } from "../../../metrics/definitions/service/availability.ts";
 import {
   formatCount,
@@ -28,7 +28,7 @@ import type { Compared } from "./summary.ts";
 
 const CHART_VERDICTS = { better: "good", worse: "bad", undecided: "undecided", alike: undefined } as const;
 
-/** The change in downtime of each variant against the baseline, for the named services. */
+/** Charts the change in downtime of each variant against the baseline, for the named `services`. */
 export function differencesFigure(
   differences: readonly Difference[],
   services: readonly string[],
@@ -80,7 +80,7 @@ export function differencesSection({ runs, differences }: Compared): Section | u
   if (differences.length === 0) return undefined;
   const [{ than: baseline, confidence }] = differences;
   const hasAllPairs = runs.length <= ALL_PAIRS_MAX;
-  const rows = ofServices(differences).filter(({ than }) => hasAllPairs || than === baseline);
+  const rows = serviceDifferencesOf(differences).filter(({ than }) => hasAllPairs || than === baseline);
   const groups = grouped(rows, ({ service, metric }) => `${service}: ${AVAILABILITY[metric].label}`);
   return section(
     { id: "differences", title: "Differences", summary: "Each pair of variants", fold: "screen" },

@@ -1,26 +1,26 @@
-/** What `quorate compare` prints, and `quorate run` for several scenarios. */
+/** The output of `quorate compare`, and of `quorate run` with several scenarios. */
 import { type Document, list, quiet, section, text, warn } from "../../document/document.ts";
 import { type FinishedRun, type OutputOptions, shownWarnings } from "../run/output.ts";
-import { replicationsText } from "../run/words.ts";
+import { replicationsText } from "../run/sentences.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, type Compared, comparisonSummary } from "./summary.ts";
 
-export interface SeveralRuns {
+export interface FinishedRuns {
   readonly title: string;
   readonly finished: readonly FinishedRun[];
-  /** Empty unless the runs were compared. */
+  /** The paired differences; empty unless the runs were compared. */
   readonly differences: Compared["differences"];
   /** The names of the scenarios that an interruption kept from starting. */
   readonly notRun: readonly string[];
 }
 
-/** The rows that the services may take on one screen. */
+/** The most table rows that the services may take in a one-screen summary. */
 const SCREEN_ROWS = 14;
 
-/** `hints` end the output in a terminal. */
+/** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */
 export function severalOutput(
-  several: SeveralRuns,
+  several: FinishedRuns,
   hints: readonly string[],
   options: OutputOptions,
 ): Document {

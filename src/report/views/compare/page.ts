@@ -2,7 +2,7 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
-import type { RunData, ShellCommand, ToldRun } from "../../read/run-data.ts";
+import type { ReportedRun, RunData, ShellCommand } from "../../read/run-data.ts";
 import { runSections } from "../run/page.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
@@ -12,14 +12,14 @@ import { differencesFigure, differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, comparisonSummary, fittingServices, headline, serviceNames } from "./summary.ts";
 
-/** The most names in the title, rows in the first chart and table, and services with a chart of their years. */
+/** The most names in the title, rows in the first chart and table, and charts of yearly downtime. */
 const NAMES_MAX = 3;
 const ROWS_MAX = 24;
 const YEAR_CHARTS_MAX = 3;
 
-/** `differences` is undefined if the runs were not compared. `commands` repeat all of the runs. */
+/** Builds the report of several runs. `differences` is undefined if they were not compared. */
 export function comparisonDocument(
-  variants: readonly ToldRun[],
+  variants: readonly ReportedRun[],
   differences: readonly Difference[] | undefined,
   commands: readonly ShellCommand[],
 ): Document {
@@ -66,11 +66,11 @@ function yearsSection(data: readonly RunData[]): Section | undefined {
   return section({ id: "years", ...YEARS_HEADING }, figures);
 }
 
-/** On paper, the baseline is printed in full, and another variant only if it was opened. */
-function variantSection(variant: ToldRun, prefix: string, baseline: RunData | undefined): Blocks {
+/** Builds a variant's collapsed report. On paper, only the baseline and opened variants are expanded. */
+function variantSection(variant: ReportedRun, prefix: string, baseline: RunData | undefined): Blocks {
   const { run, services } = variant.run.result;
   const { name, title } = run.scenario;
-  const facts = [
+  const details = [
     ...(title === name || title === baseline?.result.run.scenario.title ? [] : [title]),
     ...(services.some(({ thresholds }) => thresholds.length > 0) ? [sloHeadline(services)] : []),
   ];
@@ -79,7 +79,7 @@ function variantSection(variant: ToldRun, prefix: string, baseline: RunData | un
       id: `${prefix}title`,
       title: `Full report: ${name}`,
       label: name,
-      summary: facts.join(" · ") || undefined,
+      summary: details.join(" · ") || undefined,
       fold: baseline === undefined ? "screen" : "always",
     },
     runSections(variant, prefix, baseline),

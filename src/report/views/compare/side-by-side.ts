@@ -1,10 +1,10 @@
 /** The metrics of several runs in tables with one column for each run. */
 import { type CostPerNine, costsPerNine } from "../../../analysis/compare/cost-per-nine.ts";
-import { DOWNTIME_COST, PAID } from "../../../metrics/definitions/cost.ts";
-import { toldMetrics, type ValueFor } from "../../../metrics/definitions/metric.ts";
+import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts";
+import { type FamilyValue, labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import { formatMoney, formatMoneyInterval, formatPart } from "../../../text/format/format.ts";
+import { formatMoney, formatMoneyInterval, formatShareOfTotal } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import {
@@ -14,7 +14,7 @@ import {
   quiet,
   type Section,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
@@ -24,7 +24,7 @@ import { availabilityFigure, withCi } from "../services.ts";
 import { verdictCell } from "../verdict.ts";
 import { serviceNames } from "./summary.ts";
 
-interface Row {
+interface MetricLine {
   readonly label: string;
   readonly cell: Cell | string | false | undefined;
 }
@@ -69,12 +69,12 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
   );
 }
 
-/** Joins the rows of all runs by their labels. */
+/** Builds a table with one column per run, matching the rows of different runs by their labels. */
 function byRun(
   title: string,
   runs: readonly Result[],
-  rowsOf: (result: Result, index: number) => readonly Row[],
-): Table | undefined {
+  rowsOf: (result: Result, index: number) => readonly MetricLine[],
+): TableBlock | undefined {
   const filled = runs.flatMap((result, run) =>
     rowsOf(result, run).flatMap((row) => (row.cell ? { ...row, run } : [])),
   );
@@ -94,7 +94,7 @@ function byRun(
   );
 }
 
-function serviceRows(service: ServiceResult | undefined): Row[] {
+function serviceRows(service: ServiceResult | undefined): MetricLine[] {
   if (service === undefined) return [];
   return [
     { label: "SLO", cell: verdictCell(service) },
@@ -104,37 +104,37 @@ function serviceRows(service: ServiceResult | undefined): Row[] {
   ];
 }
 
-/** An interval of a share that is wider than this carries no information. */
+/** A share whose confidence interval is wider than this is reported as "insufficient data". */
 const SHARE_WIDTH_MAX = 0.9;
 
-function largestShare([largest]: readonly ValueFor[]): Cell | undefined {
+function largestShare([largest]: readonly FamilyValue[]): Cell | undefined {
   if (largest === undefined) return undefined;
   const { of, value } = largest;
   const isVague = value.upper - value.lower > SHARE_WIDTH_MAX;
-  return { estimate: of, interval: isVague ? "insufficient data" : formatPart(value).estimate };
+  return { estimate: of, interval: isVague ? "insufficient data" : formatShareOfTotal(value).estimate };
 }
 
-/** Events that happened in none of the `runs` are omitted. */
-function activityRows({ platform }: Result, runs: readonly Result[]): Row[] {
-  return toldMetrics(PLATFORM_METRICS, "beside")
+/** Returns the platform activity of a run, omitting events that happened in none of the `runs`. */
+function activityRows({ platform }: Result, runs: readonly Result[]): MetricLine[] {
+  return labeledMetrics(PLATFORM_METRICS, "beside")
     .filter(({ name }) => runs.some((run) => (run.platform[name]?.estimate ?? 0) > 0))
-    .map(({ name, label, tell, unit }) => {
+    .map(({ name, label, format, unit }) => {
       const value = platform[name];
-      return { label, cell: value?.estimate === 0 ? "none seen" : value && tell(value, unit) };
+      return { label, cell: value?.estimate === 0 ? "none seen" : value && format(value, unit) };
     });
 }
 
-function costRows({ run: { cost }, cost: { cost_downtime_period: downtime } }: Result): Row[] {
-  const { label, tell } = DOWNTIME_COST.cost_downtime_period;
+function costRows({ run: { cost }, cost: { cost_downtime_period: downtime } }: Result): MetricLine[] {
+  const { label, format } = DOWNTIME_COST.cost_downtime_period;
   return [
-    { label: PAID.cost_period.label, cell: cost && cost.items.length > 0 && totalCell(cost) },
-    { label, cell: cost && downtime && tell(downtime, cost.currency) },
+    { label: ITEM_TOTALS.cost_period.label, cell: cost && cost.items.length > 0 && totalCell(cost) },
+    { label, cell: cost && downtime && format(downtime, cost.currency) },
   ];
 }
 
 const PER_NINE = { cheapest: "cheapest", "no difference": "no significant difference", fewer: "fewer nines" };
 
-function perNineCell(result: CostPerNine | undefined, currency: string): Row["cell"] {
+function perNineCell(result: CostPerNine | undefined, currency: string): MetricLine["cell"] {
   if (result?.kind !== "more") return result && PER_NINE[result.kind];
   const { value } = result;
   if (value.upper === 0) return { estimate: "more nines", interval: "at the same cost" };

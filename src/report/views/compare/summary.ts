@@ -1,4 +1,4 @@
-/** The first screen for several runs: each service in each variant, the changes against the baseline, and costs. */
+/** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -26,9 +26,9 @@ export interface Compared {
 }
 
 interface SummaryOptions {
-  /** The rows that the services may take. The first service is always shown. */
+  /** The most table rows that the services may take. The first service is always shown. */
   readonly rows: number;
-  /** Where the services that do not fit are listed. */
+  /** A phrase that says where to find the services that do not fit. */
   readonly elsewhere: string;
   readonly warnings?: readonly Line[];
   readonly closing?: readonly Line[];
@@ -55,7 +55,7 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
   ];
 }
 
-/** The table shows no target for an SLO on single years, so a sentence says which one a variant misses. */
+/** Returns a sentence for each per-year SLO that a variant misses, as the table shows no such targets. */
 function missedYearlySlos(runs: readonly Result[], names: readonly string[]): Line[] {
   return runs.flatMap(({ run, services }) => {
     const missed = services
@@ -74,14 +74,14 @@ export function areScripts(runs: readonly Result[]): boolean {
   return runs.every(({ run }) => run.happened !== undefined);
 }
 
-/** The services of all runs, those with an SLO first. */
+/** Returns the names of the services of all runs, those with an SLO first. */
 export function serviceNames(runs: readonly Result[]): string[] {
   const services = runs.flatMap((result) => leadingServices(result));
   const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
   return [...new Set([...withSlo, ...services].map(({ name }) => name))];
 }
 
-/** The first services whose variants fit into `rows` rows, and at least one. */
+/** Returns the first services whose variants fit into `rows` table rows, and always at least one. */
 export function fittingServices(runs: readonly Result[], rows: number): string[] {
   return serviceNames(runs).slice(0, Math.max(1, Math.floor(rows / (runs.length + 1))));
 }
@@ -123,7 +123,7 @@ function variantsTable({ runs, differences }: Compared, names: readonly string[]
 /** More names than this are counted instead of listed. */
 const NAMES_MAX = 3;
 
-/** Which variant has the lowest downtime, in a few words. */
+/** Says in a few words which variant has the lowest downtime. */
 export function headline({ runs, differences }: Compared): string {
   const conclusions = conclusionsOfRuns(runs, differences);
   if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";

@@ -1,7 +1,7 @@
 /** The output of `quorate fit`: for each quantity a conclusion, the ranking, the estimates and a plot. */
-import { type Analysis, FITS_ABOVE, type TestedFit } from "../../../analysis/fit/analysis.ts";
+import { type Analysis, FIT_SIGNIFICANCE, type TestedFit } from "../../../analysis/fit/analysis.ts";
 import { fragmentLines } from "../../../analysis/fit/fragment.ts";
-import type { Reading } from "../../../analysis/fit/observed.ts";
+import type { FitInput } from "../../../analysis/fit/observed.ts";
 import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
@@ -40,10 +40,10 @@ const COLUMN_ROLES: Readonly<Record<string, string>> = { column: "duration", par
 /** The indentation of a code block inside a section. */
 const PLOT_INDENT = 4;
 
-/** A larger bound means that the data give no bound. In seconds. */
+/** An estimate or bound of at least this many seconds is treated as unbounded. */
 const UNBOUNDED_FROM = 10_000 * YEAR;
 
-export function fitView(reading: Reading, analyses: readonly Analysis[], options: FitViewOptions): Document {
+export function fitView(reading: FitInput, analyses: readonly Analysis[], options: FitViewOptions): Document {
   const { summary, columns, notes } = reading;
   const named = columns.map(({ role, name }) => `${COLUMN_ROLES[role] ?? role} ${quoted(name)}`);
   const detected = columns.some(({ isGuessed }) => isGuessed) ? " (detected by name)" : "";
@@ -87,7 +87,7 @@ function ranking({ fits, observed }: Analysis, seed: string): Blocks {
       [numeric("AIC"), ({ aic }) => oneDecimal(aic - 2 * shift)],
       [numeric("Akaike weight"), ({ weight }) => weightText(weight)],
       [numeric("log likelihood"), ({ logLikelihood }) => oneDecimal(logLikelihood + shift)],
-      ["fit test", ({ goodness: { p } }) => (Number.isNaN(p) ? "-" : p > FITS_ABOVE ? "pass" : "fail")],
+      ["fit test", ({ goodness: { p } }) => (Number.isNaN(p) ? "-" : p > FIT_SIGNIFICANCE ? "pass" : "fail")],
       [numeric("p-value"), pValueOf],
       [numeric("A²"), ({ goodness }) => goodness.statistic.toPrecision(3)],
       [numeric("KS distance"), ({ goodness }) => goodness.distance.toFixed(3)],
@@ -107,8 +107,8 @@ function estimates(fits: readonly TestedFit[], confidence: number): Blocks {
       estimateCell(interval, scale),
     ];
     const [spread, location] = fit.family.name === "lognormal" ? ["sigma", "median"] : ["shape", "scale"];
-    const own = fit.spread ? [row(spread, fit.spread, PLAIN), row(location, fit.location, TIME)] : [];
-    return [...own, row("mean", fit.mean, TIME)];
+    const parameters = fit.spread ? [row(spread, fit.spread, PLAIN), row(location, fit.location, TIME)] : [];
+    return [...parameters, row("mean", fit.mean, TIME)];
   });
   return table("Parameter estimates", rows, [
     ["parameter", ([name]) => name],

@@ -7,7 +7,7 @@ const ROWS = 12;
 const LABEL_WIDTH = 6;
 const WIDTH_MAX = 90;
 
-/** From this ratio of the longest to the median time on, the axis is logarithmic. */
+/** The time axis is logarithmic if the longest time is at least this many times the median. */
 const LOGARITHMIC_FROM = 20;
 
 const OBSERVED = 1;
@@ -17,14 +17,14 @@ export const PLOT_SYMBOLS = [" ", "█", "░", "▓"];
 
 interface Axis {
   readonly isLogarithmic: boolean;
-  /** time at a share 0..1 of the width */
+  /** Returns the time, in seconds, at a fraction `share` of the width of the plot. */
   timeAt(share: number): number;
   shareAt(time: number): number;
 }
 
 /**
- * Returns the lines of the plot, or none if `width` is too small. `fitted` is the fitted survival function and
- * `longest` the longest observation. Times are in seconds.
+ * Returns the lines of the plot, or none if `width` is too small. `fitted` is the fitted survival function
+ * and `longest` is the longest observation. Times are in seconds.
  */
 export function survivalPlot(
   curve: SurvivalCurve,
@@ -58,7 +58,7 @@ function axisFor({ times }: SurvivalCurve, longest: number): Axis {
   if (longest / median < LOGARITHMIC_FROM) {
     return { isLogarithmic: false, timeAt: (share) => share * longest, shareAt: (time) => time / longest };
   }
-  // From before the first, so that the curve begins at 100 %.
+  // Start before the first observation, so that the curve begins at 100 %.
   const low = Math.log(times[0] / 1.5);
   const span = Math.log(longest) - low;
   return {
@@ -68,7 +68,7 @@ function axisFor({ times }: SurvivalCurve, longest: number): Axis {
   };
 }
 
-/** The share that lasts longer than a time. */
+/** Returns the share of observations that last longer than `time` seconds. */
 function observedSurvival({ times, survival }: SurvivalCurve, time: number): number {
   let low = 0;
   let high = times.length;
@@ -90,7 +90,7 @@ function labelOf(row: number): string | undefined {
   return row === ROWS - 1 ? "0 %" : undefined;
 }
 
-/** The axis with its ticks, and their labels where there is room. */
+/** Returns the two lines of the time axis: the ticks, and the labels that fit. */
 function axisLines(axis: Axis, columns: number): string[] {
   const line = Array.from({ length: columns }, () => "─");
   let labels = "";
@@ -119,7 +119,7 @@ const DURATIONS: readonly (readonly [unit: string, seconds: number])[] = [
   ["us", 1e-6],
 ];
 
-/** About five round times of one unit. */
+/** Returns about five evenly spaced ticks at round multiples of a single unit. */
 function steps(axis: Axis): Tick[] {
   const longest = axis.timeAt(1);
   const [unit, seconds] = DURATIONS.find(([, size]) => longest >= 3 * size) ?? ["us", 1e-6];
@@ -133,7 +133,7 @@ function steps(axis: Axis): Tick[] {
   return ticks;
 }
 
-/** 1, 10 and 100 of each unit, as far as they lie on the axis. */
+/** Returns ticks at the powers of ten of each time unit, from the start of the axis onward. */
 function decades(axis: Axis): Tick[] {
   const ticks: Tick[] = [];
   for (const [i, [unit, seconds]] of DURATIONS.entries()) {

@@ -1,8 +1,8 @@
 /** The conclusion of a fit in sentences, for the terminal and for JSON. */
 import {
   type Analysis,
-  FAILURES_TO_TELL,
-  FITS_ABOVE,
+  FAILURES_TO_COMPARE,
+  FIT_SIGNIFICANCE,
   type TestedFit,
 } from "../../../analysis/fit/analysis.ts";
 import { formatDuration, formatExactPercent } from "../../../text/format/format.ts";
@@ -21,11 +21,11 @@ export function verdictText(analysis: Analysis): string {
     case "all-equal":
       return `Every observed duration is ${formatDuration(verdict.value)} and no censored time is longer, so the data show a fixed time rather than a distribution.`;
     case "too-few": {
-      const isRejected = verdict.take.goodness.p <= FITS_ABOVE;
+      const isRejected = verdict.take.goodness.p <= FIT_SIGNIFICANCE;
       const caveat = isRejected
         ? ` However, it fails the goodness-of-fit test (${pText(verdict.take)}).`
         : "";
-      return `Comparing distributions requires at least ${FAILURES_TO_TELL} ${plural}, but the data have ${count}. The exponential distribution is recommended because it needs only a mean; check its confidence interval.${caveat}`;
+      return `Comparing distributions requires at least ${FAILURES_TO_COMPARE} ${plural}, but the data have ${count}. The exponential distribution is recommended because it needs only a mean; check its confidence interval.${caveat}`;
     }
     case "beyond":
       return `The ${nameOf(verdict.best)} distribution fits best, but its mean depends on times far longer than any observed. The exponential distribution is recommended instead, because it reproduces the observed rate of ${plural}.`;
@@ -54,7 +54,7 @@ function recommendation(
   return `${choice}${ties}${observed.key === "lifetime" ? hazardText(chosen) : ""}`;
 }
 
-/** Interprets the shape. The lognormal is skipped because its hazard rate is not monotonic. */
+/** Says how the fitted hazard rate changes with age. The lognormal is skipped, as it is not monotonic. */
 function hazardText({ family, spread }: TestedFit): string {
   if (spread === undefined) return " The hazard rate does not change with age.";
   if (family.name === "lognormal") return "";
@@ -63,7 +63,7 @@ function hazardText({ family, spread }: TestedFit): string {
   return " The confidence interval of the shape includes 1, so the hazard rate may be constant.";
 }
 
-/** The smallest p-value that the bootstrap can produce is only a bound, such as `≤ 0.001`. */
+/** Formats a fit's p-value. The smallest that the bootstrap can produce is a bound, such as `≤ 0.001`. */
 export function pValueOf({ goodness: { p, simulations } }: TestedFit): string {
   if (Number.isNaN(p)) return "unavailable";
   return `${p <= 1.0001 / (simulations + 1) ? "≤ " : ""}${formatPValue(p)}`;

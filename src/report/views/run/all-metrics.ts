@@ -1,6 +1,6 @@
-/** Every metric of every service of a run, and what the platform, the placement rules and the costs come to. */
-import { DOWNTIME_COST, PAID } from "../../../metrics/definitions/cost.ts";
-import { toldMetrics } from "../../../metrics/definitions/metric.ts";
+/** The detailed tables of a run: service metrics, platform activity, placement rules and costs. */
+import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts";
+import { labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../../metrics/definitions/rule.ts";
 import { AVAILABILITY } from "../../../metrics/definitions/service/availability.ts";
@@ -76,8 +76,8 @@ function yearlySloRows({ thresholds }: ServiceResult): LabeledCell[] {
 }
 
 /**
- * A hard rule is listed only if a restart has violated it. `isHard` says which rules are hard, and is
- * undefined for a rule whose strength the run did not store.
+ * Lists rule violations, omitting hard rules that were never violated. `isHard` gives each rule's strength,
+ * and is undefined where the run did not store it.
  */
 export function rulesSection(
   { rules }: Result,
@@ -97,11 +97,11 @@ export function rulesSection(
   );
 }
 
-/** Events that never happened are omitted. */
+/** Lists platform activity, such as restarts and migrations, omitting events that never happened. */
 export function activitySection({ platform, run }: Result, prefix = ""): Section | undefined {
-  const rows = toldMetrics(PLATFORM_METRICS, "page").flatMap(({ name, label, tell, unit }) => {
+  const rows = labeledMetrics(PLATFORM_METRICS, "page").flatMap(({ name, label, format, unit }) => {
     const value = platform[name];
-    return value !== undefined && value.estimate > 0 ? { label, cell: tell(value, unit) } : [];
+    return value !== undefined && value.estimate > 0 ? { label, cell: format(value, unit) } : [];
   });
   return section(
     {
@@ -121,10 +121,10 @@ export function costSection({ run: { cost }, cost: estimates }: Result, prefix =
     label: name,
     cell: { estimate: formatMoney(total, currency), interval: optional ? "optional" : "" },
   }));
-  if (items.length > 0) rows.push({ label: PAID.cost_period.label, cell: totalCell(cost) });
-  const { label, tell } = DOWNTIME_COST.cost_downtime_period;
+  if (items.length > 0) rows.push({ label: ITEM_TOTALS.cost_period.label, cell: totalCell(cost) });
+  const { label, format } = DOWNTIME_COST.cost_downtime_period;
   const downtime = estimates.cost_downtime_period;
-  if (downtime !== undefined) rows.push({ label, cell: tell(downtime, currency) });
+  if (downtime !== undefined) rows.push({ label, cell: format(downtime, currency) });
   const title = `Cost over ${formatSpan(period_s)}`;
   return section(
     { id: `${prefix}cost`, title, label: "Cost", fold: "screen" },
@@ -132,7 +132,7 @@ export function costSection({ run: { cost }, cost: estimates }: Result, prefix =
   );
 }
 
-/** The total without optional items, and the total with them if that differs. */
+/** Formats the total cost without optional items, and the total with them if that differs. */
 export function totalCell({
   total,
   total_with_optional: most,

@@ -14,7 +14,7 @@ const ORIGINS: readonly (readonly [origin: ExplainedValue["origin"], title: stri
   ["default", "Other defaults"],
 ];
 
-/** With a `baseline`, lists only the values that differ from it. */
+/** Lists the inputs of a run by origin. With a `baseline`, it lists only the values that differ. */
 export function assumptionsSection(run: RunData, prefix: string, baseline?: RunData): Section | undefined {
   const summary = "Every input and its source";
   const heading = {
@@ -23,16 +23,16 @@ export function assumptionsSection(run: RunData, prefix: string, baseline?: RunD
     summary,
     fold: "screen",
   } as const;
-  const all = run.inputs.values;
-  if (all === undefined) return section(heading, text(notStored(run.result.run.quorate)));
+  const inputs = run.inputs.values;
+  if (inputs === undefined) return section(heading, text(notStored(run.result.run.quorate)));
   const shared = new Set(baseline?.inputs.values?.map(keyOf));
-  const listed = all.filter((value) => !shared.has(keyOf(value)));
+  const listed = inputs.filter((value) => !shared.has(keyOf(value)));
   return section(
     heading,
     text(
       baseline === undefined
         ? "The results are only as accurate as these inputs. Measure the ones that are uncertain and cause much downtime."
-        : sharedWith(baseline, all, listed.length),
+        : sharedWith(baseline, inputs, listed.length),
     ),
     ORIGINS.map(([origin, title]) => {
       const values = listed.filter((value) => value.origin === origin);
@@ -56,15 +56,15 @@ function keyOf({ path, value, origin, source }: ExplainedValue): string {
   return JSON.stringify([path, value, origin, source]);
 }
 
-/** Today's defaults are not listed in their place, because they may differ from those of the run. */
+/** Explains that an old run stored no defaults. Today's are not listed, because they may differ. */
 function notStored(quorate: string): string {
   return `quorate ${quorate} did not store the defaults that were in force. They are listed in the report that it wrote, which is kept as ${ORIGINAL_REPORT_FILE} when a newer version replaces it. The scenario itself is shown below, and quorate explain lists today's defaults for it.`;
 }
 
-function sharedWith(baseline: RunData, all: readonly ExplainedValue[], listed: number): string {
+function sharedWith(baseline: RunData, inputs: readonly ExplainedValue[], listed: number): string {
   const { name } = baseline.result.run.scenario;
-  const paths = new Set(all.map(({ path }) => path));
+  const paths = new Set(inputs.map(({ path }) => path));
   const absent = (baseline.inputs.values ?? []).filter(({ path }) => !paths.has(path)).length;
-  const shared = `${listed === 0 ? "All" : "The other"} ${all.length - listed} inputs are the same as in ${name}, and are listed there.`;
+  const shared = `${listed === 0 ? "All" : "The other"} ${inputs.length - listed} inputs are the same as in ${name}, and are listed there.`;
   return absent === 0 ? shared : `${shared} This variant lacks ${absent} of the inputs of ${name}.`;
 }

@@ -1,9 +1,9 @@
 /** Where the downtime of a run comes from: its root causes and its recovery phases. */
-import type { ValueFor } from "../../../metrics/definitions/metric.ts";
+import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Risk } from "../../../metrics/estimates/risks.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
-import { formatPart } from "../../../text/format/format.ts";
+import { formatShareOfTotal } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
@@ -15,13 +15,13 @@ import {
   numeric,
   type Section,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 
-/** The chart has bars for this many services, and for the largest shares of each. The table has all. */
+/** The most services and bars per service in the chart, and the smallest share that gets a bar. */
 const CHART = { services: 3, bars: 4, leastShare: 0.005 };
 const RISKS_IN_REPORT = 20;
 
@@ -59,7 +59,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
   const { id, by, metric } = breakdown;
   const groups = services.map(({ name, shares, metrics }) => ({
     title: name,
-    rows: shares[metric].map(({ of, value }: ValueFor) => ({
+    rows: shares[metric].map(({ of, value }: FamilyValue) => ({
       label: of,
       share: value,
       downtime: roughEstimate(scaleInterval(value, metrics.downtime_per_year.estimate), TIME),
@@ -73,7 +73,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
         ...share,
         label,
         group,
-        value: share.estimate > 0.99 ? formatPart(share).estimate : roughEstimate(share, PERCENT),
+        value: share.estimate > 0.99 ? formatShareOfTotal(share).estimate : roughEstimate(share, PERCENT),
         detail: `${downtime} per year`,
       })),
   );
@@ -86,15 +86,15 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
       [by, ({ label }) => label],
       [
         numeric(withCi("share of downtime", run)),
-        ({ share }) => ({ ...formatPart(share), bar: share.estimate }),
+        ({ share }) => ({ ...formatShareOfTotal(share), bar: share.estimate }),
       ],
       [numeric("downtime per year"), ({ downtime }) => downtime],
     ]),
   );
 }
 
-/** Root causes in the order of their cost, or of their downtime if downtime has no price. */
-export function risksTable({ risks, run }: Result, most: number): Table | undefined {
+/** Lists at most `most` root causes, ordered by cost, or by downtime if downtime has no price. */
+export function risksTable({ risks, run }: Result, most: number): TableBlock | undefined {
   const shown = risks.slice(0, most);
   const isPriced = shown.every(({ cost_per_year: cost }) => cost > 0);
   return table("Root causes, the most costly first", shown, [
@@ -117,7 +117,7 @@ export function risksTable({ risks, run }: Result, most: number): Table | undefi
 
 const IN_YEARS: Scale = (seconds) => [seconds / YEAR, " y"];
 
-/** The mean time between outages. */
+/** Formats the mean time between the outages that a root cause produces. */
 function recurrence({ per_year: rate, per_year_lower: lower, per_year_upper: upper }: Risk): string {
   if (rate < 1e-6) return "> 1,000,000 y";
   const mean = YEAR / rate;
@@ -128,11 +128,11 @@ function recurrence({ per_year: rate, per_year_lower: lower, per_year_upper: upp
   );
 }
 
-/** A longer list of services is cut to its first name, in characters. */
+/** A list of services that is longer than this many characters is cut to its first name. */
 const NAMES_LENGTH_MAX = 32;
 
 function affected(services: readonly string[]): string {
-  const all = nameList(services, Infinity);
-  const isShort = all.length <= NAMES_LENGTH_MAX || services.length === 1;
-  return isShort ? all : `${services[0]} + ${services.length - 1} more`;
+  const names = nameList(services, Infinity);
+  const isShort = names.length <= NAMES_LENGTH_MAX || services.length === 1;
+  return isShort ? names : `${services[0]} + ${services.length - 1} more`;
 }

@@ -1,5 +1,5 @@
 /** The distribution of outage durations. */
-import { DAY_AND_NIGHT } from "../../../metrics/definitions/service/day-and-night.ts";
+import { BUSINESS_HOURS_METRICS } from "../../../metrics/definitions/service/business-hours.ts";
 import { DURATIONS } from "../../../metrics/definitions/service/durations.ts";
 import type { ServiceMetrics } from "../../../metrics/definitions/service/source.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../../text/format/format.ts";
@@ -12,16 +12,16 @@ import {
   quiet,
   type Section,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
 import type { RunData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 
-/** More curves than this cannot be told apart. */
+/** The most curves in the chart, because more cannot be distinguished. */
 const CURVES_MAX = 6;
-/** The durations at which the table reads off the curves, in seconds. */
+/** The durations at which the table lists the values of the survival curves, in seconds. */
 const LANDMARKS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];
 
 export function durationsSection({ shown, result }: RunData, prefix: string): Section | undefined {
@@ -40,7 +40,7 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
     curves,
     axis: "share of outages that last longer",
   };
-  const metricsTable = (caption: string, catalogue: ServiceMetrics): Table | undefined =>
+  const metricsTable = (caption: string, catalogue: ServiceMetrics): TableBlock | undefined =>
     table(caption, services, [["service", ({ name }) => name], ...metricColumns(catalogue)], {
       hasTitle: true,
     });
@@ -68,7 +68,7 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
       ]),
     ),
     metricsTable("Duration of an outage", DURATIONS),
-    metricsTable("Business hours and out of hours", DAY_AND_NIGHT),
+    metricsTable("Business hours and out of hours", BUSINESS_HOURS_METRICS),
     text(
       censored.length > 0 &&
         quiet(

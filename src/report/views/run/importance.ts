@@ -5,8 +5,8 @@ import {
   type Estimate,
   formatDurationInterval,
   formatExpected,
-  formatPart,
   formatShare,
+  formatShareOfTotal,
 } from "../../../text/format/format.ts";
 import {
   type Cell,
@@ -19,7 +19,7 @@ import {
 } from "../../document/document.ts";
 import { leadingServices } from "../services.ts";
 
-/** The rows of each service in each table. */
+/** The most rows per service in each table. */
 const ROWS_MAX = 8;
 
 export function importanceSection(result: Result, most: number, prefix = ""): Section | undefined {
@@ -43,7 +43,7 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
     groupedTable<Importance>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
       [numeric("downtime saved per year if it never failed"), (row) => formatDurationInterval(savedBy(row))],
-      [numeric("Fussell-Vesely"), (row) => formatPart(measureOf(row, "fussell_vesely"))],
+      [numeric("Fussell-Vesely"), (row) => formatShareOfTotal(measureOf(row, "fussell_vesely"))],
       [numeric("Birnbaum"), (row) => birnbaumCell(measureOf(row, "birnbaum"))],
     ]),
     groupedTable(
@@ -60,14 +60,14 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
   );
 }
 
-/** Maintenance on a component can take a service down although the component never failed. */
+/** Formats a Birnbaum importance, which is NaN for a component that was maintained but never failed. */
 function birnbaumCell(share: Estimate): Cell | string {
   if (Number.isNaN(share.estimate)) return "never failed";
   const cell = formatShare(share);
   return share.estimate >= 1 ? { ...cell, estimate: "always" } : cell;
 }
 
-/** Formats a counted share. A share just below 1 does not read as 100 %. */
+/** Formats a share from 0 to 1 as a percentage, never rounding a share below 1 up to 100 %. */
 function percent(share: number): string {
   if (share < 1 && share >= 0.995) return "above 99 %";
   return share >= 0.0995 ? `${(100 * share).toFixed(0)} %` : `${Number((100 * share).toPrecision(1))} %`;

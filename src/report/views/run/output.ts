@@ -1,4 +1,4 @@
-/** What `quorate run` prints for one scenario. */
+/** The output of `quorate run` for one scenario. */
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
@@ -14,7 +14,7 @@ import { methodBlocks } from "./reproduce.ts";
 import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 
-/** A run and its folder, as the user named it. */
+/** A finished run, with the path of its results folder as the user gave it. */
 export interface FinishedRun extends RunOutcome {
   readonly folder: string;
 }
@@ -26,7 +26,7 @@ export interface OutputOptions {
   readonly markdown?: boolean;
 }
 
-/** `hints` end the output in a terminal. */
+/** Builds the output for one run. `hints` are closing lines that Markdown output omits. */
 export function runOutput(run: FinishedRun, hints: readonly string[], options: OutputOptions): Document {
   const { result, folder } = run;
   const { scenario, replications, happened } = result.run;

@@ -1,6 +1,6 @@
 /** The sections of a run's HTML report, in reading order. */
 import type { Blocks } from "../../document/document.ts";
-import type { RunData, ToldRun } from "../../read/run-data.ts";
+import type { ReportedRun, RunData } from "../../read/run-data.ts";
 import { warningsSection } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { assumptionsSection } from "./assumptions.ts";
@@ -8,15 +8,15 @@ import { downtimeSection } from "./downtime.ts";
 import { durationsSection } from "./durations.ts";
 import { importanceSection } from "./importance.ts";
 import { reproduceSection } from "./reproduce.ts";
+import { sentencesSection } from "./sentences.ts";
 import { answerSection } from "./summary.ts";
 import { topologySection } from "./topology.tsx";
 import { uncertaintySection } from "./uncertainty.ts";
-import { wordsSection } from "./words.ts";
 import { worstSection } from "./worst.tsx";
 import { yearsSection } from "./years.ts";
 
-/** `prefix` starts every id, so that several variants fit on one page. What the `baseline` shows is not repeated. */
-export function runSections({ run, commands }: ToldRun, prefix: string, baseline?: RunData): Blocks {
+/** Builds a run's sections, omitting what `baseline` shows. `prefix` keeps ids unique among variants. */
+export function runSections({ run, commands }: ReportedRun, prefix: string, baseline?: RunData): Blocks {
   const { result, shown, inputs } = run;
   const hasRates = result.run.happened === undefined;
   const isHard = inputs.rules.map(({ must }) => must);
@@ -24,7 +24,7 @@ export function runSections({ run, commands }: ToldRun, prefix: string, baseline
     answerSection(result, prefix),
     hasRates && downtimeSection(result, shown.length, prefix),
     warningsSection([result], prefix),
-    hasRates && [wordsSection(result, prefix), yearsSection(run, prefix)],
+    hasRates && [sentencesSection(result, prefix), yearsSection(run, prefix)],
     durationsSection(run, prefix),
     hasRates && [
       importanceSection(result, shown.length, prefix),

@@ -1,6 +1,6 @@
 /** How a run was made, how to repeat it, and how to open its tables. */
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
-import { formatPrecision, KNOWN_WELL } from "../../../runner/precision.ts";
+import { DEFAULT_PRECISION_GOAL, formatPrecision } from "../../../runner/precision.ts";
 import { FILES_FILE } from "../../../storage/run-folder.ts";
 import { TABLES } from "../../../tables/tables.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
@@ -18,7 +18,7 @@ import {
   text,
 } from "../../document/document.ts";
 import type { RunData, ShellCommand } from "../../read/run-data.ts";
-import { replicationsText } from "./words.ts";
+import { replicationsText } from "./sentences.ts";
 
 export const REPRODUCE_HEADING = {
   title: "Reproduce",
@@ -26,7 +26,7 @@ export const REPRODUCE_HEADING = {
   fold: "screen",
 } as const;
 
-/** With a `baseline`, omits what the baseline's section already shows. */
+/** Builds the section on reproducing a run. With a `baseline`, it omits what the baseline's shows. */
 export function reproduceSection(
   run: RunData,
   commands: readonly ShellCommand[],
@@ -49,7 +49,7 @@ export function reproduceSection(
   );
 }
 
-/** The commands, and a note on the input files that the `runs` need. */
+/** Returns the `commands` with their captions, and a note on the input files that the `runs` need. */
 export function commandBlocks(commands: readonly ShellCommand[], runs: readonly RunData[]): Blocks {
   const names = [...new Set(runs.flatMap(({ scenario }) => Object.keys(scenario.files)))];
   return [
@@ -99,7 +99,7 @@ function stoppingRule({ method }: RunManifest): string[] {
     return [pilot > 0 ? `${target}, planned from a pilot of ${formatCount(pilot)} replications` : target];
   if (services.every(({ reached }) => reached !== null && reached <= precision)) return [target];
   const limit =
-    maximum < KNOWN_WELL.maximum
+    maximum < DEFAULT_PRECISION_GOAL.maximum
       ? `${formatCount(events / 1e6)} million events`
       : `${formatCount(maximum)} replications`;
   return [`${target}. The run stopped at the default limit of ${limit}; --precision 5% lifts it.`];
@@ -121,7 +121,7 @@ function tablesSection(run: RunManifest): Section | undefined {
   );
 }
 
-/** A query for the downtime per year by service and cause. Older formats lack the column `downtime_per_year_s`. */
+/** Returns a polars query for yearly downtime by cause. Formats before 3 lack `downtime_per_year_s`. */
 function downtimeQuery({ format, replications, horizon_s, warm_up_s }: RunManifest): string {
   const years = (replications.finished * (horizon_s - warm_up_s)) / YEAR;
   const weighted = format === 1 ? 'pl.col("duration_s")' : '(pl.col("weight") * pl.col("duration_s"))';

@@ -1,4 +1,4 @@
-/** The first screen of a run: in the terminal and in Markdown, and at the top of the HTML report. */
+/** The summary of a run, which opens the terminal output, the Markdown output and the HTML report. */
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -14,7 +14,7 @@ import {
   quiet,
   type Section,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
@@ -34,20 +34,20 @@ import { risksTable } from "./downtime.ts";
 import { measureFirstLines } from "./uncertainty.ts";
 
 /** The most rows of each kind that a summary shows. */
-export interface Limits {
+export interface RunLimits {
   readonly services: number;
   readonly risks: number;
   readonly outages: number;
 }
 
-export const ONE_SCREEN: Limits = { services: 4, risks: 3, outages: 10 };
-export const NO_LIMITS: Limits = { services: Infinity, risks: Infinity, outages: Infinity };
-const IN_REPORT: Limits = { ...NO_LIMITS, services: 10, outages: 30 };
+export const ONE_SCREEN: RunLimits = { services: 4, risks: 3, outages: 10 };
+export const NO_LIMITS: RunLimits = { services: Infinity, risks: Infinity, outages: Infinity };
+const IN_REPORT: RunLimits = { ...NO_LIMITS, services: 10, outages: 30 };
 
-/** `warnings` come after the tables, and `closing` lines end the summary. */
+/** Builds the summary of a run. `warnings` follow the tables, and the `closing` lines come last. */
 export function runSummary(
   result: Result,
-  limits: Limits,
+  limits: RunLimits,
   warnings: readonly Line[],
   closing: readonly Line[] = [],
 ): Blocks {
@@ -107,7 +107,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
   );
 }
 
-function availabilityTable(result: Result, services: readonly ServiceResult[]): Table | undefined {
+function availabilityTable(result: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   return table("Availability of each service", services, [
     ["service", (service) => nameCell(result, service)],
     [numeric(withCi("availability", result.run)), availabilityCell],
@@ -119,14 +119,14 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
   ]);
 }
 
-/** Without its interval, an availability keeps at most two digits of the unavailability. */
+/** Formats an availability without its interval, keeping at most two digits of the unavailability. */
 function infrastructureText(availability: Estimate): string {
   const margin = (1 - availability.estimate) / 10;
   const upper = Math.max(availability.upper, availability.lower + 2 * margin);
   return formatAvailability({ ...availability, upper }).estimate;
 }
 
-function yearTable({ run }: Result, services: readonly ServiceResult[]): Table | undefined {
+function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   const [downtime, chance] = ["downtime per year", "chance in a given year"];
   return table("Downtime per year: mean, p90, p99, and the chance of a bad year", services, [
     ["service", ({ name }) => name],
@@ -152,13 +152,13 @@ function quantileText(availability: Interval | undefined): string | undefined {
   return roughEstimate(scaleInterval(complementInterval(availability), YEAR), TIME);
 }
 
-/** An event that was never observed gets an upper bound. */
+/** Formats a probability, or its upper bound if the event was never observed. */
 function chanceText({ estimate, lower, upper }: Estimate): string {
   if (estimate > 0) return roughChance(estimate, upper - lower);
   return upper > 0.99 ? "none seen" : `< ${roughChance(upper).replace("< ", "")}`;
 }
 
-function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: Limits): Blocks {
+function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunLimits): Blocks {
   const { happened = [] } = run;
   return [
     table("Impact of the scripted faults on each service", services, [

@@ -3,21 +3,21 @@ import { renderToString } from "preact-render-to-string";
 import { engineNotice } from "../../../storage/provenance.ts";
 import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
 import type { RunPage } from "../../read/run-data.ts";
-import { fateSentences } from "../../topology/fates.ts";
+import { blastRadiusSentences } from "../../topology/blast-radius.ts";
 import { Picture } from "../../topology/picture.tsx";
-import { untriedOf } from "../../topology/still.ts";
+import { untestedNote } from "../../topology/snapshot.ts";
 
 const REFUSED =
   "The topology cannot be drawn, because the installed engine rejects a setting of this scenario. Run quorate validate scenario.yaml to see which.";
 
-export function topologySection({ still, result }: RunPage, prefix: string): Section | undefined {
+export function topologySection({ snapshot, result }: RunPage, prefix: string): Section | undefined {
   const summary = "Failure domains, hosts and instances";
   const heading = { id: `${prefix}site`, title: "Topology", summary, fold: "screen" } as const;
-  if (still === undefined) return section(heading, text(REFUSED));
-  const { plan, fates } = still;
+  if (snapshot === undefined) return section(heading, text(REFUSED));
+  const { plan, blastRadii } = snapshot;
   const drawing = (
     <>
-      <Picture view={still} />
+      <Picture view={snapshot} />
       <p class="legend">
         {plan.model.services.map(({ name }, i) => (
           <span key={name}>
@@ -31,13 +31,15 @@ export function topologySection({ still, result }: RunPage, prefix: string): Sec
     heading,
     figure("The site at the start of a replication", () => renderToString(drawing)),
     text(
-      quiet(`${untriedOf(still)} To watch the site live, run quorate play with the folder of this run.`),
+      quiet(
+        `${untestedNote(snapshot)} To watch the site live, run quorate play with the folder of this run.`,
+      ),
       engineNotice(result.run) !== undefined &&
         quiet("This picture comes from the installed engine, not from the one that made the run."),
     ),
     section(
       { title: "Blast radius of each component", fold: "always" },
-      list(fateSentences(plan, fates).map((sentence) => sentence.text)),
+      list(blastRadiusSentences(plan, blastRadii).map((sentence) => sentence.text)),
     ),
   );
 }

@@ -8,7 +8,7 @@ import { inBrackets } from "../../../text/format/rough.ts";
 import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 
-/** Names each parameter once, with the first service whose uncertainty it dominates. */
+/** Returns advice on which uncertain parameters to measure, naming each with one service it dominates. */
 export function measureFirstLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
   return byParameter.map(([path, [{ name, each }]]) => {
@@ -42,12 +42,12 @@ export function uncertaintySection(result: Result, most: number, prefix = ""): S
   );
 }
 
-/** Keys that only say what kind of item follows. */
+/** The scenario keys that only introduce a named item, and are dropped from short parameter names. */
 const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "changes", "people", "failures"];
 
 /** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */
 function parameterName(path: string): string {
   return parsePath(path)
-    .filter((key, i, all) => i % 2 === 1 || i === all.length - 1 || !SECTIONS.includes(key))
+    .filter((key, i, keys) => i % 2 === 1 || i === keys.length - 1 || !SECTIONS.includes(key))
     .join(" ");
 }

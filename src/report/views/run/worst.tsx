@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import type { ReplayedOutage } from "../../../analysis/replay/replay.ts";
-import { watchedService } from "../../../analysis/replay/worst-history.ts";
+import { featuredService } from "../../../analysis/replay/worst-case.ts";
 import type { WorstTimeline } from "../../../analysis/replay/worst-timeline.ts";
 import { engineNotice } from "../../../storage/provenance.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
@@ -20,15 +20,15 @@ import {
   table,
   text,
 } from "../../document/document.ts";
-import { howSeldom } from "../../how-seldom.ts";
-import { type Span, Story } from "../../narrative/story.ts";
-import type { RunPage, StoryLine } from "../../read/run-data.ts";
-import { CloseUp, filmOf } from "../../timeline/close-up.tsx";
+import { type DownSpan, IncidentNarrative } from "../../narrative/incident-narrative.ts";
+import type { NarrativeLine, RunPage } from "../../read/run-data.ts";
+import { returnPeriodText } from "../../return-period.ts";
+import { CloseUp, timeScaleOf } from "../../timeline/close-up.tsx";
 import { Overview } from "../../timeline/overview.tsx";
 
 const OUTAGES_MAX = 40;
 const EVENTS_MAX = 60;
-/** The most services and failed components that get a lane of their own. */
+/** The most services and failed components that get a separate lane in a timeline chart. */
 const LANES = { outages: 8, faults: 6 };
 
 const NOT_REPRODUCED =
@@ -37,8 +37,8 @@ const SIMULATED_AGAIN =
   "This run did not store its worst timeline. A different engine version simulated it again; it has the stored outage, but other events may differ.";
 
 export function worstSection(run: RunPage, prefix: string): Section | undefined {
-  const { history: timeline, isHistoryStored, story, result } = run;
-  if (watchedService(result) === undefined) return undefined;
+  const { timeline, isTimelineStored, narrative, result } = run;
+  if (featuredService(result) === undefined) return undefined;
   const heading = { id: `${prefix}history`, title: "Worst case", fold: "screen" } as const;
   if (timeline === undefined) return section(heading, text(NOT_REPRODUCED));
   const { longest, apart, service } = timeline;
@@ -46,25 +46,25 @@ export function worstSection(run: RunPage, prefix: string): Section | undefined 
     { ...heading, summary: `An outage of ${service} that lasted ${formatDuration(longest.duration)}` },
     text(
       `${origin(timeline, result.run.horizon_s - result.run.warm_up_s)} It shows what can happen, not what to expect.`,
-      !isHistoryStored && engineNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
+      !isTimelineStored && engineNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
     ),
     apart === undefined && overview(timeline),
     closeUp(timeline),
-    eventTable(story, longest),
+    eventTable(narrative, longest),
     outageTable(timeline),
   );
 }
 
-/** `observed` is the length of a replication in seconds. */
+/** Says which replication the worst timeline comes from. `observed` is its length in seconds. */
 function origin(timeline: WorstTimeline, observed: number): string {
   const { service, replication, seed, branch, of, downtime, apart, longest } = timeline;
   const place = `${branch === undefined ? "" : `branch ${branch} of `}replication ${replication}, seed ${seed}`;
   return apart === undefined
     ? `Of ${formatCount(of)} replications, ${service} had the most downtime in ${place}: ${formatDuration(downtime)} in ${formatSpan(observed)}.`
-    : `${howSeldom(service, longest.duration, apart)} This one is in ${place}.`;
+    : `${returnPeriodText(service, longest.duration, apart)} This one is in ${place}.`;
 }
 
-function spanOf({ service, start, duration }: ReplayedOutage): Span {
+function spanOf({ service, start, duration }: ReplayedOutage): DownSpan {
   return { part: service, cause: "", from: start, to: start + duration };
 }
 
@@ -80,13 +80,13 @@ function overview({ outages, service, end }: WorstTimeline): Figure {
   return drawing("All outages of the replication", <Overview rows={rows} horizon={end} until={end} />);
 }
 
-function closeUp({ events, outages: all, longest }: WorstTimeline): Blocks {
+function closeUp({ events, outages: allOutages, longest }: WorstTimeline): Blocks {
   const { from, to } = spanOf(longest);
-  const outages = all.map(spanOf).filter((span) => span.from <= to && span.to >= from);
-  const courses = [{ events, outages, faults: new Story(events).faults }];
+  const outages = allOutages.map(spanOf).filter((span) => span.from <= to && span.to >= from);
+  const tracks = [{ events, outages, faults: new IncidentNarrative(events).faults }];
   const title = `The longest outage: ${formatDuration(longest.duration)}, starting on ${formatDayMinute(from)}`;
   return [
-    drawing(title, <CloseUp film={filmOf(courses)} courses={courses} lanes={LANES} />),
+    drawing(title, <CloseUp scale={timeScaleOf(tracks)} tracks={tracks} lanes={LANES} />),
     text(
       quiet(
         "The time axis is stretched where events are dense. The shaded area counts unavailable instances.",
@@ -97,12 +97,12 @@ function closeUp({ events, outages: all, longest }: WorstTimeline): Blocks {
 
 const TONES = { bad: "bad", warning: "warn", good: "good", plain: undefined } as const;
 
-function eventTable(story: readonly StoryLine[], { start }: ReplayedOutage): Blocks {
-  const rows = story
+function eventTable(narrative: readonly NarrativeLine[], { start }: ReplayedOutage): Blocks {
+  const rows = narrative
     .slice(0, EVENTS_MAX)
-    .map((line, i) => ({ ...line, isNew: line.time !== story[i - 1]?.time }));
+    .map((line, i) => ({ ...line, isNew: line.time !== narrative[i - 1]?.time }));
   const offset = (seconds: number): string => (seconds < 0 ? "" : "+") + formatDuration(seconds);
-  const omitted = story.length - rows.length;
+  const omitted = narrative.length - rows.length;
   return [
     table(
       "Timeline of events",

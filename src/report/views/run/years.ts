@@ -18,7 +18,7 @@ import {
 import type { RunData, ShownService } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 
-/** The yearly downtimes at which the table reads off the curves, in seconds. */
+/** The yearly downtimes at which the table lists the values of the curves, in seconds. */
 const LANDMARKS = [0, 60, 600, 3600, 4 * 3600, 12 * 3600, 86_400];
 
 export const YEARS_HEADING = {

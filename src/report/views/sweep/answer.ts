@@ -1,7 +1,7 @@
 /** The conclusion of a sweep: the selected or best design, and how certain that is. */
 
 import type { StoredSelection } from "../../../analysis/sweep/manifest.ts";
-import type { Verdict } from "../../../metrics/definitions/service/objective.ts";
+import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
 import {
   formatCount,
   formatDuration,
@@ -16,17 +16,17 @@ import type { Tone } from "../../document/document.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
 import { counted, designName } from "./names.ts";
 
-export interface Answer {
+export interface SweepAnswer {
   /** The first sentence is the conclusion. The others say how certain it is. */
   readonly sentences: readonly string[];
   readonly tone?: Tone;
   /** The design that the sentences name, if any. */
   readonly design?: DesignResult;
-  /** Whether that design is named for its cost or for its downtime. */
+  /** Whether `design` was chosen for its cost or for its downtime. */
   readonly goal: StoredSelection["goal"];
 }
 
-export function answerOf(data: SweepData): Answer {
+export function answerOf(data: SweepData): SweepAnswer {
   const { selection, interrupted } = data.run;
   if (selection === undefined) return answerWithoutSelection(data);
   const { goal, selected, decided } = selection;
@@ -35,7 +35,7 @@ export function answerOf(data: SweepData): Answer {
   const [conclusion, certainty] = sentencesOf(data, selection, design);
   const decidedTone = design === undefined ? "bad" : "good";
   return {
-    // An interrupted selection did not reach the replication limit, so advice to raise it would mislead.
+    // An interrupted selection never reached the replication limit, so do not advise raising it.
     sentences: [
       conclusion,
       ...(interrupted || certainty === undefined ? [] : [certainty]),
@@ -47,7 +47,7 @@ export function answerOf(data: SweepData): Answer {
   };
 }
 
-/** The index of the service whose downtime ranks the designs: the first with an SLO, or else the first. */
+/** Returns the index of the service that ranks the designs: the first with an SLO, or else the first. */
 export function rankedService({ designs: [design], run }: SweepData): number {
   const name = run.selection?.services[0] ?? design?.services.find(({ slo }) => slo !== undefined)?.name;
   return name === undefined ? 0 : Math.max(0, run.services.indexOf(name));
@@ -61,7 +61,7 @@ export function costsDiffer(designs: readonly DesignResult[]): boolean {
   return new Set(designs.map(({ cost }) => cost)).size > 1;
 }
 
-/** Sorts by cost or by the downtime of a service, lowest first. */
+/** Sorts designs by cost, or by the downtime of the service with index `by`, lowest first. */
 export function ranked(designs: readonly DesignResult[], by: "cost" | number): DesignResult[] {
   const key = ({ cost = Number.MAX_VALUE, services }: DesignResult): number =>
     by === "cost" ? cost : services[by].downtime.estimate;
@@ -116,7 +116,7 @@ function atLimit({ run }: SweepData): string {
   return `at the limit of ${formatCount(run.replications.per_point)} replications per design`;
 }
 
-/** Compares the replications used with giving every design as many as the one that received the most. */
+/** Reports the replications that a selection used, and the saving over equal runs of all designs. */
 function effort({ points }: StoredSelection): string {
   const counts = points.map(({ replications }) => replications);
   const total = counts.reduce((sum, count) => sum + count, 0);
@@ -127,9 +127,9 @@ function effort({ points }: StoredSelection): string {
   return `The selection used ${counted(total, "replication")} (${range} per design)${saving}.`;
 }
 
-function answerWithoutSelection(data: SweepData): Answer {
+function answerWithoutSelection(data: SweepData): SweepAnswer {
   const judged = data.designs.filter(hasSlo);
-  const having = (verdict: Verdict): DesignResult[] =>
+  const having = (verdict: SloVerdict): DesignResult[] =>
     judged.filter((design) => verdictOf(design) === verdict);
   const [met, missed, open] = [having("met"), having("missed"), having("undecided")];
   const priced = costsDiffer(data.designs) ? met.filter(({ cost }) => cost !== undefined) : [];
@@ -161,7 +161,7 @@ function answerWithoutSelection(data: SweepData): Answer {
 }
 
 /** Combines the verdicts of all SLOs of a design. */
-function verdictOf({ services }: DesignResult): Verdict {
+function verdictOf({ services }: DesignResult): SloVerdict {
   const verdicts = services.flatMap(({ slo }) => slo?.verdict ?? []);
   if (verdicts.includes("missed")) return "missed";
   return verdicts.includes("undecided") ? "undecided" : "met";

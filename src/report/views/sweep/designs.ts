@@ -25,25 +25,25 @@ import {
   numeric,
   quiet,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
-import type { DesignResult, ServiceResult, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
 import { withCi } from "../services.ts";
 import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
-import { type Answer, costsDiffer, ranked } from "./answer.ts";
+import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
 import { counted, parameterNames } from "./names.ts";
 
 /** The most services that a view lists, and the most designs or parameters that it lists for each. */
-export interface Limits {
+export interface SweepLimits {
   readonly services: number;
   readonly rows: number;
 }
 
 const CHART_ROWS_MAX = 10;
 
-/** A chart becomes logarithmic if the largest downtime exceeds the error budget by more than this factor. */
+/** A chart is logarithmic if the largest downtime is more than this many times the error budget. */
 const LINEAR_RATIO_MAX = 10;
 
 const STANDINGS: Readonly<Record<Standing, Cell | string>> = {
@@ -56,8 +56,8 @@ const STANDINGS: Readonly<Record<Standing, Cell | string>> = {
   alike: "identical to another",
 };
 
-/** One section per service. Beyond the limit, the best, the worst and the design of the answer remain. */
-export function designSections(data: SweepData, answer: Answer, limits: Limits): Blocks {
+/** Returns a table of designs per service. A long one keeps the best, the worst and the chosen design. */
+export function designSections(data: SweepData, answer: SweepAnswer, limits: SweepLimits): Blocks {
   const { designs, run } = data;
   const worst = Math.floor(limits.rows / 4);
   const best = limits.rows - worst;
@@ -97,8 +97,8 @@ export function moreServices({ run }: SweepData, shown: number, file: string): L
   return rest > 0 && quiet(`See ${file} for ${counted(rest, "more service")}.`);
 }
 
-/** The services of one design, side by side. */
-export function serviceTable(data: SweepData, design: DesignResult, limit: number): Table | undefined {
+/** Returns a table of the first `limit` services of one design. */
+export function serviceTable(data: SweepData, design: DesignResult, limit: number): TableBlock | undefined {
   return table(
     `Design ${design.number}`,
     design.services.slice(0, limit),
@@ -114,16 +114,16 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
   );
 }
 
-/** Charts the downtime of a service for the designs that rank closest to the design of the answer. */
-export function downtimeFigure(data: SweepData, answer: Answer, service: number): Figure {
+/** Charts the downtime of a service for the designs that rank closest to the chosen design. */
+export function downtimeFigure(data: SweepData, answer: SweepAnswer, service: number): Figure {
   const isByCost = answer.goal === "cheapest" && answer.design !== undefined && costsDiffer(data.designs);
-  const all = ranked(data.designs, isByCost ? "cost" : service);
-  const centered = (answer.design === undefined ? 0 : all.indexOf(answer.design)) - CHART_ROWS_MAX / 2;
-  const first = Math.max(0, Math.min(centered, all.length - CHART_ROWS_MAX));
-  const shown = all.slice(first, first + CHART_ROWS_MAX);
+  const sorted = ranked(data.designs, isByCost ? "cost" : service);
+  const centered = (answer.design === undefined ? 0 : sorted.indexOf(answer.design)) - CHART_ROWS_MAX / 2;
+  const first = Math.max(0, Math.min(centered, sorted.length - CHART_ROWS_MAX));
+  const shown = sorted.slice(first, first + CHART_ROWS_MAX);
   const order = `${isByCost ? "cheapest" : "lowest"} first`;
-  const range = `ranks ${first + 1} to ${first + shown.length} of ${formatCount(all.length)}`;
-  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data.run)} by design, ${order}${shown.length < all.length ? `: ${range}` : ""}`;
+  const range = `ranks ${first + 1} to ${first + shown.length} of ${formatCount(sorted.length)}`;
+  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data.run)} by design, ${order}${shown.length < sorted.length ? `: ${range}` : ""}`;
   return figure(
     title,
     () => drawDesigns(data, shown, answer.design, service, title),
@@ -131,7 +131,11 @@ export function downtimeFigure(data: SweepData, answer: Answer, service: number)
   );
 }
 
-function designTable(data: SweepData, designs: readonly DesignResult[], service: number): Table | undefined {
+function designTable(
+  data: SweepData,
+  designs: readonly DesignResult[],
+  service: number,
+): TableBlock | undefined {
   const hasCosts = costsDiffer(data.designs);
   const hasOneSlo = commonSlo(data.designs, service) !== undefined;
   const sloOf = ({
@@ -164,8 +168,8 @@ function designTable(data: SweepData, designs: readonly DesignResult[], service:
   ]);
 }
 
-/** The selection of the cheapest design tests the SLOs itself, so the verdicts of the CIs are left out. */
-function verdictCell({ run }: SweepData, design: DesignResult, { slo }: ServiceResult): Cell | undefined {
+/** Formats an SLO verdict. It is omitted when selecting the cheapest design, which tests SLOs itself. */
+function verdictCell({ run }: SweepData, design: DesignResult, { slo }: DesignService): Cell | undefined {
   if (slo === undefined || run.selection?.goal === "cheapest") return undefined;
   if (slo.verdict !== "undecided") return VERDICTS[slo.verdict];
   return { ...VERDICTS.undecided, interval: undecidedLabel(design.replications) };
@@ -184,7 +188,7 @@ function costCell({ currency }: SweepData, { cost }: DesignResult): string | und
   return cost === undefined ? undefined : formatMoney(cost, currency);
 }
 
-/** The only logarithmic scale is that of availability, on which the error budget is the SLO. */
+/** Charts the downtime of each design, or its availability if the range needs a logarithmic axis. */
 function drawDesigns(
   data: SweepData,
   designs: readonly DesignResult[],
@@ -234,7 +238,7 @@ function commonSlo(designs: readonly DesignResult[], service: number): number | 
   return others.length === 0 ? first : undefined;
 }
 
-/** The error budget in seconds per year. */
+/** Returns the error budget of the availability target `slo`, in seconds per year. */
 function budgetOf(slo: number): number {
   return (1 - slo) * YEAR;
 }

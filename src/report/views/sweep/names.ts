@@ -20,7 +20,7 @@ export function parameterNames({ run }: SweepData): string[] {
   return shortNames(run.parameters.map(({ name }) => name));
 }
 
-/** For example `3 (hosts.count=8, failure.mttr=5h)`. */
+/** Returns a design's number with its values, such as `3 (hosts.count=8, failure.mttr=5h)`. */
 export function designName(data: SweepData, { number, values }: DesignResult): string {
   const set = parameterNames(data).flatMap((name, i) =>
     values[i] === undefined ? [] : `${name}=${values[i]}`,
@@ -28,7 +28,7 @@ export function designName(data: SweepData, { number, values }: DesignResult): s
   return `${number} (${set.join(", ") || "baseline"})`;
 }
 
-/** For example `1 design` or `1,200 designs`. */
+/** Formats a count with its noun, such as `1 design` or `1,200 designs`. */
 export function counted(count: number, noun: string): string {
   return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

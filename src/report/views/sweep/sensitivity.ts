@@ -1,5 +1,5 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
-import type { Measure, Sensitivity } from "../../../analysis/sweep/sensitivity.ts";
+import type { Sensitivity, SensitivityMeasure } from "../../../analysis/sweep/sensitivity.ts";
 import { SENSITIVITY } from "../../../tables/tables.ts";
 import { type Formatted, formatDurationChange } from "../../../text/format/format.ts";
 import { inBrackets, roughly, TIME } from "../../../text/format/rough.ts";
@@ -12,26 +12,26 @@ import {
   numeric,
   quiet,
   section,
-  type Table,
+  type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
 import type { SweepData } from "../../read/sweep.ts";
 import { withCi } from "../services.ts";
-import { type Limits, moreServices } from "./designs.ts";
+import { moreServices, type SweepLimits } from "./designs.ts";
 import { counted, parameterNames } from "./names.ts";
 
 /** How the parameters are ranked for one kind of sweep. */
-interface Analysis {
-  readonly measure: Measure;
+interface RankingMethod {
+  readonly measure: SensitivityMeasure;
   readonly heading: string;
   /** The name of the measure in sentences and chart titles. */
   readonly term: string;
   readonly explanation: string;
-  readonly second?: { readonly measure: Measure; readonly heading: string };
+  readonly second?: { readonly measure: SensitivityMeasure; readonly heading: string };
 }
 
-const ANALYSES: readonly Analysis[] = [
+const METHODS: readonly RankingMethod[] = [
   {
     measure: "main_effect",
     heading: "main effect",
@@ -63,40 +63,40 @@ const ANALYSES: readonly Analysis[] = [
   },
 ];
 
-const SHARES: readonly Measure[] = ["main_effect", "S1", "ST"];
+const SHARES: readonly SensitivityMeasure[] = ["main_effect", "S1", "ST"];
 const CHART_ROWS_MAX = 10;
 
 /** The effects of the parameters on one service, largest first. */
-export interface Ranking extends Analysis {
+export interface Ranking extends RankingMethod {
   readonly service: string;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ParameterEffect[];
 }
 
-interface Effect extends Sensitivity {
+interface ParameterEffect extends Sensitivity {
   readonly label: string;
-  /** The second measure of the analysis, for the same parameter. */
+  /** The secondary sensitivity measure of the same parameter, such as the first-order Sobol index. */
   readonly second: Sensitivity | undefined;
 }
 
 /** Returns undefined if the sweep has no sensitivity measures for the service. */
 export function rankingOf(data: SweepData, service: string): Ranking | undefined {
   const rows = data.sensitivities.filter((row) => row.service === service);
-  const analysis = ANALYSES.find(({ measure }) => rows.some((row) => row.measure === measure));
-  if (analysis === undefined) return undefined;
+  const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
+  if (method === undefined) return undefined;
   const names = new Map(parameterNames(data).map((name, i) => [data.run.parameters[i].name, name]));
   const size = ({ estimate }: Sensitivity): number => (Number.isNaN(estimate) ? -1 : magnitude(estimate));
-  const magnitude = analysis.measure === "change" ? Math.abs : (estimate: number) => Math.max(0, estimate);
+  const magnitude = method.measure === "change" ? Math.abs : (estimate: number) => Math.max(0, estimate);
   const effects = rows
-    .filter(({ measure }) => measure === analysis.measure)
+    .filter(({ measure }) => measure === method.measure)
     .toSorted((a, b) => size(b) - size(a))
     .map((row) => ({
       ...row,
       label: (names.get(row.parameter) ?? row.parameter) + (row.value === null ? "" : `=${row.value}`),
       second: rows.find(
-        ({ measure, parameter }) => measure === analysis.second?.measure && parameter === row.parameter,
+        ({ measure, parameter }) => measure === method.second?.measure && parameter === row.parameter,
       ),
     }));
-  return { ...analysis, service, effects };
+  return { ...method, service, effects };
 }
 
 /** Names the parameter with the largest effect, and says whether the runner-up could be as large. */
@@ -109,7 +109,7 @@ export function largestEffect({ service, term, measure, effects: [first, second]
   return isClose ? `${sentence} The CIs do not rule out that ${second.label} has a larger effect.` : sentence;
 }
 
-export function sensitivitySections(data: SweepData, limits: Limits): Blocks {
+export function sensitivitySections(data: SweepData, limits: SweepLimits): Blocks {
   const sections = data.run.services.slice(0, limits.services).flatMap((service, i) => {
     const ranking = rankingOf(data, service);
     if (ranking === undefined) return [];
@@ -152,12 +152,12 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
   return figure(title, draw, effectTable(data, ranking, CHART_ROWS_MAX));
 }
 
-/** An effect without an interval gets no bar, because its size may be sampling error alone. */
-function effectTable(data: SweepData, ranking: Ranking, limit: number): Table | undefined {
+/** Tabulates the effects. One without a confidence interval gets no bar, as it may be sampling error. */
+function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlock | undefined {
   const { service, measure, heading, second, effects } = ranking;
   const sizes = effects.filter(hasInterval).map(({ estimate }) => Math.abs(estimate));
   const full = SHARES.includes(measure) ? 1 : Math.max(0, ...sizes);
-  const withBar = (effect: Effect): Cell => {
+  const withBar = (effect: ParameterEffect): Cell => {
     const size = measure === "change" ? Math.abs(effect.estimate) : effect.estimate;
     return { ...formatted(effect), bar: hasInterval(effect) && full > 0 ? clamped(size / full) : undefined };
   };
@@ -185,7 +185,7 @@ function hasInterval({ upper }: Sensitivity): boolean {
   return Number.isFinite(upper);
 }
 
-/** Sampling error can take the estimate of a share below 0 or above 1. */
+/** Clamps a share to the range from 0 to 1, which sampling error can make an estimate leave. */
 function clamped(share: number): number {
   return Math.min(1, Math.max(0, share));
 }

@@ -7,8 +7,8 @@ import { warningLine } from "../../../warnings/warning.ts";
 import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
 import type { StoredSweep, SweepData } from "../../read/sweep.ts";
 import { engineBanner } from "../warnings.ts";
-import { type Answer, answerOf, rankedService } from "./answer.ts";
-import { designSections, downtimeFigure, type Limits, moreServices, serviceTable } from "./designs.ts";
+import { answerOf, rankedService, type SweepAnswer } from "./answer.ts";
+import { designSections, downtimeFigure, moreServices, type SweepLimits, serviceTable } from "./designs.ts";
 import { counted } from "./names.ts";
 import { reproduceBlocks } from "./reproduce.ts";
 import {
@@ -19,18 +19,18 @@ import {
   sensitivitySections,
 } from "./sensitivity.ts";
 
-const TERMINAL_DESIGNS: Limits = { services: 6, rows: 16 };
-const TERMINAL_EFFECTS: Limits = { services: 3, rows: 20 };
-const REPORT: Limits = { services: 10, rows: 200 };
+const TERMINAL_DESIGNS: SweepLimits = { services: 6, rows: 16 };
+const TERMINAL_EFFECTS: SweepLimits = { services: 3, rows: 20 };
+const REPORT: SweepLimits = { services: 10, rows: 200 };
 
 /** The most services that get a chart in the report. */
 const CHARTS_MAX = 3;
 
-/** `replaced` is true if the sweep replaced an earlier result in `folder`. */
+/** Builds a sweep's terminal summary. `replaced` is true if it overwrote an earlier result in `folder`. */
 export function sweepSummary(data: SweepData, folder: string, replaced: boolean): Document {
   const { scenario, design, replications, timing } = data.run;
   const answer = answerOf(data);
-  // The designs of these two methods are only samples from which the sensitivity is estimated.
+  // Morris and Sobol designs are only sample points for the sensitivity estimates, so are not listed.
   const listsDesigns = design.kind !== "morris" && design.kind !== "sobol";
   const blocks = [
     text(quiet(setupText(data))),
@@ -48,7 +48,7 @@ export function sweepSummary(data: SweepData, folder: string, replaced: boolean)
   return { title: scenario.title, blocks };
 }
 
-/** Shows neither the timing nor the folder, so that identical sweeps have identical reports. */
+/** Builds a sweep's HTML report, without timing or folder so that equal sweeps give equal reports. */
 export function sweepReport(data: StoredSweep): Document {
   const { run, designs } = data;
   const answer = answerOf(data);
@@ -97,13 +97,16 @@ export function sweepReport(data: StoredSweep): Document {
   return { title: run.scenario.title, blocks };
 }
 
-/** The effects on the ranked service, if the purpose of the sweep is a sensitivity analysis. */
+/** Returns the parameter effects on the service that ranks the designs, or undefined for a grid sweep. */
 function leadingRanking(data: SweepData): Ranking | undefined {
   const { design, services } = data.run;
   return design.kind === "grid" ? undefined : rankingOf(data, services[rankedService(data)]);
 }
 
-function conclusion({ sentences: [first, ...others], tone }: Answer, ranking: Ranking | undefined): Blocks {
+function conclusion(
+  { sentences: [first, ...others], tone }: SweepAnswer,
+  ranking: Ranking | undefined,
+): Blocks {
   return text(ranking && largestEffect(ranking), { text: first, tone }, ...others);
 }
 

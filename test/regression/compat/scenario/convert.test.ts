@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseScenario, writtenIn } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
 
 const OLD = `# Two racks.
 name: shop
@@ -45,7 +45,7 @@ const converted = convertedOf(OLD);
 function convertedOf(text: string): string {
   return convert(
     text,
-    writtenIn(text, "shop.yaml").data,
+    parseRaw(text, "shop.yaml").data,
     languageFor("test/regression/compat/scenario/fixtures/shop.yaml"),
   );
 }
@@ -177,7 +177,7 @@ services:
     "Not carried over: commonCauses.flood\n",
   ])
     expect(text).toContain(line);
-  expect(compile(parseScenario(text, "chains.yaml")).mistakes[0].of).toBe("another");
+  expect(compile(parseScenario(text, "chains.yaml")).operatorErrors[0].of).toBe("another");
 });
 
 test("keeps disks where they were, and gives a store of any name the defaults of the platform's product", () => {

@@ -5,7 +5,7 @@ import { stringify } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { compile, parseScenario, writtenIn } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
 import { type Case, labelOf } from "./cases.ts";
 import { type Fields, fieldsOf } from "./fields.ts";
@@ -69,7 +69,7 @@ function converted(changes: Record<string, unknown>): { lost: string[]; fields: 
   const key = JSON.stringify(changes);
   const found = known.get(key);
   if (found !== undefined) return found;
-  const data = applyOverrides(writtenIn(TEXT, FILE).data, changes);
+  const data = applyOverrides(parseRaw(TEXT, FILE).data, changes);
   const text = convert(stringify(data), data, { ...languageFor(FILE), meaningOf: () => undefined });
   const lost = /^# Not carried over: (.*)/.exec(text)?.[1].split(", ") ?? [];
   const fields = text.includes("# Needs editing") ? {} : fieldsOf(compile(parseScenario(text, FILE)));

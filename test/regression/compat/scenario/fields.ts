@@ -86,12 +86,12 @@ export function fieldsOf(model: Any): Fields {
     probability,
     spread,
     trigger,
-    asOne,
+    jointFailure,
     multiplicities,
     ...cause
   } of model.commonCauses) {
     // Shared failures now have processes and rates of their own, so only their members and proportions can be compared.
-    const weights: number[] | undefined = asOne?.weights ?? multiplicities;
+    const weights: number[] | undefined = jointFailure?.weights ?? multiplicities;
     const members = cause.processes.map((index: number) =>
       named(model.processes[index].owner, model.processes[index].subject),
     );
@@ -162,8 +162,8 @@ function maintenanceOf(model: Any, cluster: number): Any {
     takes = policy.work,
     whenBlocked = policy.whenBlocked,
   } = model.changes[index];
-  const flaw = model.flaws.find(({ change }: Any) => change === index);
-  const mistakes = model.mistakes.filter(({ change }: Any) => change === index);
+  const flaw = model.badChanges.find(({ change }: Any) => change === index);
+  const operatorErrors = model.operatorErrors.filter(({ change }: Any) => change === index);
   const never = flaw?.after.parts?.[1];
   const isPartial = never?.kind === FIXED && never.a === Infinity;
   return {
@@ -181,11 +181,11 @@ function maintenanceOf(model: Any, cluster: number): Any {
       after: isPartial ? flaw.after.parts[0] : flaw.after,
       share: isPartial ? flaw.after.table[0] : 1,
     },
-    mistake: mistakes[0] && {
-      probability: mistakes[0].probability,
-      cause: mistakes[0].cause,
-      of: mistakes[0].of === "itself" ? "host" : "another",
-      processes: [...new Set(mistakes.flatMap(({ processes }: Any) => processes))],
+    mistake: operatorErrors[0] && {
+      probability: operatorErrors[0].probability,
+      cause: operatorErrors[0].cause,
+      of: operatorErrors[0].of === "itself" ? "host" : "another",
+      processes: [...new Set(operatorErrors.flatMap(({ processes }: Any) => processes))],
     },
   };
 }

@@ -1,10 +1,10 @@
 /** Files of 0.1.0 run directly: names, changes by old paths, errors at their lines, and the values in force. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { asText } from "../../../../src/analysis/live/as-text.ts";
-import { knobsOf } from "../../../../src/analysis/live/knobs.ts";
+import { exportYaml } from "../../../../src/analysis/live/export-yaml.ts";
+import { editableSettingsOf } from "../../../../src/analysis/live/editable-settings.ts";
 import { quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
-import { checkPaths, valuesAsIs } from "../../../../src/analysis/sweep/points.ts";
+import { checkPaths, baselineValuesOf } from "../../../../src/analysis/sweep/points.ts";
 import { loadScenario } from "../../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../../src/scenario/index.ts";
 import { warningsOn } from "../../../../src/warnings/warnings.ts";
@@ -228,22 +228,22 @@ test("a sweep knows old paths, also those that have a default", () => {
   ];
   const parameters = paths.map((name) => ({ name, paths: [name], values: [] }));
   checkPaths(parameters, open());
-  expect(valuesAsIs(parameters, open()).map((value) => value?.text)).toEqual(["10m", "15s", "1", "100ms"]);
+  expect(baselineValuesOf(parameters, open()).map((value) => value?.text)).toEqual(["10m", "15s", "1", "100ms"]);
   expect(quantityOf("2.5GHz")).toEqual({ value: 2.5e9, unit: "Hz" });
 });
 
 test("the live page changes old paths, and saves a file that opens", () => {
-  const knobs = knobsOf(open());
-  expect(knobs.map(({ path }) => path)).toEqual(
+  const settings = editableSettingsOf(open());
+  expect(settings.map(({ path }) => path)).toEqual(
     expect.arrayContaining([
       "clusters.prod.hosts.count",
       "clusters.edge.hosts.groups.right.count",
       "clusters.edge.hosts.failures.crash.mtbf",
     ]),
   );
-  const same = knobs.map(({ path, value }) => [path, Number.isNaN(Number(value)) ? value : Number(value)]);
+  const same = settings.map(({ path, value }) => [path, Number.isNaN(Number(value)) ? value : Number(value)]);
   expect(compile(open(Object.fromEntries(same)))).toEqual(compile(open()));
-  const { scenario } = asText(open({ "quorums.etcd.electionTimeout": "5s" }), [
+  const { scenario } = exportYaml(open({ "quorums.etcd.electionTimeout": "5s" }), [
     { at: 60_000, verb: "fail", part: "rack-1", lasts: 600_000 },
   ]);
   expect(compile(open({}, scenario))).toMatchObject({

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseScenario, writtenIn } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
 
 const FILE = "shop.yaml";
 
@@ -165,7 +165,7 @@ const VARIANTS: Record<string, Variant> = {
 const language = languageFor(FILE);
 
 function convertedOf(text: string, by = language): string {
-  return convert(text, writtenIn(text, FILE).data, by);
+  return convert(text, parseRaw(text, FILE).data, by);
 }
 
 const withVariants = (variants: string) => `${OLD}variants:\n${variants}`;

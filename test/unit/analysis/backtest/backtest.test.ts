@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { figuresOf } from "../../../../src/text/logs/figures.ts";
+import { outageStatistics } from "../../../../src/text/logs/statistics.ts";
 import { zoneCalled } from "../../../../src/text/logs/zones.ts";
 import { DAY, HOUR, YEAR } from "../../../../src/text/units.ts";
 import { range } from "../../text/logs/prometheus.ts";
@@ -32,7 +32,7 @@ test("the figures of some outages", () => {
     [1, 3200, 3300],
   ];
   // Failures: the first two, the third, the last two (of one part). At 650 three are down.
-  expect(figuresOf(spans.map(([part, start, end]) => ({ part, start, end, cause: "" })))).toEqual([
+  expect(outageStatistics(spans.map(([part, start, end]) => ({ part, start, end, cause: "" })))).toEqual([
     3, 101, 6651, 1, 3,
   ]);
 });

@@ -1,18 +1,18 @@
 /** Logs to test with, and backtests without threads. */
-import { type BacktestOptions, judged } from "../../../../src/analysis/backtest/backtest.ts";
-import { setupOf } from "../../../../src/analysis/backtest/histories.ts";
+import { type BacktestOptions, testObservation } from "../../../../src/analysis/backtest/backtest.ts";
+import { setupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { observe } from "../../../../src/analysis/backtest/observation.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { partNames } from "../../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { modelIn } from "../../../../src/scenario/uncertainty/worlds.ts";
-import { worldOf } from "../../../../src/statistics/uncertainty/worlds.ts";
+import { sampledModel } from "../../../../src/scenario/uncertainty/sampled-model.ts";
+import { parameterSampleOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../../../src/text/format/grouped.ts";
 import { readLog } from "../../../../src/text/logs/read.ts";
 import { UTC } from "../../../../src/text/logs/zones.ts";
 import { YEAR } from "../../../../src/text/units.ts";
-import { BacktestSimulator, type History } from "../../../../workers/backtest-task.ts";
+import { BacktestSimulator, type SimulatedLog } from "../../../../workers/backtest-task.ts";
 
 /** Monday, 6 January 2025; and a year from then. */
 export const MONDAY = Date.UTC(2025, 0, 6) / 1000;
@@ -51,7 +51,7 @@ export function drawing(model: Model): (year: number) => Row[] {
   const known = model.unknowns === undefined ? simulationOf(model) : undefined;
   return (year) => {
     rows = [];
-    const simulation = known ?? simulationOf(modelIn(model, `world ${year}`, 0));
+    const simulation = known ?? simulationOf(sampledModel(model, `world ${year}`, 0));
     simulation.run("log", year);
     simulation.take();
     return rows.filter(([name]) => !instances.has(name));
@@ -63,14 +63,14 @@ export function tested(
   model: Model,
   text: string,
   told: Partial<BacktestOptions> = {},
-  others?: readonly History[],
+  others?: readonly SimulatedLog[],
 ) {
   const options = { names: {}, shortest: 60, seed: "1", zone: UTC, workers: 1, ...told };
   const observation = observe(model, readLog(text, { namedBy: "command" }), options);
   const simulator = new BacktestSimulator(setupOf(model, observation, options));
   const replications = Array.from({ length: told.histories ?? 200 }, (_, i) => i);
-  const histories = others ?? grouped(replications, worldOf).flatMap(([, all]) => simulator.run(all));
-  const result = judged(observation, histories);
+  const histories = others ?? grouped(replications, parameterSampleOf).flatMap(([, all]) => simulator.run(all));
+  const result = testObservation(observation, histories);
   const figure = (subject: string, measure: string) => {
     const found = result.subjects
       .find(({ name }) => name === subject)
@@ -90,7 +90,7 @@ export function alarms(
   sharing = 1,
 ): number {
   const draw = drawing(truth);
-  let histories: readonly History[] | undefined;
+  let histories: readonly SimulatedLog[] | undefined;
   let count = 0;
   for (let year = 0; year < years; year++) {
     const result = tested(

@@ -6,7 +6,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { compareVariants, type Difference } from "../../../../src/analysis/compare/comparison.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
 import { cases } from "../../../support/cases.ts";
 import { found } from "../../../support/found.ts";
@@ -41,7 +41,7 @@ function comparisonsOf(text: string, comparisons: number, replications: number):
       for (let replication = 0; replication < replications; replication++) {
         simulations[i].run(`comparison ${comparison}`, replication);
       }
-      const record = new ExperimentRecord(recordedModel(model));
+      const record = new RunAccumulator(summarizeModel(model));
       record.add(simulations[i].take());
       return record;
     });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import {
-  analyse,
+  analyze,
   distributionOf,
-  FAILURES_TO_TELL,
+  FAILURES_TO_COMPARE,
   verdictOn,
 } from "../../../../src/analysis/fit/analysis.ts";
 import { durationText, fragmentLines, scenarioDistribution } from "../../../../src/analysis/fit/fragment.ts";
-import type { Observed } from "../../../../src/analysis/fit/observed.ts";
+import type { ObservedTimes } from "../../../../src/analysis/fit/observed.ts";
 import {
   type Distribution,
   exponential,
@@ -22,7 +22,7 @@ import { Draws, lifetimesOf } from "../../statistics/fit/data.ts";
 const OPTIONS = { confidence: 0.95, seed: "1", simulations: 99 };
 const HOUR = 3600;
 
-function observed(ended: number[], censored: number[] = [], key: Observed["key"] = "lifetime"): Observed {
+function observed(ended: number[], censored: number[] = [], key: ObservedTimes["key"] = "lifetime"): ObservedTimes {
   return {
     key,
     title: key,
@@ -33,7 +33,7 @@ function observed(ended: number[], censored: number[] = [], key: Observed["key"]
   };
 }
 
-function drawn(distribution: Distribution, n: number, censoring?: Distribution): Observed {
+function drawn(distribution: Distribution, n: number, censoring?: Distribution): ObservedTimes {
   const draws = new Draws();
   draws.seed("analysis", n);
   const { ended, censored } = draws.sample(n, distribution, censoring);
@@ -68,7 +68,7 @@ describe("the fragment", () => {
     ["lognormal", lognormal(2000 * HOUR, 0.001)],
     ["gamma", gamma(3, 500 * HOUR)],
   ])("is read by the scenario as the fitted distribution, to four digits: %s %#", (name, truth) => {
-    const { fits } = analyse(drawn(truth, 100), OPTIONS);
+    const { fits } = analyze(drawn(truth, 100), OPTIONS);
     const fit = fits.find(({ family }) => family.name === name);
     const made = fit && scenarioDistribution(fit);
     if (fit === undefined || made === undefined) throw new Error("no fit");
@@ -84,9 +84,9 @@ describe("the fragment", () => {
   });
 
   test("holds what there is to paste, and says in a comment what there is not", () => {
-    const lifetimes = analyse(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
-    const none = analyse(observed([], [HOUR], "repair"), OPTIONS);
-    const same = analyse(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
+    const lifetimes = analyze(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
+    const none = analyze(observed([], [HOUR], "repair"), OPTIONS);
+    const same = analyze(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
     expect(fragmentLines([lifetimes, none])).toEqual([
       expect.stringMatching(
         /^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: \{unknown: [\d.]+d\.\.[\d.]+d\}\}\}$/,
@@ -116,7 +116,7 @@ describe("the verdict", () => {
       ["weibull", weibull(0.6, HOUR)],
       ["lognormal", lognormal(HOUR, 1.2)],
     ] as const) {
-      const analysis = analyse(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
+      const analysis = analyze(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
       expect(analysis.verdict).toMatchObject({ kind: "fits", take: { family: { name } } });
       expect(verdictText(analysis)).toMatch(/fits best: it has the lowest AIC and passes/);
     }
@@ -124,7 +124,7 @@ describe("the verdict", () => {
 
   test("takes the first that fits, unless it is hopelessly behind; names those that are as good", () => {
     const data = lifetimesOf(Array.from({ length: 20 }, (_, i) => 1 + i));
-    const { fits } = analyse(observed([...data.ended]), OPTIONS);
+    const { fits } = analyze(observed([...data.ended]), OPTIONS);
     /** The families in this order, so far behind the first, with these p. */
     const verdict = (...given: [behind: number, p: number][]) =>
       verdictOn(
@@ -160,45 +160,45 @@ describe("the verdict", () => {
   test("says that none fits a mixture of quick and slow ones", () => {
     const quick = drawn(lognormal(60, 0.3), 100).ended;
     const slow = drawn(lognormal(100 * HOUR, 0.3), 100).ended;
-    const analysis = analyse(observed([...quick, ...slow]), OPTIONS);
+    const analysis = analyze(observed([...quick, ...slow]), OPTIONS);
     expect(analysis.verdict.kind).toBe("none-fits");
     expect(fragmentLines([analysis])[0]).toMatch(/^# Poor fit/);
   });
 
   test("does not rank families with too few failures: the exponential", () => {
-    const analysis = analyse(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
+    const analysis = analyze(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
-    expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_TELL} failures, but the data have 9`);
+    expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_COMPARE} failures, but the data have 9`);
   });
 
   test("nothing ended: the mean's one-sided bound, total time / 3.0", () => {
-    const analysis = analyse(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
+    const analysis = analyze(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
     expect(analysis.verdict.kind).toBe("nothing-ended");
     expect(analysis.meanBound?.lower).toBeCloseTo((30 * HOUR) / -Math.log(0.05), 6);
     expect(verdictText(analysis)).toMatch(/mean is above 10 h 1 min/);
   });
 
   test("one failure, all equal, all 0", () => {
-    expect(analyse(observed([HOUR]), OPTIONS).verdict.kind).toBe("too-few");
-    expect(analyse(observed([HOUR, HOUR, HOUR]), OPTIONS).verdict).toEqual({
+    expect(analyze(observed([HOUR]), OPTIONS).verdict.kind).toBe("too-few");
+    expect(analyze(observed([HOUR, HOUR, HOUR]), OPTIONS).verdict).toEqual({
       kind: "all-equal",
       value: HOUR,
     });
     // Something that lasted longer gives even equal ones an estimate.
-    expect(analyse(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
-    expect(analyse(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
-    expect(fragmentLines([analyse(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
+    expect(analyze(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
+    expect(analyze(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
+    expect(fragmentLines([analyze(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
   });
 
   test("a duration of 0 is half the shortest other one, and that is told", () => {
-    const { data, notes } = analyse(observed([0, 4, 6]), OPTIONS);
+    const { data, notes } = analyze(observed([0, 4, 6]), OPTIONS);
     expect([...(data?.ended ?? [])]).toEqual([2, 4, 6]);
     expect(notes.join()).toMatch(/The duration is 0 for 1 of 3 failures/);
   });
 
   test("times rounded to few values are told of", () => {
     const rounded = Array.from({ length: 30 }, (_, i) => (1 + (i % 5)) * HOUR);
-    expect(analyse(observed(rounded), OPTIONS).notes.join()).toMatch(
+    expect(analyze(observed(rounded), OPTIONS).notes.join()).toMatch(
       /30 failures have only 5 distinct durations/,
     );
   });
@@ -206,7 +206,7 @@ describe("the verdict", () => {
 
 test("the same seed gives the same result, another seed another", () => {
   const data = drawn(weibull(1, HOUR), 40);
-  const p = (seed: string) => analyse(data, { ...OPTIONS, seed }).fits.map(({ goodness }) => goodness.p);
+  const p = (seed: string) => analyze(data, { ...OPTIONS, seed }).fits.map(({ goodness }) => goodness.p);
   expect(p("1")).toEqual(p("1"));
   expect(p("1")).not.toEqual(p("2"));
 });
@@ -214,7 +214,7 @@ test("the same seed gives the same result, another seed another", () => {
 describe("from five years of data no mean of thousands of years is proposed", () => {
   const YEAR = 365 * 86_400;
   const proposed = (years: number[], running: number) => {
-    const observed: Observed = {
+    const observed: ObservedTimes = {
       key: "lifetime",
       title: "",
       ended: years.map((time) => time * YEAR),
@@ -222,7 +222,7 @@ describe("from five years of data no mean of thousands of years is proposed", ()
       unit: "h",
       words: { ended: ["failure", "failures"], censored: "still running" },
     };
-    const analysis = analyse(observed, { confidence: 0.95, seed: "1", simulations: 19 });
+    const analysis = analyze(observed, { confidence: 0.95, seed: "1", simulations: 19 });
     return { analysis, lines: fragmentLines([analysis]).filter((line) => !line.startsWith("#")) };
   };
 

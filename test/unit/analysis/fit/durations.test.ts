@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type GivenColumns, isRepairColumn, unitOfName } from "../../../../src/analysis/fit/columns.ts";
+import { type SpecifiedColumns, isRepairColumn, unitOfName } from "../../../../src/analysis/fit/columns.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 
-const read = (text: string, given: GivenColumns = {}, unit?: string) => readDurations(text, given, unit);
+const read = (text: string, given: SpecifiedColumns = {}, unit?: string) => readDurations(text, given, unit);
 
 test("numbers with the unit told, what was running, and counts", () => {
   const { observed, columns } = read(

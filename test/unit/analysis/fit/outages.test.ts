@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Reading } from "../../../../src/analysis/fit/observed.ts";
+import type { FitInput } from "../../../../src/analysis/fit/observed.ts";
 import { type Fleet, readOutages } from "../../../../src/analysis/fit/outages.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 import { lognormal, sample, weibull } from "../../../../src/kernel/distributions.ts";
@@ -15,12 +15,12 @@ const HOUR = 3600;
 function read(
   text: string,
   given: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
-): Reading {
+): FitInput {
   const [from, until] = [given.from, given.until].map((time) => parseIsoTime(time ?? "")?.seconds);
   return readOutages(readLog(text, { namedBy: "command" }), { ...given, from, until });
 }
 
-function hours(reading: Reading, key: "lifetime" | "repair") {
+function hours(reading: FitInput, key: "lifetime" | "repair") {
   const observed = reading.observed.find((one) => one.key === key);
   const sorted = (times: readonly number[] = []) => times.map((time) => time / HOUR).sort((a, b) => a - b);
   return { ended: sorted(observed?.ended), censored: sorted(observed?.censored) };
@@ -179,7 +179,7 @@ describe("logs written from known distributions give these back: intervals hold 
     expect(Math.abs(sigma / LOGS - 0.95)).toBeLessThan(band);
   });
 
-  function both(reading: Reading) {
+  function both(reading: FitInput) {
     const data = (key: "lifetime" | "repair") => {
       const observed = reading.observed.find((one) => one.key === key);
       // Zeros: less than a minute, half a minute on average.

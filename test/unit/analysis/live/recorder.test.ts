@@ -2,19 +2,19 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
-  type Act,
+  type InjectedFault,
   instantAfter,
   sameUntil,
   scriptOf,
   secondsOf,
-  withAct,
-} from "../../../../src/analysis/live/acts.ts";
+  withFault,
+} from "../../../../src/analysis/live/injected-faults.ts";
 import { Recorder } from "../../../../src/analysis/live/recorder.ts";
-import { Tape } from "../../../../src/analysis/live/tape.ts";
+import { StateLog } from "../../../../src/analysis/live/state-log.ts";
 import { overviewOf } from "../../../../src/analysis/replay/replay.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { Story } from "../../../../src/report/narrative/story.ts";
+import { IncidentNarrative } from "../../../../src/report/narrative/incident-narrative.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 import { modelOf } from "../../../behaviour/timelines/story.ts";
 import { cases, provedTest } from "../../../support/cases.ts";
@@ -38,14 +38,14 @@ type Wishes = typeof wishes extends fc.Arbitrary<infer T> ? T : never;
 /** Does one after the other as a person would: looks ahead, tries something else, takes that back. */
 function play(model: Model, all: Wishes) {
   const recorder = new Recorder(model, HISTORY);
-  const tape = new Tape(recorder.opening.moment);
+  const tape = new StateLog(recorder.opening.moment);
   let { events } = recorder.opening;
-  let acts: Act[] = [];
+  let faults: InjectedFault[] = [];
   let until = 0;
-  const change = (next: Act[]) => {
-    until = Math.min(until, sameUntil(acts, next));
-    acts = next;
-    recorder.setActs(acts);
+  const change = (next: InjectedFault[]) => {
+    until = Math.min(until, sameUntil(faults, next));
+    faults = next;
+    recorder.setFaults(faults);
     tape.cutAfter(until);
     events = events.filter(({ time }) => time <= until);
     for (const patience of [0, Infinity]) {
@@ -53,34 +53,34 @@ function play(model: Model, all: Wishes) {
       tape.append(stretch.changes);
       events = events.concat(stretch.events);
       until = stretch.until;
-      recorder.lookAhead(until / 3, acts, 3600);
+      recorder.lookAhead(until / 3, faults, 3600);
     }
   };
   for (const { kind, which, second, lasts, how } of all) {
     const part = model[kind][which % model[kind].length]?.name;
-    if (part === undefined || acts.some((act) => act.part === part)) continue;
-    const canBeEmptied =
+    if (part === undefined || faults.some((fault) => fault.part === part)) continue;
+    const canBeDrained =
       kind === "hosts" &&
       model.clusters[model.hosts[which % model.hosts.length].cluster].instances.length > 0;
-    const verb = how === "maintain" && canBeEmptied ? "maintain" : "fail";
-    const [before, act] = [acts, { verb, part, lasts, at: instantAfter(second, acts) } as const];
-    change([...before, { verb: "fail", part: model.hosts[0].name, at: act.at + 5000 }]);
-    change([...before, act]);
+    const verb = how === "maintain" && canBeDrained ? "maintain" : "fail";
+    const [before, fault] = [faults, { verb, part, lasts, at: instantAfter(second, faults) } as const];
+    change([...before, { verb: "fail", part: model.hosts[0].name, at: fault.at + 5000 }]);
+    change([...before, fault]);
     if (how === "mend")
       change([
         ...before,
-        { ...act, mendedAfter: instantAfter(second + (lasts ?? 1e7) / 2000, acts) - act.at },
+        { ...fault, repairedAfter: instantAfter(second + (lasts ?? 1e7) / 2000, faults) - fault.at },
       ]);
   }
-  change(acts);
-  return { acts, tape, story: new Story(events) };
+  change(faults);
+  return { faults, tape, story: new IncidentNarrative(events) };
 }
 
 /** Returns how many outages were compared. */
 function expectAsScripted(modelWith: (script: unknown[]) => Model, all: Wishes): number {
   const model = modelWith([]);
-  const { acts, tape, story } = play(model, all);
-  const scripted = modelWith(scriptOf(acts, model.horizon));
+  const { faults, tape, story } = play(model, all);
+  const scripted = modelWith(scriptOf(faults, model.horizon));
   const watched = story.outages
     .filter(({ from, to }) => Math.min(to, model.horizon) > from)
     .map(({ part, from, to }) => `${part} ${from} ${Math.min(to, model.horizon) - from}`);
@@ -142,11 +142,11 @@ test("what is seen ahead is what then happens, if nothing else fails", () => {
   const model = compile(parseScenario(text, "t.yaml", { only: "script", horizon: "5d" }));
   const recorder = new Recorder(model, HISTORY);
   for (const part of ["rack-1", "tor-2", "array", "prod/vcenter-1"]) {
-    const act = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
-    recorder.setActs([]);
-    const [ahead] = recorder.lookAhead(secondsOf(act.at), [act], 4 * 86_400);
-    recorder.setActs([act]);
-    const { outages } = new Story(recorder.record(0, Infinity).events);
+    const fault = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
+    recorder.setFaults([]);
+    const [ahead] = recorder.lookAhead(secondsOf(fault.at), [fault], 4 * 86_400);
+    recorder.setFaults([fault]);
+    const { outages } = new IncidentNarrative(recorder.record(0, Infinity).events);
     expect(ahead.length).toBeGreaterThan(0);
     model.services.forEach(({ name }, index) => {
       const down = outages.reduce((sum, one) => sum + (one.part === name ? one.to - one.from : 0), 0);
@@ -170,8 +170,8 @@ test("a forecast knows when what is broken now is mended, and nothing of later b
     services: { any: { needs: "1 of host" } },
   });
   const recorder = new Recorder(model, HISTORY);
-  recorder.setActs([
-    { verb: "fail", part: "c/host-01", at: 1000, mendedAfter: 99_000 },
+  recorder.setFaults([
+    { verb: "fail", part: "c/host-01", at: 1000, repairedAfter: 99_000 },
     { verb: "fail", part: "c/host-01", at: 200_000 },
   ]);
   expect(recorder.lookAhead(10, [{ verb: "fail", part: "c/host-02" }], 1000)).toEqual([
@@ -180,12 +180,12 @@ test("a forecast knows when what is broken now is mended, and nothing of later b
 });
 
 test("a break replaces only those of its part that begin while it lasts", () => {
-  const act = (part: string, second: number): Act => ({
+  const fault = (part: string, second: number): InjectedFault => ({
     verb: "fail",
     part,
     at: 1000 * second,
     lasts: 10_000,
   });
-  const kept = [act("a", 1), act("b", 25), act("a", 31)];
-  expect(withAct([...kept, act("a", 25)], act("a", 20))).toEqual([...kept, act("a", 20)]);
+  const kept = [fault("a", 1), fault("b", 25), fault("a", 31)];
+  expect(withFault([...kept, fault("a", 25)], fault("a", 20))).toEqual([...kept, fault("a", 20)]);
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { worstHistory } from "../../../../src/analysis/replay/worst-history.ts";
+import { worstSamplePath } from "../../../../src/analysis/replay/worst-case.ts";
 import { worstOutage } from "../../../../src/analysis/replay/worst-outage.ts";
-import { howSeldom } from "../../../../src/report/how-seldom.ts";
+import { returnPeriodText } from "../../../../src/report/return-period.ts";
 import { writeReport } from "../../../../src/report/write.ts";
 import { readStoredRun } from "../../../../src/runner/stored-run.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
@@ -21,13 +21,13 @@ const modelOf = (text: string) => compile(parseScenario(text, "small.yaml"));
 
 describe("worstHistory", () => {
   test("is the replication with most downtime, with what led to its longest outage and nothing else", async () => {
-    const { record } = await runInto(inFolder("run"), TWO_OF_THREE);
-    const shares = [...record.services[0].downtimeShares.values()];
+    const { accumulator } = await runInto(inFolder("run"), TWO_OF_THREE);
+    const shares = [...accumulator.services[0].downtimeShares.values()];
     const worst = shares.indexOf(Math.max(...shares));
-    const history = await worstHistory(run(TWO_OF_THREE), "two-of-three");
+    const history = await worstSamplePath(run(TWO_OF_THREE), "two-of-three");
     expect(history?.replication).toBe(worst);
     expect(history?.of).toBe(20);
-    expect(history?.downtime).toBeCloseTo(Math.max(...shares) * record.services[0].observed, 6);
+    expect(history?.downtime).toBeCloseTo(Math.max(...shares) * accumulator.services[0].observed, 6);
     const own = history?.overview.outages.filter(({ service }) => service === "two-of-three") ?? [];
     expect(history?.longest.duration).toBe(Math.max(...own.map(({ duration }) => duration)));
     const { incident, contributing = [] } = history?.longest ?? {};
@@ -41,15 +41,15 @@ describe("worstHistory", () => {
     const text =
       "only: script\nscript: [{at: 10d, fail: host-01, for: 1h}]\nclusters: {site: {platform: plain, hosts: {host: {count: 1}}}}\nservices: {one: {needs: site}}\n";
     await runInto(inFolder("run"), text, { replications: 3 });
-    expect(await worstHistory(run(text, 3), "one")).toMatchObject({ replication: 0, of: 3 });
+    expect(await worstSamplePath(run(text, 3), "one")).toMatchObject({ replication: 0, of: 3 });
   });
 
   test("is none when the service was never down, or when the table is of another history", async () => {
     await runInto(inFolder("run"), TWO_OF_THREE, { replications: 3 });
     const never = TWO_OF_THREE.replace("mtbf: 1000h, mttr: 20h", "mtbf: 100000y, mttr: 1h");
-    expect(await worstHistory(run(TWO_OF_THREE, 3, "another"), "two-of-three")).toBeUndefined();
+    expect(await worstSamplePath(run(TWO_OF_THREE, 3, "another"), "two-of-three")).toBeUndefined();
     await runInto(inFolder("run"), never, { replications: 3 });
-    expect(await worstHistory(run(never, 3), "two-of-three")).toBeUndefined();
+    expect(await worstSamplePath(run(never, 3), "two-of-three")).toBeUndefined();
   });
 });
 
@@ -59,7 +59,7 @@ describe("where failures were forced", () => {
     const stored = readStoredRun(inFolder("run"));
     const worst = await worstOutage(stored, "pair");
     expect(worst?.branch).toBeDefined();
-    const history = await worstHistory(stored, "pair");
+    const history = await worstSamplePath(stored, "pair");
     expect(history?.longest).toMatchObject({ start: worst?.start, duration: worst?.duration });
     expect(history?.branch?.number).toBe(worst?.branch);
     expect(history?.apart).toBe(worst?.apart);
@@ -68,7 +68,7 @@ describe("where failures were forced", () => {
     expect(crashed?.sort()).toEqual(["site/host-01", "site/host-02"]);
     const { file } = await writeReport(inFolder("run"));
     const page = readFileSync(file, "utf8").replaceAll("\u00a0", " ");
-    expect(page).toContain(howSeldom("pair", worst?.duration ?? 0, worst?.apart ?? 0));
+    expect(page).toContain(returnPeriodText("pair", worst?.duration ?? 0, worst?.apart ?? 0));
   });
 });
 

@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import {
   createDesign,
   overridesOfPoint,
-  type Plan,
+  type SweepPlan,
   pointText,
   rowsOfPlan,
 } from "../../../../src/analysis/sweep/design.ts";
 import {
   type Parameter,
   quantityOf,
-  type Range,
+  type ParameterRange,
   type Value,
 } from "../../../../src/analysis/sweep/parameter.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
@@ -20,12 +20,12 @@ const list = (name: string, ...values: (string | number)[]): Parameter => ({
   paths: [name],
   values: values.map(value),
 });
-const range = (name: string, more: Partial<Range>): Parameter => ({
+const range = (name: string, more: Partial<ParameterRange>): Parameter => ({
   name,
   paths: [name],
   values: { low: 0, high: 1, unit: "", isWhole: false, isLogarithmic: false, ...more },
 });
-const design = (plan: Plan, ...parameters: Parameter[]) =>
+const design = (plan: SweepPlan, ...parameters: Parameter[]) =>
   createDesign(plan, parameters, sweepRandom("1", "design"));
 const numbersOf = (points: readonly (readonly (Value | undefined)[])[], parameter = 0) =>
   points.map((point) => point[parameter]?.quantity?.value);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { GROUPS, PointRecord } from "../../../../src/analysis/sweep/point-record.ts";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { runTask } from "../../../../workers/task.ts";
 import { GivenSimulator, NAMELESS, YEAR } from "../../../support/simulator.ts";
@@ -42,7 +42,7 @@ test.each([true, false])("estimates are those of a run (rare outages: %s)", (eve
     { name: "first", objective: Number.NaN },
     { name: "second", objective: 0.999 },
   ];
-  const record = new ExperimentRecord({ ...MODEL, services, causes: [], ...NAMELESS, instances: 0 });
+  const record = new RunAccumulator({ ...MODEL, services, causes: [], ...NAMELESS, instances: 0 });
   record.add(simulator.take());
   const [first, second] = estimate(record, 0.95).services;
   const point = resultOf(everything, [64, 36]);

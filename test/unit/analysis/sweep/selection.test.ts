@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Candidate } from "../../../../src/analysis/sweep/candidates.ts";
+import type { SweepCandidate } from "../../../../src/analysis/sweep/candidates.ts";
 import { createSelector } from "../../../../src/analysis/sweep/selection.ts";
 import type { Selector } from "../../../../src/analysis/sweep/selector.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "../../statistics/random.ts";
@@ -12,7 +12,7 @@ interface Given {
   readonly services: readonly { readonly objective: number; readonly mtbf: number; readonly mttr: number }[];
 }
 
-const candidateOf = ({ cost, services }: Given): Candidate => ({
+const candidateOf = ({ cost, services }: Given): SweepCandidate => ({
   services: services.map(({ objective }, i) => ({ name: `s${i}`, objective })),
   ...(cost !== undefined && { cost: { total: cost, currency: "EUR", period: YEAR } }),
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createDesign, type Design, type Plan } from "../../../../src/analysis/sweep/design.ts";
+import { createDesign, type DesignMatrix, type SweepPlan } from "../../../../src/analysis/sweep/design.ts";
 import { type Parameter, quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
 import { PointRecord, type PointResult } from "../../../../src/analysis/sweep/point-record.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
@@ -16,7 +16,7 @@ const parameters: Parameter[] = ["a", "b"].map((name) => ({
 const MODEL = { services: [{}], warmUp: 0, horizon: YEAR };
 
 /** Downtime a year is 1000 a + 100 b s, or 5000 s as it is, and as much more as the number of the replication. */
-function resultsOf({ points }: Design, replications: (point: number) => number): PointResult[] {
+function resultsOf({ points }: DesignMatrix, replications: (point: number) => number): PointResult[] {
   return points.map(([a, b], point) => {
     const own =
       a === undefined && b === undefined
@@ -31,7 +31,7 @@ function resultsOf({ points }: Design, replications: (point: number) => number):
   });
 }
 
-function measure(plan: Plan, replications: (point: number) => number, asked = 40) {
+function measure(plan: SweepPlan, replications: (point: number) => number, asked = 40) {
   const design = createDesign(plan, parameters, sweepRandom("1", "design"));
   const points = resultsOf(design, replications);
   const isComplete = points.map((point) => point.replications === asked);

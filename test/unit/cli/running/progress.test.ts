@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ProgressPrinter } from "../../../../src/cli/running/progress.ts";
-import { forTerminal } from "../../../../src/report/terminal/own-codes.ts";
+import { forTerminal } from "../../../../src/report/terminal/trusted-codes.ts";
 import type { Progress } from "../../../../src/runner/pool/progress.ts";
 
 class Output {

@@ -1,6 +1,6 @@
 /** Incidents and blame of a model, put together as `Observers` does it. */
 
-import { Blame } from "../../../../src/engine/attribution/blame.ts";
+import { OutageAttribution } from "../../../../src/engine/attribution/outage-attribution.ts";
 import { PartTimes } from "../../../../src/engine/attribution/part-times.ts";
 import { Reasons } from "../../../../src/engine/attribution/reasons.ts";
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
@@ -14,5 +14,5 @@ export function incidentsOf(context: Context) {
 export function blameOf(context: Context) {
   const { partTimes, incidents } = incidentsOf(context);
   const reasons = new Reasons(context, { dataSetOf: () => -1, visitHolders: () => undefined });
-  return { incidents, blame: new Blame(context, reasons, incidents, partTimes) };
+  return { incidents, blame: new OutageAttribution(context, reasons, incidents, partTimes) };
 }

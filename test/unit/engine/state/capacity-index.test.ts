@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  type Accepts,
+  type HostFilter,
   CapacityIndex,
   fitsInto,
   HostSearch,
-  OUT,
+  EXCLUDED,
 } from "../../../../src/engine/state/capacity-index.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 
 const ALL = () => true;
 const upTo = (count: number) => Array.from({ length: count }, (_, host) => host);
-const best = (index: CapacityIndex, cpu: number, memory: number, accepts: Accepts) =>
+const best = (index: CapacityIndex, cpu: number, memory: number, accepts: HostFilter) =>
   new HostSearch().best([index], cpu, memory, accepts);
 
 interface Free {
@@ -29,7 +29,7 @@ function scan(
 ): number {
   let best = -1;
   free.forEach((host, position) => {
-    const isCandidate = host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > OUT;
+    const isCandidate = host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > EXCLUDED;
     if (!isCandidate || !accepts(position)) return;
     if (best < 0 || host.score > free[best].score) best = position;
   });
@@ -39,7 +39,7 @@ function scan(
 /** Few different values, so that there are many ties; one in five is out. */
 const free = fc.oneof(
   { weight: 4, arbitrary: fc.record({ cpu: fc.nat(8), memory: fc.nat(8), score: fc.nat(4) }) },
-  { weight: 1, arbitrary: fc.constant({ cpu: OUT, memory: OUT, score: OUT }) },
+  { weight: 1, arbitrary: fc.constant({ cpu: EXCLUDED, memory: EXCLUDED, score: EXCLUDED }) },
 );
 const hosts = fc.integer({ min: 1, max: 200 });
 
@@ -99,7 +99,7 @@ describe("the capacity index", () => {
     index.update(1, 4, 0, 0.5);
     expect(best(index, 4, 1, ALL)).toBe(-1);
     expect(best(index, 4, 0, ALL)).toBe(1);
-    index.update(1, OUT, OUT, OUT);
+    index.update(1, EXCLUDED, EXCLUDED, EXCLUDED);
     expect(best(index, 0, 0, ALL)).toBe(-1);
   });
 
@@ -126,7 +126,7 @@ describe("the capacity index", () => {
     const index = new CapacityIndex(arrays, upTo(4));
     index.update(2, 1, 1, 1);
     const snapshot = arrays.snapshot();
-    index.update(2, OUT, OUT, OUT);
+    index.update(2, EXCLUDED, EXCLUDED, EXCLUDED);
     index.update(0, 1, 1, 1);
     arrays.restore(snapshot);
     expect(best(index, 1, 1, ALL)).toBe(2);

@@ -12,7 +12,7 @@ function isKept(rule: Rule, at: readonly number[], phases: Readonly<Record<numbe
     state.attach(instance, host);
     state.setPhase(instance, phases[instance] ?? 3);
   });
-  return state.rules.isKept(0);
+  return state.rules.isSatisfied(0);
 }
 
 const all = [0, 1, 2];

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
 import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
-import { ServiceRecord } from "../../../../src/metrics/accumulators/service-record.ts";
-import { ServiceRecords } from "../../../../src/metrics/accumulators/service-records.ts";
+import { ServiceAccumulator } from "../../../../src/metrics/accumulators/service-accumulator.ts";
+import { ServiceAccumulators } from "../../../../src/metrics/accumulators/service-accumulators.ts";
 import { OUTAGES, REPLICATIONS } from "../../../../src/tables/tables.ts";
 import { GivenSimulator, HOUR, YEAR } from "../../../support/simulator.ts";
 
 test("beyond a limit only the outages of the first replications are kept; totals go on", () => {
-  const record = new ServiceRecord(HOUR, YEAR + HOUR, 5);
+  const record = new ServiceAccumulator(HOUR, YEAR + HOUR, 5);
   for (let replication = 0; replication < 4; replication++) {
     record.addReplication(2 * HOUR, 2);
     record.addOutage(2 * HOUR, HOUR, false);
     record.addOutage(5 * HOUR, HOUR, replication === 1);
   }
-  const { starts, durations, ended, histories, replications } = record.outages;
+  const { starts, durations, ended, replicationIndexes, replications } = record.outages;
   expect([...starts.values()]).toEqual([HOUR, 4 * HOUR, HOUR, 4 * HOUR]);
   expect([...durations.values()]).toEqual([HOUR, HOUR, HOUR, HOUR]);
   expect([...ended.values()]).toEqual([1, 1, 1, 0]);
-  expect([...histories.values()]).toEqual([0, 0, 1, 1]);
+  expect([...replicationIndexes.values()]).toEqual([0, 0, 1, 1]);
   expect(replications).toBe(2);
   expect([...record.outageCounts.values()]).toEqual([2, 2, 2, 2]);
 });
@@ -29,11 +29,11 @@ test("each outage goes to its own service and replication, and services that are
   const simulator = new GivenSimulator(outagesOf, 2);
   for (let replication = 0; replication < 3; replication++) simulator.run("s", replication);
   const batches = simulator.take();
-  const records = new ServiceRecords({ services: [{}, {}], warmUp: 0, horizon: YEAR }, [1]);
+  const records = new ServiceAccumulators({ services: [{}, {}], warmUp: 0, horizon: YEAR }, [1]);
   records.add(rowsOf(batches, REPLICATIONS), rowsOf(batches, OUTAGES));
   const { outages, outageCounts } = records.of(1);
   expect([...outageCounts.values()]).toEqual([2, 0, 2]);
   expect([...outages.durations.values()]).toEqual([1, 2, 21, 22]);
-  expect([...outages.histories.values()]).toEqual([0, 0, 2, 2]);
+  expect([...outages.replicationIndexes.values()]).toEqual([0, 0, 2, 2]);
   expect(() => records.of(0)).toThrow("not recorded");
 });

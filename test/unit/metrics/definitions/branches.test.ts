@@ -1,6 +1,6 @@
 /** Metrics of a service from rows that count more or less often, as branches leave them, against closed forms. */
 import { describe, expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { warningsOf } from "../../../../src/metrics/estimates/warnings.ts";
 import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
@@ -8,17 +8,17 @@ import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../..
 function recordOf(
   replications: readonly (readonly GivenOutage[])[],
   { objective = 0.999, horizon = YEAR } = {},
-): ExperimentRecord {
+): RunAccumulator {
   const services = [{ name: "api", objective }];
   const causes = ["power", "disk"];
-  const record = new ExperimentRecord({ services, causes, ...NAMELESS, instances: 5, warmUp: 0, horizon });
+  const record = new RunAccumulator({ services, causes, ...NAMELESS, instances: 5, warmUp: 0, horizon });
   const simulator = new GivenSimulator((replication) => replications[replication], 1, horizon);
   for (let replication = 0; replication < replications.length; replication++) simulator.run("s", replication);
   record.add(simulator.take());
   return record;
 }
 
-const serviceOf = (record: ExperimentRecord) => estimate(record, 0.95).services[0];
+const serviceOf = (record: RunAccumulator) => estimate(record, 0.95).services[0];
 
 const branch = (number: number, weight: number, hours: number, cause = 0): GivenOutage => ({
   branch: number,

@@ -1,6 +1,6 @@
 /** What a run says of infrastructure alone, of day and night, and of what its histories have not seen. */
 import { expect } from "vitest";
-import { ExperimentRecord, recordedModel } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { provedTest } from "../../../support/cases.ts";
@@ -13,7 +13,7 @@ function metricsOf(text: string, runs = 1) {
   const { simulation, plan } = learned(model, "causes");
   return Array.from({ length: runs }, (_, run) => {
     for (let i = 0; i < 30; i++) simulation.run("causes", 30 * run + i, plan);
-    const record = new ExperimentRecord(recordedModel(model));
+    const record = new RunAccumulator(summarizeModel(model));
     record.add(simulation.take());
     return estimate(record, 0.999).services[0].metrics;
   });

@@ -5,7 +5,7 @@ import {
   costsPerNine,
   type Priced,
 } from "../../../../src/analysis/compare/cost-per-nine.ts";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../../../../src/metrics/definitions/cost.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
@@ -34,9 +34,9 @@ clusters: {site: {platform: plain, hosts: {host: {count: 20}}, cost: ${others}}}
   expect(cost && costTotals(cost)).toEqual(totals);
 });
 
-function recordOf(years: readonly (readonly GivenOutage[])[], cost?: Cost): ExperimentRecord {
+function recordOf(years: readonly (readonly GivenOutage[])[], cost?: Cost): RunAccumulator {
   const services = ["api", "web"].map((name) => ({ name, objective: Number.NaN }));
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     services,
     causes: ["power"],
     ...NAMELESS,

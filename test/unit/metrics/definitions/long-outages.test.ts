@@ -1,6 +1,6 @@
 /** The chance that a year has an outage longer than an hour. */
 import { expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { cases } from "../../../support/cases.ts";
 import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
@@ -8,7 +8,7 @@ import { exponential, uniforms } from "../../statistics/random.ts";
 
 function chanceFrom(histories: readonly (readonly GivenOutage[])[], horizon: number) {
   const services = [{ name: "api", objective: Number.NaN }];
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     services,
     causes: [],
     ...NAMELESS,

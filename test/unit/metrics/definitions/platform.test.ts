@@ -1,6 +1,6 @@
 /** What the platform has to do in a year, from counts of whole histories, warm-up included. */
 import { expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { ACTIVITY } from "../../../../src/tables/tables.ts";
@@ -8,7 +8,7 @@ import { GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator
 
 /** Two histories of two years, the first of them warm-up, in which five instances run. */
 function platformOf(rows: readonly Partial<Record<(typeof ACTIVITY.columns)[number]["name"], number>>[]) {
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     ...NAMELESS,
     services: [{ name: "api", objective: Number.NaN }],
     causes: [],

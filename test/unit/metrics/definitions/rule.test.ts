@@ -1,7 +1,7 @@
 /** How often rules are broken, as estimated from the rows of a run. */
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
@@ -27,7 +27,7 @@ clusters:
 
 function recordOf(batches: number) {
   const model = compile(parseScenario(TEXT, "rules.yaml"));
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   const simulation = new Simulation(model);
   for (let replication = 0; replication < REPLICATIONS; replication++) {
     simulation.run("test", replication);

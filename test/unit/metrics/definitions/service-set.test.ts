@@ -2,7 +2,7 @@
 import pc from "picocolors";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
-import { ExperimentRecord, recordedModel } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
@@ -11,7 +11,7 @@ import type { Blocks } from "../../../../src/report/document/document.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
 import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { ONE_SCREEN, runSummary } from "../../../../src/report/views/run/summary.ts";
-import { setSentences } from "../../../../src/report/views/run/words.ts";
+import { setSentences } from "../../../../src/report/views/run/sentences.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 
@@ -44,7 +44,7 @@ services:
   const simulation = new Simulation(model);
   for (let replication = 0; replication < COUNT; replication++) simulation.run("sets", replication);
   const batches = simulation.take();
-  const record = new ExperimentRecord(recordedModel(model));
+  const record = new RunAccumulator(summarizeModel(model));
   record.add(batches);
   return { batches, record, estimates: estimate(record, 0.95) };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { verdictOf } from "../../../../src/metrics/definitions/service/objective.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
@@ -10,9 +10,9 @@ function recordOf(
   replications: readonly (readonly GivenOutage[])[],
   objective = 0.999,
   horizon = YEAR,
-): ExperimentRecord {
+): RunAccumulator {
   const services = [{ name: "api", objective }];
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     services,
     causes: ["power", "disk"],
     ...NAMELESS,
@@ -39,12 +39,12 @@ const outage = (hours: number, cause: number, censored = false) => ({
 /** Four years, three of which keep to the 8.76 h that 99.9 % allows. */
 const FOUR_YEARS = [[], [outage(1, 0)], [outage(1, 0), outage(1, 1)], [outage(10, 1)]];
 
-const estimatesOf = (record: ExperimentRecord) => estimate(record, 0.95);
+const estimatesOf = (record: RunAccumulator) => estimate(record, 0.95);
 
 /** Metrics of the one service. */
-const metricsOf = (record: ExperimentRecord) => estimatesOf(record).services[0].metrics;
+const metricsOf = (record: RunAccumulator) => estimatesOf(record).services[0].metrics;
 
-const rowsOf = (record: ExperimentRecord) => metricRows(estimatesOf(record), { name: "v" });
+const rowsOf = (record: RunAccumulator) => metricRows(estimatesOf(record), { name: "v" });
 
 describe("estimates of a service", () => {
   const estimates = estimatesOf(recordOf(FOUR_YEARS));
@@ -216,7 +216,7 @@ describe("histories of other lengths", () => {
 });
 
 describe("replications to decide an objective", () => {
-  const toDecide = (record: ExperimentRecord) => metricsOf(record).replications_to_decide;
+  const toDecide = (record: RunAccumulator) => metricsOf(record).replications_to_decide;
   const years = Array.from({ length: 40 }, (_, year) => [outage(8 + (year % 3), 0)]);
 
   test("are told while it is undecided, and only then", () => {

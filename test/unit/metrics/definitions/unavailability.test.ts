@@ -1,7 +1,7 @@
 /** What is known of a service through others that need more or less than it. */
 import { expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
-import type { Verdict } from "../../../../src/metrics/definitions/service/objective.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
+import type { SloVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Part } from "../../../../src/model/services.ts";
 import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
@@ -22,14 +22,14 @@ function resultOf(
 ) {
   const services = needs.map((need, i) => ({ name: `${i}`, objective, terms: [{ need, parts: HOSTS }] }));
   const given = { services, causes: ["crash"], ...NAMELESS, instances: 0, warmUp: 0, horizon: YEAR };
-  const record = new ExperimentRecord(given);
+  const record = new RunAccumulator(given);
   const simulator = new GivenSimulator((year) => years[year], 2);
   for (let replication = 0; replication < years.length; replication++) simulator.run("1", replication);
   record.add(simulator.take());
   return estimate(record, 0.95).services;
 }
 
-const verdictsOf = (services: ReturnType<typeof resultOf>): (Verdict | undefined)[] =>
+const verdictsOf = (services: ReturnType<typeof resultOf>): (SloVerdict | undefined)[] =>
   services.map(({ objective }) => objective?.verdict);
 
 test("a service that was never down meets what one that needs more does", () => {

@@ -1,6 +1,6 @@
 /** Intervals of importance, against derivatives taken numerically. */
 import { expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { importanceFor } from "../../../../src/metrics/estimates/importance.ts";
 import { studentQuantile } from "../../../../src/statistics/distributions.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
@@ -17,7 +17,7 @@ const ROWS = [
 ];
 
 test("of risk achievement worth: the delta method for its logarithm", () => {
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     ...NAMELESS,
     services: [{ name: "api", objective: Number.NaN }],
     causes: ["fault"],

@@ -1,7 +1,7 @@
 /** Events become lines: what is one thing is one line, many alike are one line, and nothing is told twice. */
 import { describe, expect, it } from "vitest";
 import type { ReplayedEvent } from "../../../../src/analysis/replay/replay.ts";
-import { BY_HAND } from "../../../../src/model/levers.ts";
+import { INJECTED_CAUSE } from "../../../../src/model/injection-points.ts";
 import { everyLine, foldedLines } from "../../../../src/report/narrative/event-text.ts";
 
 type Given = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
@@ -80,7 +80,7 @@ describe("one instant", () => {
   });
 
   it("calls a failure from the playground an injected failure", () => {
-    const failed = { time: 0, event: "process failed", part: "rack-1", detail: BY_HAND } as const;
+    const failed = { time: 0, event: "process failed", part: "rack-1", detail: INJECTED_CAUSE } as const;
     expect(folded([failed])).toEqual(["0 rack-1 fails: injected failure"]);
     expect(folded([failed, { time: 0, event: "domain down", part: "rack-1" }])).toEqual([
       "0 rack-1 goes down: injected failure",

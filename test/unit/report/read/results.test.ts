@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
-import { writeReport } from "../../../../src/report/page/write.ts";
+import { writeReport } from "../../../../src/report/write.ts";
 import { readResults } from "../../../../src/report/read/results.ts";
 import type { RunData } from "../../../../src/report/read/run-data.ts";
 import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
@@ -30,9 +30,9 @@ function edit(folder: string, change: (run: Record<string, unknown>) => void): v
 
 describe("a run read back", () => {
   test("its curve is the share of outages that last longer, its years hold all of the downtime", async () => {
-    const { record } = await runInto(inFolder("run"), TWO_OF_THREE);
+    const { accumulator } = await runInto(inFolder("run"), TWO_OF_THREE);
     const { shown } = await readOne(inFolder("run"));
-    const [own, any] = record.services;
+    const [own, any] = accumulator.services;
     const durations = [...own.outages.durations.values()];
     expect(shown[0].outages).toBe(durations.length);
     // Some of the outages are cut off by the horizon at most; without one, the curve is the empirical one.
@@ -76,7 +76,7 @@ describe("several runs", () => {
     const finished = await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
     const results = await readResults(inFolder("c"));
     if (results.kind !== "several") throw new Error("one run");
-    const records = finished.map(({ record }) => record);
+    const records = finished.map(({ accumulator }) => accumulator);
     expect(results.differences).toEqual(compareVariants(records, 0.95));
     expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "four"]);
   });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { Film } from "../../../../src/report/timeline/film.ts";
+import { TimeScale } from "../../../../src/report/timeline/time-scale.ts";
 
 const WEEK = 604_800;
-const film = new Film(0, 2 * WEEK, [WEEK + 35, WEEK, WEEK, 3 * WEEK]);
+const film = new TimeScale(0, 2 * WEEK, [WEEK + 35, WEEK, WEEK, 3 * WEEK]);
 
 test("half a minute of a failure takes a second, a quiet week a few", () => {
   expect(film.positionOf(WEEK + 35) - film.positionOf(WEEK)).toBeCloseTo(0.55 * Math.log10(36), 9);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { troublesAt } from "../../../../src/report/narrative/troubles.ts";
-import { fateSentences, worseThan } from "../../../../src/report/topology/fates.ts";
+import { statusLines } from "../../../../src/report/narrative/status.ts";
+import { blastRadiusSentences, worseThan } from "../../../../src/report/topology/blast-radius.ts";
 import { marginOf, needsOf } from "../../../../src/report/topology/margin.ts";
-import { stillOf } from "../../../../src/report/topology/still.ts";
+import { snapshotOf } from "../../../../src/report/topology/snapshot.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/story.ts";
 
 /** A voter in each of three racks, until the first is lost for an hour; clocks as in timelines/host-failure.test.ts. */
@@ -15,11 +15,11 @@ const model = modelOf({
   services: { api: { quorum: { etcd: "vm" } } },
   script: [{ at: "10m", fail: "rack-1", for: "1h" }],
 });
-const at = (time: number) => stillOf(model, { seed: "1", replication: 0 }, time);
+const at = (time: number) => snapshotOf(model, { seed: "1", replication: 0 }, time);
 
 test("at first only the array matters, although another rack is about to fail", () => {
-  const { plan, fates } = at(590);
-  expect(fateSentences(plan, fates)).toEqual([
+  const { plan, blastRadii } = at(590);
+  expect(blastRadiusSentences(plan, blastRadii)).toEqual([
     { text: "Single point of failure: if array fails, api is still down 1 h later.", lasts: true },
   ]);
 });
@@ -27,16 +27,16 @@ test("at first only the array matters, although another rack is about to fail", 
 test("while a rack is lost there is nothing to spare", () => {
   const { plan, moment } = at(660);
   expect(marginOf(needsOf(plan, 0), moment)).toMatchObject({ have: 2, need: 2, what: "etcd members" });
-  expect(troublesAt(plan, moment)).toEqual([
+  expect(statusLines(plan, moment)).toEqual([
     { what: "Down", who: "rack-1, host-01" },
     { what: "Starting", who: "vm-1" },
   ]);
 });
 
 test("afterwards two voters share a host: all is up, and more fragile", () => {
-  const { plan, moment, fates } = at(20_000);
-  expect(troublesAt(plan, moment)).toEqual([]);
-  expect(fateSentences(plan, worseThan(at(0).fates, fates))).toEqual([
+  const { plan, moment, blastRadii } = at(20_000);
+  expect(statusLines(plan, moment)).toEqual([]);
+  expect(blastRadiusSentences(plan, worseThan(at(0).blastRadii, blastRadii))).toEqual([
     {
       text: expect.stringMatching(
         /^If any one of rack-2, host-02 fails, api is down for up to 1 min [23]\d s/,
@@ -47,6 +47,6 @@ test("afterwards two voters share a host: all is up, and more fragile", () => {
 });
 
 test("a whole hour is looked at, also at the end of the history", () => {
-  const { plan, fates } = at(model.horizon - 2);
-  expect(fateSentences(plan, fates).map(({ lasts }) => lasts)).toEqual([true, false]);
+  const { plan, blastRadii } = at(model.horizon - 2);
+  expect(blastRadiusSentences(plan, blastRadii).map(({ lasts }) => lasts)).toEqual([true, false]);
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Model } from "../../../../src/model/model.ts";
 import type { Box } from "../../../../src/report/topology/boxes.ts";
 import { lettersFor } from "../../../../src/report/topology/names.ts";
-import { abbreviationsOf, partsInSight, planOf } from "../../../../src/report/topology/plan.ts";
+import { abbreviationsOf, visibleParts, planOf } from "../../../../src/report/topology/plan.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 
 function site(domains: string, hosts: string, count = 4): Model {
@@ -54,18 +54,18 @@ test.each([
 
 test("thousands of hosts are out of sight until their box is unfolded", () => {
   const plan = planOf(site("room: 2", "in: room", 1000));
-  expect(partsInSight(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
-  expect(partsInSight(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
+  expect(visibleParts(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
+  expect(visibleParts(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
 });
 
 test("every domain and physical host of every scenario has a place", () => {
   const within = (box: Box): Box[] => [box, ...box.boxes.flatMap(within)];
   for (const file of readdirSync("scenarios").filter((name) => name.endsWith(".yaml"))) {
     const plan = planOf(compile(loadScenario(`scenarios/${file}`)));
-    const { model, parts, ownDomains, fullNames } = plan;
+    const { model, parts, dedicatedDomains, fullNames } = plan;
     const placed = [
-      ...partsInSight(plan, new Set(within(plan.site))),
-      ...ownDomains.flat().map((domain) => parts.firstDomain + domain),
+      ...visibleParts(plan, new Set(within(plan.site))),
+      ...dedicatedDomains.flat().map((domain) => parts.firstDomain + domain),
     ];
     const all = [...model.domains, ...model.hosts.filter(({ nestedIn }) => nestedIn === undefined)];
     expect(new Set(placed.map((part) => fullNames[part])), file).toEqual(

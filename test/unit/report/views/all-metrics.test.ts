@@ -1,6 +1,6 @@
 import pc from "picocolors";
 import { describe, expect, test } from "vitest";
-import { ExperimentRecord } from "../../../../src/metrics/accumulators/record.ts";
+import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
 import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
@@ -15,7 +15,7 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
     simulator.run("s", replication);
   });
   const services = [{ name: "api", objective }];
-  const record = new ExperimentRecord({
+  const record = new RunAccumulator({
     services,
     causes: ["power"],
     ...NAMELESS,

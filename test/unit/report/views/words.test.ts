@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import type { ValueFor } from "../../../../src/metrics/definitions/metric.ts";
+import type { FamilyValue } from "../../../../src/metrics/definitions/metric.ts";
 import type { Objective } from "../../../../src/metrics/definitions/service/objective.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import type { ServiceResult } from "../../../../src/metrics/estimates/result.ts";
-import { frequencyText, serviceSentences, setSentences } from "../../../../src/report/views/run/words.ts";
+import { frequencyText, serviceSentences, setSentences } from "../../../../src/report/views/run/sentences.ts";
 import {
   budgetCell,
   metSloLine,
@@ -24,7 +24,7 @@ interface Given {
   readonly objective?: Objective;
   readonly thresholds?: ServiceResult["thresholds"];
   readonly metrics?: Partial<ServiceResult["metrics"]>;
-  readonly causes?: readonly ValueFor[];
+  readonly causes?: readonly FamilyValue[];
 }
 
 /** A service that is down for a share of the time. */
@@ -170,7 +170,7 @@ describe("the summary in sentences", () => {
 
   test("names root causes until they explain most of the downtime", () => {
     const cause = (of: string, share: number) => ({ of, value: interval(share, share - 0.04, share + 0.04) });
-    const named = (...causes: ValueFor[]) => sentences({ causes }).slice(FIRST.length + 1);
+    const named = (...causes: FamilyValue[]) => sentences({ causes }).slice(FIRST.length + 1);
     expect(named(cause("power", 0.75), cause("disk", 0.25))).toBe(
       "The main root cause is power (75 % of the downtime).",
     );

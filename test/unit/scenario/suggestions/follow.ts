@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import type { Problem } from "../../../../src/scenario/index.ts";
 import {
   isMap,
-  type Path,
+  type KeyPath,
   parsePath,
   pathText,
   type RawMap,
@@ -16,13 +16,13 @@ interface Followed {
   readonly text: string;
   readonly scenario: RawMap;
   /** Where it was put; the place of the problem by default. */
-  readonly at?: Path;
+  readonly at?: KeyPath;
   /** The message names a key without claiming that the value fits it, so the key only has to be known. */
   readonly isKeyOnly?: boolean;
 }
 
 /** A copy in which `change` has edited the map or list that holds the end of the path. */
-export function edited(scenario: RawMap, path: Path, change: (parent: RawMap, key: string) => void): RawMap {
+export function edited(scenario: RawMap, path: KeyPath, change: (parent: RawMap, key: string) => void): RawMap {
   const copy = structuredClone(scenario);
   change(valueAt(copy, path.slice(0, -1)) as RawMap, String(path.at(-1)));
   return copy;
@@ -36,7 +36,7 @@ function lay(under: RawMap, over: RawMap): void {
 }
 
 /** Suggestions for a key that is unknown, or of 0.1.0. */
-function forKey(scenario: RawMap, path: Path, message: string): Followed[] {
+function forKey(scenario: RawMap, path: KeyPath, message: string): Followed[] {
   const renamed = (word: string, fits: boolean): Followed => ({
     text: word,
     scenario: edited(scenario, path, (parent, key) => {
@@ -73,7 +73,7 @@ const VALUES: readonly RegExp[] = [
 ];
 
 /** Suggestions for a value. */
-function forValue(scenario: RawMap, path: Path, message: string): Followed[] {
+function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] {
   const written = valueAt(scenario, path);
   const replaced = (text: string, values: readonly unknown[]): Followed => ({
     text,

@@ -1,15 +1,15 @@
 /** Plausible mistakes at every key of a scenario. */
 
-import { isMap, type Path, type RawMap, valueAt } from "../../../../src/scenario/paths.ts";
-import { LINES, TRIED } from "../../../../src/scenario/schema/remedies.ts";
+import { isMap, type KeyPath, type RawMap, valueAt } from "../../../../src/scenario/paths.ts";
+import { EXAMPLE_LINES, KEY_SYNONYMS } from "../../../../src/scenario/schema/key-suggestions.ts";
 import { edited } from "./follow.ts";
 
 export interface Mistake {
-  readonly path: Path;
+  readonly path: KeyPath;
   readonly make: () => RawMap;
 }
 
-function pathsOf(value: unknown, path: Path = []): Path[] {
+function pathsOf(value: unknown, path: KeyPath = []): KeyPath[] {
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => [[...path, key], ...pathsOf(inner, [...path, key])]);
 }
@@ -75,7 +75,7 @@ const OLD_KEYS: RawMap = {
   reservation: { cpu: "4GHz" },
 };
 
-const OTHER_WORDS = [...Object.values(TRIED), ...Object.values(LINES)].flat();
+const OTHER_WORDS = [...Object.values(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINES)].flat();
 
 /** Keys whose maps hold things by name: any key is valid there. */
 const BY_NAME = /^(people|domains|clusters|hosts|instances|failures|services|changes|pools|quorum)$/;
@@ -114,7 +114,7 @@ export function mistakesIn(scenario: RawMap): Mistake[] {
       withKey(mistyped(key), value, true),
       withKey(mistyped(key), "zzzzzz", false),
       ...(typeof value === "object" ? [] : [withKey(`${key}:${value}`, null, true)]),
-      ...OTHER_WORDS.filter((word) => TRIED[key]?.includes(word)).map((word) => withKey(word, value, true)),
+      ...OTHER_WORDS.filter((word) => KEY_SYNONYMS[key]?.includes(word)).map((word) => withKey(word, value, true)),
       ...(isFirst ? Object.entries(strangers).map(([word, wrong]) => withKey(word, wrong, false)) : []),
     ];
   });

@@ -1,7 +1,7 @@
 /** A valid scenario that uses most keys of the language, and what quorate says about changed copies of it. */
 import { parse } from "yaml";
 import {
-  allRight,
+  collectOrThrow,
   compile,
   type Problem,
   parseScenario,
@@ -104,7 +104,7 @@ function errorsIn(scenario: RawMap): readonly Problem[] {
     const all = needsText
       ? parseVariants(JSON.stringify(scenario), "s.yaml")
       : [parseScenario("{}", "s.yaml", scenario, FILES)];
-    allRight(all.map((resolved) => () => compile(resolved)));
+    collectOrThrow(all.map((resolved) => () => compile(resolved)));
     return [];
   } catch (error) {
     if (error instanceof ScenarioError) return error.problems;

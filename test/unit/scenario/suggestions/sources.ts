@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { parseAst } from "vitest/node";
 
 /** As built, because the parser reads JavaScript. */
-const FOLDERS = ["scenario/language", "scenario/compile", "warnings"];
+const FOLDERS = ["scenario/schema", "scenario/compile", "warnings"];
 const FILES = ["compat/scenario/old-keys.js", "text/units.js", "text/nearest.js"];
 
 /** An instruction, a question about what was meant, a list of choices, or a piece of YAML. */
@@ -11,7 +11,7 @@ const SUGGESTS =
   /\b(write|did you mean|expected one of|name one|specify|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
 
 /** Calls whose texts describe keys and defaults for the manual. */
-const DESCRIBES = /^(optional|required|setting|fact|assumed|named)$/;
+const DESCRIBES = /^(optional|required|setting|sourced|assumed|named)$/;
 
 interface Node {
   readonly type?: string;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { mean } from "../../../../src/kernel/distributions.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { rangeOf } from "../../../../src/scenario/uncertainty/range.ts";
-import { modelIn } from "../../../../src/scenario/uncertainty/worlds.ts";
+import { parseRange } from "../../../../src/scenario/uncertainty/range.ts";
+import { sampledModel } from "../../../../src/scenario/uncertainty/sampled-model.ts";
 
 const site = (hosts: string) =>
   `clusters:\n  c:\n    platform: plain\n    hosts: {${hosts}}\nservices: {s: {needs: all of c}}\n`;
@@ -21,7 +21,7 @@ test.each([
   ["100..900", "fit", 100, 900, ""],
   ["0.5x..3x software-default", "failures", 0.5, 3, "x software-default"],
 ])("%s of %s is between its ends nine times in ten", (text, key, least, most, unit) => {
-  const range = rangeOf(text, [key]);
+  const range = parseRange(text, [key]);
   expect([range.at(0.05) / least, range.at(0.95) / most, range.unit]).toEqual([
     expect.closeTo(1, 4),
     expect.closeTo(1, 4),
@@ -30,7 +30,7 @@ test.each([
 });
 
 test("a probability stays one", () => {
-  expect(rangeOf("10%..99%", ["chance"]).at(0.995)).toBeLessThan(100);
+  expect(parseRange("10%..99%", ["chance"]).at(0.995)).toBeLessThan(100);
 });
 
 test.each([
@@ -70,7 +70,7 @@ test.each([
 test("two replications in a row, and all hosts of a group, have the same value; it comes again after 200", () => {
   const model = modelOf(failing("mtbf: {unknown: 1y..9y}, repair: 1h"));
   const lifetimes = (replication: number, seed = "1") =>
-    modelIn(model, seed, replication).processes.map(({ lifetime }) => mean(lifetime));
+    sampledModel(model, seed, replication).processes.map(({ lifetime }) => mean(lifetime));
   expect(new Set([0, 1, 200].flatMap((replication) => lifetimes(replication))).size).toBe(1);
   expect(new Set([lifetimes(0), lifetimes(2), lifetimes(0, "2")].flat()).size).toBe(3);
 });

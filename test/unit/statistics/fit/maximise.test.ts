@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { maximise } from "../../../../src/statistics/fit/maximise.ts";
-import { maximiseNewton } from "../../../../src/statistics/fit/newton.ts";
+import { maximize } from "../../../../src/statistics/fit/maximize.ts";
+import { maximizeNewton } from "../../../../src/statistics/fit/newton.ts";
 import { profileLimits } from "../../../../src/statistics/fit/profile.ts";
 
 describe("one variable", () => {
@@ -13,7 +13,7 @@ describe("one variable", () => {
     ["a place without a value", (x) => (x < 0 ? Number.NaN : -(x - 0.1) * (x - 0.1)), 0.05, 0.1],
     ["a kink", (x) => -Math.abs(x - 0.3), 1, 0.3],
   ])("%s", (_, f, start, at) => {
-    const found = maximise(f, start, 0.5, 1e-12);
+    const found = maximize(f, start, 0.5, 1e-12);
     expect(found.value).toBeGreaterThan(f(at) - 1e-8);
     expect(found.at).toBeCloseTo(at, 4);
   });
@@ -24,7 +24,7 @@ describe("one variable", () => {
       count++;
       return -Math.cosh(x - 0.2);
     };
-    expect(maximise(f, 0, 0.5, 1e-7).at).toBeCloseTo(0.2, 3);
+    expect(maximize(f, 0, 0.5, 1e-7).at).toBeCloseTo(0.2, 3);
     expect(count).toBeLessThan(8);
   });
 });
@@ -49,7 +49,7 @@ describe("two variables", () => {
     [30, -20],
     [-10, 40],
   ])("from %d, %d", (x, y) => {
-    const found = maximiseNewton(derivatives, { x, y }, 1e-14);
+    const found = maximizeNewton(derivatives, { x, y }, 1e-14);
     expect(found?.x).toBeCloseTo(1, 7);
     expect(found?.y).toBeCloseTo(-1.5, 7);
   });
@@ -67,11 +67,11 @@ describe("two variables", () => {
         yy: (y * y - 1) * value,
       };
     };
-    expect(maximiseNewton(hill, { x: 2, y: 1 }, 1e-14)?.x).toBeCloseTo(0, 6);
+    expect(maximizeNewton(hill, { x: 2, y: 1 }, 1e-14)?.x).toBeCloseTo(0, 6);
     const slope = (x: number, y: number) => ({ value: x + y, x: 1, y: 1, xx: 0, xy: 0, yy: 0 });
-    expect(maximiseNewton(slope, { x: 0, y: 0 }, 1e-14)).toBeUndefined();
+    expect(maximizeNewton(slope, { x: 0, y: 0 }, 1e-14)).toBeUndefined();
     const nowhere = () => ({ value: -Infinity, x: 0, y: 0, xx: 0, xy: 0, yy: 0 });
-    expect(maximiseNewton(nowhere, { x: 0, y: 0 }, 1e-14)).toBeUndefined();
+    expect(maximizeNewton(nowhere, { x: 0, y: 0 }, 1e-14)).toBeUndefined();
   });
 });
 

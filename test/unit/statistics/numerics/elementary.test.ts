@@ -30,7 +30,7 @@ test("so is the cosine", () => {
 });
 
 test("no history hangs on a function whose last bit differs between JavaScript engines", () => {
-  const files = ["engine", "kernel", "model", "scenario", "platforms", "field-data", "numerics"].flatMap(
+  const files = ["engine", "kernel", "model", "scenario", "catalog", "statistics/numerics"].flatMap(
     (folder) => readdirSync(`src/${folder}`, { recursive: true }).map((name) => `src/${folder}/${name}`),
   );
   const usesOne = (file: string) =>

@@ -1,10 +1,10 @@
 /** Figures of known shape, seen through luck: how often an interval holds the figure of one more world. */
 import { expect, test } from "vitest";
-import { levelsOfInput } from "../../../../src/model/unknowns.ts";
+import { quantileLevelsOf } from "../../../../src/model/uncertain-parameters.ts";
 import { availabilityInterval } from "../../../../src/statistics/availability.ts";
 import { normalQuantile } from "../../../../src/statistics/distributions.ts";
-import { Doubt } from "../../../../src/statistics/uncertainty/doubt.ts";
-import { worldOf } from "../../../../src/statistics/uncertainty/worlds.ts";
+import { ParameterUncertainty } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
+import { parameterSampleOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
 import { found } from "../../../support/found.ts";
 import { mean } from "../../../support/simulate.ts";
 import { uniforms } from "../random.ts";
@@ -25,13 +25,13 @@ const plain: Luck = (truth, uniform) =>
   uniform() < truth / SMALL / 10 ? -10 * SMALL * Math.log(uniform()) : 0;
 
 function played(seed: string, inputs: number, figure: Figure, luck: Luck, replications = 200) {
-  const levels = Array.from({ length: inputs }, (_, input) => levelsOfInput(seed, `input ${input}`));
+  const levels = Array.from({ length: inputs }, (_, input) => quantileLevelsOf(seed, `input ${input}`));
   const uniform = uniforms(seed);
   const values = Float64Array.from({ length: replications }, (_, replication) =>
-    luck(SMALL * figure(levels.map((own) => normalQuantile(own[worldOf(replication)]))), uniform),
+    luck(SMALL * figure(levels.map((own) => normalQuantile(own[parameterSampleOf(replication)]))), uniform),
   );
-  const doubt = new Doubt(new Map(levels.map((own, input) => [`input ${input}`, own])));
-  return { doubt, values, pooled: availabilityInterval(values, 0.95) };
+  const uncertainty = new ParameterUncertainty(new Map(levels.map((own, input) => [`input ${input}`, own])));
+  return { uncertainty, values, pooled: availabilityInterval(values, 0.95) };
 }
 
 const one: Figure = ([a]) => Math.exp(0.6 * a);
@@ -57,8 +57,8 @@ test.each<[string, number, Figure, Luck, number, number]>([
   );
   const held = mean(
     Array.from({ length: RUNS }, (_, run) => {
-      const { doubt, pooled, values } = played(`${name} ${run}`, inputs, figure, luck, replications);
-      const { lower, upper } = doubt.mean(pooled, values);
+      const { uncertainty, pooled, values } = played(`${name} ${run}`, inputs, figure, luck, replications);
+      const { lower, upper } = uncertainty.mean(pooled, values);
       return truths.filter((truth) => lower <= truth && truth <= upper).length / truths.length;
     }),
   );
@@ -70,8 +70,8 @@ test.each<[string, number, Figure, Luck, number, number]>([
 
 test("luck is what differs within worlds: 1.97 x 20 % x exp(0.6^2 / 2) / sqrt(200) = 3.3 %", () => {
   const reaches = Array.from({ length: 40 }, (_, run) => {
-    const { doubt, pooled, values } = played(`luck ${run}`, 1, one, forced(0.2));
-    const { estimate, lower, upper } = doubt.luck(pooled, values);
+    const { uncertainty, pooled, values } = played(`luck ${run}`, 1, one, forced(0.2));
+    const { estimate, lower, upper } = uncertainty.samplingError(pooled, values);
     return (upper - lower) / 2 / estimate;
   });
   expect(mean(reaches) / 0.0335).toBeCloseTo(1, 1);
@@ -79,13 +79,13 @@ test("luck is what differs within worlds: 1.97 x 20 % x exp(0.6^2 / 2) / sqrt(20
 
 test("of a product each input has the share of its variance, and leaves that of the other", () => {
   const all = Array.from({ length: 40 }, (_, run) => {
-    const { doubt, pooled, values } = played(
+    const { uncertainty, pooled, values } = played(
       `worth ${run}`,
       2,
       ([a, b]) => Math.exp(0.3 * a + 0.9 * b),
       forced(0.1),
     );
-    return doubt.worth(pooled, values)[0];
+    return uncertainty.contributions(pooled, values)[0];
   });
   expect(new Set(all.map(({ input }) => input))).toEqual(new Set(["input 1"]));
   expect(mean(all.map(({ share }) => share))).toBeCloseTo(0.9, 1);
@@ -94,14 +94,14 @@ test("of a product each input has the share of its variance, and leaves that of 
 
 test("how often a figure is below a level is not blurred by luck", () => {
   const chances = Array.from({ length: 40 }, (_, run) => {
-    const { doubt, values } = played(`below ${run}`, 1, ([a]) => Math.exp(0.2 * a), forced(0.3));
-    return doubt.chanceBelow(SMALL * Math.exp(0.2 * normalQuantile(0.9)), values);
+    const { uncertainty, values } = played(`below ${run}`, 1, ([a]) => Math.exp(0.2 * a), forced(0.3));
+    return uncertainty.chanceBelow(SMALL * Math.exp(0.2 * normalQuantile(0.9)), values);
   });
   // The means of worlds are below it in 82 %.
   expect(Math.abs(mean(chances) - 0.9)).toBeLessThan(0.02);
 });
 
 test("three worlds bound nothing", () => {
-  const { doubt, pooled, values } = played("few", 1, one, forced(0.1), 6);
-  expect(doubt.mean(pooled, values, 1)).toMatchObject({ lower: 0, upper: 1 });
+  const { uncertainty, pooled, values } = played("few", 1, one, forced(0.1), 6);
+  expect(uncertainty.mean(pooled, values, 1)).toMatchObject({ lower: 0, upper: 1 });
 });

@@ -11,10 +11,10 @@ import {
   vectorFromArray,
 } from "apache-arrow";
 import { expect, test } from "vitest";
-import { BatchDecoder, type Wording } from "../../../../src/storage/export/batch-decoder.ts";
+import { BatchDecoder, type ValueEncoder } from "../../../../src/storage/export/batch-decoder.ts";
 import { ResultsError } from "../../../../src/storage/results-error.ts";
 
-const PLAIN: Wording<unknown> = {
+const PLAIN: ValueEncoder<unknown> = {
   missing: null,
   float: (value) => value,
   integer: (value) => value,

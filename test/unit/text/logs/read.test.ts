@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decoded } from "../../../../src/text/decoded.ts";
+import { decodeText } from "../../../../src/text/decode.ts";
 import type { LogOptions } from "../../../../src/text/logs/log.ts";
 import { namesIn, outagesByPart } from "../../../../src/text/logs/outages.ts";
 import { partFinder } from "../../../../src/text/logs/part-names.ts";
@@ -252,7 +252,7 @@ test("UTF-16 either way round, and Windows-1252", () => {
     Buffer.from("höst", "latin1"),
     Buffer.from("höst"),
   ];
-  expect(all.map(decoded)).toEqual(all.map(() => "höst"));
+  expect(all.map(decodeText)).toEqual(all.map(() => "höst"));
 });
 
 describe("whatever the text, there is a log or a short LogError", () => {

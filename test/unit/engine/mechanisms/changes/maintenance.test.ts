@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { HostStages } from "../../../../../src/engine/mechanisms/changes/host-stages.ts";
 import { Maintenance } from "../../../../../src/engine/mechanisms/changes/maintenance.ts";
-import { Rounds } from "../../../../../src/engine/mechanisms/changes/rounds.ts";
+import { Rollouts } from "../../../../../src/engine/mechanisms/changes/rollouts.ts";
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
 import { REBALANCING } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
@@ -77,10 +77,10 @@ function maintaining(
     admission: new AdmissionControl(context),
     volumes: { canSpare, areWholeFor },
   });
-  const rounds = new Rounds(context, stages, stages);
+  const rounds = new Rollouts(context, stages, stages);
   follows.stageEnded = (change) => rounds.stageEnded(change);
   follows.maintenanceEnded = () => stages.wake(0);
-  follows.hostLeftOut = (host) => stages.hostLeftOut(host);
+  follows.hostSkipped = (host) => stages.hostSkipped(host);
   follows.instanceMoved = (instance, source) => maintenance.instanceMoved(instance, source);
   follows.migrationFailed = (instance) => maintenance.migrationFailed(instance);
   follows.capacityFreed = (cluster) => {

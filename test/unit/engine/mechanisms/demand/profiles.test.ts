@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
-import { RING, recordOf } from "../../../../../src/engine/mechanisms/demand/noise.ts";
+import { SERIES_HOURS, noiseSeriesOf } from "../../../../../src/engine/mechanisms/demand/noise.ts";
 import { Profiles } from "../../../../../src/engine/mechanisms/demand/profiles.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 test.each([0, 0.6, 0.9])(
   "the ring of noise with correlation %d has the moments of its series",
   (correlation) => {
-    const x = Array.from(recordOf({ noise: 0.2, correlation }).factors, (factor) => (factor - 1) / 0.2);
+    const x = Array.from(noiseSeriesOf({ noise: 0.2, correlation }).factors, (factor) => (factor - 1) / 0.2);
     const meanOf = (value: (hour: number) => number) =>
-      x.reduce((sum, _, hour) => sum + value(hour), 0) / RING;
-    const later = (hour: number, lag: number) => x[(hour + lag) % RING];
+      x.reduce((sum, _, hour) => sum + value(hour), 0) / SERIES_HOURS;
+    const later = (hour: number, lag: number) => x[(hour + lag) % SERIES_HOURS];
     expect(meanOf((hour) => x[hour])).toBe(0);
     expect(meanOf((hour) => x[hour] ** 2)).toBeCloseTo(1, 4);
     // Bartlett: a correlation of n values has a variance below (1 + r^2) / (1 - r^2) / n; half of the ring is drawn.
-    const error = Math.sqrt((1 + correlation ** 2) / (1 - correlation ** 2) / (RING / 2));
+    const error = Math.sqrt((1 + correlation ** 2) / (1 - correlation ** 2) / (SERIES_HOURS / 2));
     for (const lag of [1, 5, 24])
       expect(Math.abs(meanOf((hour) => x[hour] * later(hour, lag)) - correlation ** lag)).toBeLessThan(
         3 * error,
@@ -38,13 +38,13 @@ test("a day of many instances is the sum of their hours to the last bit, all rou
   const instances = Int32Array.of(4, 2, 0, 3, 1);
   const sums = new Float64Array(24);
   let [wrong, capped] = [0, 0];
-  for (let day = 0; day < RING + 24; day += 24) {
+  for (let day = 0; day < SERIES_HOURS + 24; day += 24) {
     profiles.sumDay(instances.slice(), instances.length, day, sums, 0);
     sums.forEach((sum, hour) => {
       if (sum !== instances.reduce((all, one) => all + profiles.at(one, day + hour), 0)) wrong++;
       if (Math.abs(profiles.at(2, day + hour) - 0.7) < 1e-9) capped++;
     });
-    for (const one of instances) profiles.addRest(one, day + 5, -1, sums, 0);
+    for (const one of instances) profiles.addRestOfDay(one, day + 5, -1, sums, 0);
     if (sums[4] === 0 || sums.subarray(5).some((sum) => sum !== 0)) wrong++;
   }
   expect(wrong).toBe(0);

@@ -1,7 +1,7 @@
 /** In large clusters only some hosts are looked at; the choice has to be that of a look at all, by the oracle's arithmetic. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ORDINARY, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/state.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { sumsOf } from "../../../../validation/oracles/placement.ts";
@@ -66,17 +66,17 @@ test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
         return new Map(among.map((host, i) => [host, sums[i]]));
       };
 
-      for (const [deed, number] of steps) {
+      for (const [action, number] of steps) {
         const instance = number % members;
-        if (deed < 3) {
+        if (action < 3) {
           for (const host of ALL.filter((one) => placeOf(one) === placeOf(number)))
-            state.setHostPhase(host, deed === 0 ? HOST_UP : HOST_DOWN);
+            state.setHostPhase(host, action === 0 ? HOST_UP : HOST_DOWN);
         } else if (state.targetOf[instance] >= 0) state.switchToTarget(instance);
         else {
           const mayBe = (host: number) => host !== state.hostOf[instance];
           const expected = scores(instance, mayBe);
           const best = Math.max(...expected.values());
-          const chosen = placement.choose(instance, ORDINARY, mayBe);
+          const chosen = placement.choose(instance, DEFAULT_PLACEMENT, mayBe);
           expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
           if (chosen < 0) continue;
           state.reserveTarget(instance, chosen);

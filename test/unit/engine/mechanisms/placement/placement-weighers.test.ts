@@ -1,12 +1,12 @@
 /** Placement by Nova's weighers: worked examples, and random clusters against the arithmetic of an oracle. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Placement, type PlacementWish } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { normalized, sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-const STRICT: PlacementWish = { bendRules: false, useFailoverHosts: false };
+const STRICT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
 const ANY = () => true;
 const WEIGHERS = { strategy: "weighers" } as const;
 

@@ -1,6 +1,6 @@
 /** Which host an instance may go to, and which of those it goes to; the state is put together by hand. */
 import { describe, expect, it } from "vitest";
-import { Placement, type PlacementWish } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import {
   HOST_BOOTING,
   HOST_DOWN,
@@ -13,8 +13,8 @@ import {
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-const STRICT: PlacementWish = { bendRules: false, useFailoverHosts: false };
-const BENT: PlacementWish = { bendRules: true, useFailoverHosts: true };
+const STRICT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
+const BENT: PlacementOptions = { ignoreSeparation: true, useFailoverHosts: true };
 const ANY = () => true;
 const HOSTS = [{}, {}, {}];
 
@@ -114,7 +114,7 @@ describe("the host chosen", () => {
     const admission = { policy: "dedicated", hosts: 1 } as const;
     const { placement } = place({ hosts: HOSTS, groups: [{ count: 3 }], admission }, [0, 1]);
     expect(placement.choose(2, STRICT, ANY)).toBe(0);
-    expect(placement.choose(2, { bendRules: false, useFailoverHosts: true }, ANY)).toBe(2);
+    expect(placement.choose(2, { ignoreSeparation: false, useFailoverHosts: true }, ANY)).toBe(2);
     expect([0, 1, 2].map((host) => placement.fits(2, host))).toEqual([true, true, false]);
   });
 });

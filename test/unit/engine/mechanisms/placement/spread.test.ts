@@ -1,7 +1,7 @@
 /** Topology spread: which places may take an instance, and how uneven ones are mended, against counting by hand. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ORDINARY, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, LOST } from "../../../../../src/engine/state/state.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";
@@ -33,7 +33,7 @@ function placed(rule: Rule, at: readonly number[], placement = {}) {
   const simulation = new TinySimulation(tinyModel(tiny(rule, rule.instances.length, placement)));
   const chooser = new Placement(simulation.context);
   simulation.seal(at.map((place) => 2 * place));
-  return { simulation, chooser, choose: () => placeOf(chooser.choose(at.length, ORDINARY, ANY)) };
+  return { simulation, chooser, choose: () => placeOf(chooser.choose(at.length, DEFAULT_PLACEMENT, ANY)) };
 }
 
 /** Place of a host; -1 for none. */
@@ -60,7 +60,7 @@ describe("a spread that must hold", () => {
           const expected = have[place] + 1 - Math.min(...have) <= maxSkew;
           expect(rules.allows(at.length, 2 * place)).toBe(expected);
         }
-        expect(rules.isKept(0)).toBe(Math.max(...have) - Math.min(...have) <= maxSkew);
+        expect(rules.isSatisfied(0)).toBe(Math.max(...have) - Math.min(...have) <= maxSkew);
       }),
       { seed: 3, numRuns: 200 },
     );
@@ -97,7 +97,7 @@ describe("a spread that must hold", () => {
     const simulation = new TinySimulation(tinyModel({ ...tiny(spreadRule(3, 2), 3), hosts }));
     const chooser = new Placement(simulation.context);
     simulation.seal([0, 0]);
-    const choose = () => placeOf(chooser.choose(2, ORDINARY, ANY));
+    const choose = () => placeOf(chooser.choose(2, DEFAULT_PLACEMENT, ANY));
     expect(choose()).toBe(0);
     simulation.state.setHostPhase(2, HOST_DOWN);
     expect(choose()).toBe(-1);
@@ -108,7 +108,7 @@ describe("a spread that must hold", () => {
     for (const host of [2, 3]) {
       simulation.state.setHostPhase(host, HOST_DOWN);
     }
-    expect(chooser.choose(2, { bendRules: true, useFailoverHosts: true }, ANY)).toBe(1);
+    expect(chooser.choose(2, { ignoreSeparation: true, useFailoverHosts: true }, ANY)).toBe(1);
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { HOST, OTHER, ROOM, Shortages } from "../../../../../src/engine/mechanisms/recovery/shortages.ts";
+import { HOST, OTHER, CAPACITY, Shortages } from "../../../../../src/engine/mechanisms/recovery/shortages.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 /** Instances 0 and 1 are of one kind, 2 of another; all three stayed in the queue at its last visit, and the next has begun. */
@@ -15,18 +15,18 @@ function visitedAgain(lacks: readonly number[]) {
 }
 
 test("what one finds lacking all of its kind do, until somebody starts", () => {
-  const shortages = visitedAgain([ROOM, ROOM, ROOM]);
-  shortages.foundNone(0, ROOM);
-  expect([shortages.knownOf(1), shortages.knownOf(2)]).toEqual([ROOM, OTHER]);
+  const shortages = visitedAgain([CAPACITY, CAPACITY, CAPACITY]);
+  shortages.foundNone(0, CAPACITY);
+  expect([shortages.knownOf(1), shortages.knownOf(2)]).toEqual([CAPACITY, OTHER]);
   shortages.left();
   expect(shortages.knownOf(1)).toBe(OTHER);
 });
 
 test.each([
-  ["all are stranded, and stay so", [ROOM, ROOM, ROOM], ROOM, true],
-  ["all hosts are busy", [ROOM, HOST, HOST], HOST, true],
-  ["one is yet to be found stranded", [ROOM, HOST, ROOM], ROOM, false],
-  ["one lacked something else", [ROOM, OTHER, ROOM], ROOM, false],
+  ["all are stranded, and stay so", [CAPACITY, CAPACITY, CAPACITY], CAPACITY, true],
+  ["all hosts are busy", [CAPACITY, HOST, HOST], HOST, true],
+  ["one is yet to be found stranded", [CAPACITY, HOST, CAPACITY], CAPACITY, false],
+  ["one lacked something else", [CAPACITY, OTHER, CAPACITY], CAPACITY, false],
 ])("a visit ends when each kind has been tried, unless more could come of it: %s", (_, before, now, ends) => {
   const shortages = visitedAgain(before);
   shortages.foundNone(0, now);

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
-import { Emptiest } from "../../../../../src/engine/mechanisms/storage/emptiest.ts";
+import { EmptiestHostIndex } from "../../../../../src/engine/mechanisms/storage/emptiest-host-index.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
 import { modelFor } from "../../../../support/simulate.ts";
 
@@ -22,12 +22,12 @@ clusters:
   );
 
 test("volumes fill 600 hosts evenly but for a piece or two, each at racks of its own", () => {
-  const { hostAtFirst, firstPiece, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
+  const { initialHostOf, firstReplica, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
   const copies = new Array<number>(600).fill(0);
   for (let set = 0; set < count; set++) {
-    const hosts = [...hostAtFirst.subarray(firstPiece[set], firstPiece[set + 1])];
+    const hosts = [...initialHostOf.subarray(firstReplica[set], firstReplica[set + 1])];
     expect(new Set(hosts.map((host) => store[set].placeOfHost[host])).size).toBe(3);
-    for (const host of hosts.slice(0, firstWitness[set] - firstPiece[set])) copies[host]++;
+    for (const host of hosts.slice(0, firstWitness[set] - firstReplica[set])) copies[host]++;
   }
   expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
 });
@@ -38,7 +38,7 @@ test.each([3, 30])("the emptiest host at a free one of %i places is that of a lo
   const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
   fc.assert(
     fc.property(bytes, fc.nat(2), (on, free) => {
-      const emptiest = new Emptiest(model, new StateArrays());
+      const emptiest = new EmptiestHostIndex(model, new StateArrays());
       for (const [host, own] of on.entries()) emptiest.update(host, own);
       const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
       const hosts = [...on.keys()].filter(

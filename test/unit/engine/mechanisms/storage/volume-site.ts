@@ -1,24 +1,24 @@
 /** Hosts with one replicated store whose hosts fail and return at the test's command. */
 
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
-import { lotsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
+import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
 import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
 import { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";
 import { HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import type { Host } from "../../../../../src/model/hosts.ts";
-import type { ReplicatedStore } from "../../../../../src/model/stores.ts";
+import type { ReplicatedDatastore } from "../../../../../src/model/datastores.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 export interface Site {
   readonly hosts: readonly Partial<Host>[];
-  readonly store?: Partial<ReplicatedStore>;
+  readonly store?: Partial<ReplicatedDatastore>;
   /** Bytes of each volume; one instance each, on the last host. */
   readonly disks: readonly number[];
 }
 
 /** A store that has two copies of each volume, on any of so many hosts. */
-export const storeOn = (hosts: number): ReplicatedStore => ({
+export const storeOn = (hosts: number): ReplicatedDatastore => ({
   name: "tiny/pool",
   kind: "replicated",
   cluster: 0,
@@ -42,7 +42,7 @@ export const storeOn = (hosts: number): ReplicatedStore => ({
 /** Names of volumes that put their pieces on the first of several hosts with as many bytes: so tests can say which they are. */
 function* namesInOrder(hosts: number): Generator<string, never> {
   for (let n = 0; ; n++) {
-    const lots = Array.from({ length: hosts }, (_, host) => lotsOf(`volume-${n}`)(host));
+    const lots = Array.from({ length: hosts }, (_, host) => tieBreakerFor(`volume-${n}`)(host));
     if (lots.every((lot, host) => host === 0 || lot > lots[host - 1])) yield `volume-${n}`;
   }
 }
@@ -77,13 +77,13 @@ export class VolumeSite {
     this.links = new Links(context);
     this.volumes = new Volumes(context, this.links);
     this.simulation.seal(disks.map(() => hosts.length - 1));
-    this.#places = [...this.volumes.pieces.hostOf];
+    this.#places = [...this.volumes.replicas.hostOf];
   }
 
   /** Hosts of the pieces of a volume. */
   piecesOf(volume: number): number[] {
-    const { sets, hostOf } = this.volumes.pieces;
-    return [...hostOf.subarray(sets.firstPiece[volume], sets.firstPiece[volume + 1])];
+    const { sets, hostOf } = this.volumes.replicas;
+    return [...hostOf.subarray(sets.firstReplica[volume], sets.firstReplica[volume + 1])];
   }
 
   fails(host: number): void {
@@ -113,12 +113,12 @@ export class VolumeSite {
   check(): void {
     const { context, model } = this.simulation;
     const { volumes } = this;
-    const { pieces } = volumes;
+    const { replicas } = volumes;
     checkVolumes(context, volumes);
     const bytes = new Float64Array(model.hosts.length);
-    for (let piece = 0; piece < pieces.hostOf.length; piece++) {
-      if (pieces.sets.isSpread[pieces.sets.setOf[piece]] === 0)
-        bytes[pieces.hostOf[piece]] += pieces.bytesOf(piece);
+    for (let piece = 0; piece < replicas.hostOf.length; piece++) {
+      if (replicas.sets.isStriped[replicas.sets.setOf[piece]] === 0)
+        bytes[replicas.hostOf[piece]] += replicas.bytesOf(piece);
     }
     const [store] = model.stores;
     if (store.kind === "external") throw new Error("the site has a replicated store");
@@ -127,7 +127,7 @@ export class VolumeSite {
       const count = volumes.rebuilds.countAt(host);
       rebuilds += count;
       if (count > store.rebuildsPerHost) throw new Error(`${count} rebuilds at host ${host}`);
-      if (pieces.bytesOn[host] < bytes[host]) throw new Error(`bytes on host ${host} are forgotten`);
+      if (replicas.bytesOn[host] < bytes[host]) throw new Error(`bytes on host ${host} are forgotten`);
     }
     const isIdle = this.links.share(0) === model.hosts[0].bandwidth;
     if (rebuilds === 0 && !isIdle) throw new Error("a rebuild that has ended uses the network");
@@ -135,11 +135,11 @@ export class VolumeSite {
 
   #setPhase(host: number, phase: number): void {
     this.simulation.state.setHostPhase(host, phase);
-    this.volumes.reachChanged(host);
+    this.volumes.reachabilityChanged(host);
   }
 
   #tellRebuilt(): void {
-    const { hostOf, sets } = this.volumes.pieces;
+    const { hostOf, sets } = this.volumes.replicas;
     hostOf.forEach((host, piece) => {
       if (this.#places[piece] !== host) this.rebuilt.push([this.simulation.now, sets.setOf[piece], host]);
     });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
-import { ABSENT, CURRENT, EMPTY } from "../../../../../src/engine/mechanisms/storage/pieces.ts";
+import { ABSENT, CURRENT, EMPTY } from "../../../../../src/engine/mechanisms/storage/replicas.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { cases } from "../../../../support/cases.ts";
 import { endsOfCopies } from "../../../../validation/oracles/shared-rebuilds.ts";
@@ -21,7 +21,7 @@ describe("pieces before time 0", () => {
       [0, 1],
       [0, 1],
     ]);
-    expect([...site.volumes.pieces.bytesOn]).toEqual([200, 200, 300, 300]);
+    expect([...site.volumes.replicas.bytesOn]).toEqual([200, 200, 300, 300]);
   });
 
   /** Of 12 hosts in 3 blocks of 4, three at random are in one with 3 C(4,3) / C(12,3) = 12 / 220. */
@@ -31,10 +31,10 @@ describe("pieces before time 0", () => {
       hosts: hosts(12),
       groups: [{ count, storage: "store", store: 0, disk: 1 }],
     });
-    const { hostAtFirst } = dataSetsOf({ ...model, stores: [{ ...storeOn(12), replicas: 3 }] });
+    const { initialHostOf } = dataSetsOf({ ...model, stores: [{ ...storeOn(12), replicas: 3 }] });
     let together = 0;
     for (let piece = 0; piece < 3 * count; piece += 3) {
-      const blocks = new Set([...hostAtFirst.subarray(piece, piece + 3)].map((host) => host >> 2));
+      const blocks = new Set([...initialHostOf.subarray(piece, piece + 3)].map((host) => host >> 2));
       if (blocks.size === 1) together++;
     }
     const expected = (count * 12) / 220;
@@ -57,7 +57,7 @@ describe("pieces before time 0", () => {
     const store = { layout: "spread", replicas: 2, placeOfHost: Int32Array.of(1, 0, 1), places: 2 } as const;
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100, 50] });
     expect(site.piecesOf(0)).toEqual([1, 0, 2]);
-    expect(site.volumes.pieces.bytesOf(0)).toBe(100);
+    expect(site.volumes.replicas.bytesOf(0)).toBe(100);
   });
 });
 
@@ -354,7 +354,7 @@ describe("rebuilds", () => {
     site.run(104).fails(2);
     site.run(1000);
     expect(site.rebuilt).toEqual([[114, 0, 3]]);
-    expect([...site.volumes.pieces.bytesOn]).toEqual([0, 100, 0, 100]);
+    expect([...site.volumes.replicas.bytesOn]).toEqual([0, 100, 0, 100]);
   });
 
   it("need a host without a piece of the volume, and wait for one", () => {
@@ -384,16 +384,16 @@ describe("rebuilds", () => {
     site.fails(1);
     // 200 bytes left, at 40 bytes/s: until 107 s. Then, from 202 s, 1,800 / 5 bytes at 40 bytes/s: 9 s.
     site.run(106.9);
-    expect(site.volumes.pieces.state[0]).not.toBe(ABSENT);
+    expect(site.volumes.replicas.state[0]).not.toBe(ABSENT);
     site.run(107.1);
-    expect(site.volumes.pieces.state[0]).toBe(ABSENT);
+    expect(site.volumes.replicas.state[0]).toBe(ABSENT);
     site.run(210.9);
-    expect(site.volumes.pieces.state[1]).not.toBe(ABSENT);
+    expect(site.volumes.replicas.state[1]).not.toBe(ABSENT);
     site.run(211.1);
-    expect(site.volumes.pieces.state[1]).toBe(ABSENT);
+    expect(site.volumes.replicas.state[1]).toBe(ABSENT);
     site.returns(0);
     site.run(212);
-    expect(site.volumes.pieces.state[0]).toBe(CURRENT);
+    expect(site.volumes.replicas.state[0]).toBe(CURRENT);
   });
 
   it("of a spread store go to a host that is back with new disks", () => {
@@ -403,9 +403,9 @@ describe("rebuilds", () => {
     site.run(50).returns(0);
     // 200 bytes at the 10 bytes/s of that host.
     site.run(69.9);
-    expect(site.volumes.pieces.serves(0)).toBe(false);
+    expect(site.volumes.replicas.serves(0)).toBe(false);
     site.run(70.1);
-    expect(site.volumes.pieces.serves(0)).toBe(true);
+    expect(site.volumes.replicas.serves(0)).toBe(true);
   });
 });
 
@@ -429,7 +429,7 @@ describe("loss of data", () => {
     site.run(3000).returns(0);
     site.run(4000);
     expect(site.told).toEqual(["0 0 down", "0 0 lost", "2000 0 up"]);
-    expect([...site.volumes.pieces.state]).toEqual([CURRENT, CURRENT]);
+    expect([...site.volumes.replicas.state]).toEqual([CURRENT, CURRENT]);
   });
 
   it("leaves pieces to be rebuilt for which there is no place", () => {
@@ -457,7 +457,7 @@ describe("loss of data", () => {
     // Nor can what was there be rebuilt at the other place, which holds everything already.
     site.run(1000);
     expect(site.told).toEqual([]);
-    expect([...site.volumes.pieces.state]).toEqual([EMPTY, EMPTY, CURRENT, CURRENT]);
+    expect([...site.volumes.replicas.state]).toEqual([EMPTY, EMPTY, CURRENT, CURRENT]);
     site.burns(2);
     expect(site.told).toContain("1000 0 lost");
   });
@@ -549,16 +549,16 @@ describe("random failures", () => {
         play(own, given.steps);
         for (let host = 0; host < given.hosts; host++) own.returns(host);
         own.run(own.simulation.now + 1e6);
-        const { pieces } = own.volumes;
-        expect([...pieces.state].every((state) => state === CURRENT)).toBe(true);
+        const { replicas } = own.volumes;
+        expect([...replicas.state].every((state) => state === CURRENT)).toBe(true);
         expect([...own.simulation.state.volumeDown].every((down) => down === 0)).toBe(true);
-        const bytes = [...pieces.bytesOn].reduce((sum, own) => sum + own, 0);
-        const stored = [...pieces.hostOf.keys()].reduce((sum, piece) => sum + pieces.bytesOf(piece), 0);
+        const bytes = [...replicas.bytesOn].reduce((sum, own) => sum + own, 0);
+        const stored = [...replicas.hostOf.keys()].reduce((sum, piece) => sum + replicas.bytesOf(piece), 0);
         if (given.store.layout === "volumes") expect(bytes).toBe(stored);
         seen.lost += own.told.filter((what) => what.includes("lost")).length;
         seen.down += own.told.filter((what) => what.includes("down")).length;
         seen.rebuilt += own.rebuilt.length;
-        seen.pieces += pieces.state.length;
+        seen.pieces += replicas.state.length;
       }),
       { seed: 20260719, numRuns: cases(200) },
     );

@@ -1,0 +1,88 @@
+/** Simulates the period of an outage log by plain Monte Carlo, on a pool of worker threads. */
+import type { BacktestSetup, SimulatedLog } from "../../../workers/backtest-task.ts";
+import { WEEK } from "../../model/hours.ts";
+import type { Model } from "../../model/model.ts";
+import { startThreads } from "../../runner/pool/pool.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import { HALVES, parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { Zone } from "../../text/logs/zones.ts";
+import { DAY } from "../../text/units.ts";
+import type { Observation } from "./observation.ts";
+
+export interface BacktestRunOptions {
+  readonly seed: string;
+  /** The time zone of the site. */
+  readonly zone: Zone;
+  /** The number of replications. The default depends on how many events the model generates. */
+  readonly histories?: number;
+  readonly workers: number;
+  readonly onProgress?: (progress: Progress) => void;
+}
+
+/**
+ * The event budget, which is about half a minute on one core. Replications are added in batches of two per
+ * parameter sample until their events reach this number.
+ */
+const EVENT_BUDGET = 1e7;
+const REPLICATIONS_MAX = 20 * HALVES;
+
+/** Returns the worker setup that makes each replication subject to the same observation limits as the log. */
+export function setupOf(
+  model: Model,
+  observation: Observation,
+  { seed, zone }: BacktestRunOptions,
+): BacktestSetup {
+  const { period, view, given, withPlanned, unnoticed } = observation;
+  return {
+    model,
+    seed,
+    view,
+    given,
+    withPlanned,
+    unnoticed,
+    lead: leadOf(model, period.from + zone(period.from)),
+  };
+}
+
+/** Simulates the replications of a backtest and returns their results in replication order. */
+export async function simulateBacktest(
+  setup: BacktestSetup,
+  options: BacktestRunOptions,
+): Promise<SimulatedLog[]> {
+  const pool = startThreads<readonly number[], SimulatedLog[]>("backtests", setup, options.workers);
+  const results: SimulatedLog[] = [];
+  const begin = performance.now();
+  let done = 0;
+  const addUpTo = async (count: number) => {
+    const replications = Array.from({ length: count - done }, (_, i) => done + i);
+    const tasks = grouped(replications, parameterSampleOf).map(async ([, ofSample]) => {
+      for (const [i, result] of (await pool.run(ofSample)).entries()) results[ofSample[i]] = result;
+      done += ofSample.length;
+      options.onProgress?.({ phase: "run", done, of: count, elapsed: (performance.now() - begin) / 1000 });
+    });
+    await Promise.all(tasks);
+  };
+  try {
+    await addUpTo(options.histories ?? HALVES);
+    const events = results.reduce((sum, result) => sum + result.events, 1);
+    const affordable = Math.min(REPLICATIONS_MAX, HALVES * Math.ceil(EVENT_BUDGET / events));
+    await addUpTo(options.histories ?? affordable);
+    return results;
+  } finally {
+    await pool.destroy();
+  }
+}
+
+/** The time of the first Monday after the Unix epoch, in seconds. January 1, 1970 was a Thursday. */
+const FIRST_MONDAY = 4 * DAY;
+
+/**
+ * Returns the simulated time in seconds at which the log's period begins, normally the end of the warm-up. If
+ * a crew or change has working hours, it is the next time after that with the same weekday and time of day as
+ * `wall`, the local time at the start of the period.
+ */
+function leadOf({ warmUp, crews, changes }: Model, wall: number): number {
+  if ([...crews, ...changes].every(({ hours }) => hours === undefined)) return warmUp;
+  return warmUp + ((((wall - FIRST_MONDAY - warmUp) % WEEK) + WEEK) % WEEK);
+}

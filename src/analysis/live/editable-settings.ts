@@ -1,0 +1,99 @@
+/** Lists the scenario settings that the playground offers for what-if edits. */
+
+import { PLATFORMS } from "../../catalog/platforms/index.ts";
+import { withOldPaths } from "../../compat/scenario/editable-settings.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { isMap, parsePath, pathText, valueAt } from "../../scenario/paths.ts";
+
+export interface EditableSetting {
+  readonly heading: string;
+  readonly label: string;
+  /** The path of the setting in the scenario, in the syntax that variants use. */
+  readonly path: string;
+  /** The current value in scenario syntax, or an empty string if it is not set. */
+  readonly value: string;
+  /** The allowed values, if the setting is a choice among a few keywords. */
+  readonly choices?: readonly string[];
+}
+
+const PLACES = ["site", "zone", "room", "row", "rack"];
+const RATES: Readonly<Record<string, string>> = {
+  mtbf: "MTBF",
+  afr: "annualized failure rate",
+  tested: "test interval",
+};
+
+export function editableSettingsOf({ values, raw, legacy }: Resolved): EditableSetting[] {
+  return legacy === undefined
+    ? settingsIn(values, raw)
+    : withOldPaths(settingsIn(values, legacy.translation), legacy);
+}
+
+function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableSetting[] {
+  const inForce = new Map(values.map(({ path, value }) => [path, value]));
+  const keysAt = (...path: string[]) => {
+    const found = valueAt(raw, path);
+    return isMap(found) ? Object.keys(found) : [];
+  };
+  const places = keysAt("domains").map((name) => String(valueAt(raw, ["domains", name, "kind"])));
+  const apart = ["", "host", ...PLACES.filter((place) => places.includes(place))];
+
+  const ofCluster = (cluster: string): EditableSetting[] => {
+    const setting = (
+      label: string,
+      keys: readonly string[],
+      choices?: readonly string[],
+    ): EditableSetting => {
+      const path = pathText(["clusters", cluster, ...keys]);
+      const value = inForce.get(path) ?? "";
+      return {
+        heading: `Cluster ${cluster}`,
+        label,
+        path,
+        value,
+        choices: choices && [...new Set([...choices, value])],
+      };
+    };
+    const hosts = keysAt("clusters", cluster, "hosts")
+      .map((group) =>
+        setting(group === "host" ? "number of hosts" : `${group}: number of hosts`, [
+          "hosts",
+          group,
+          "count",
+        ]),
+      )
+      .filter(({ value }) => value !== "");
+    const groups = keysAt("clusters", cluster, "instances");
+    if (groups.length === 0) return hosts;
+    const platform = PLATFORMS.find(({ name }) => name === setting("", ["platform"]).value);
+    return [
+      ...hosts,
+      setting("failover capacity (hosts)", ["spare"]),
+      setting("recovery method", ["recovery"], Object.keys(platform?.recovery ?? {})),
+      ...groups.flatMap((group) => {
+        const count = setting(`${group}: number of instances`, ["instances", group, "count"]);
+        const rule = setting(`${group}: anti-affinity by`, ["instances", group, "apart"], apart);
+        return count.value === "1" ? [count] : [count, rule];
+      }),
+    ];
+  };
+
+  const rates = values.flatMap(({ path, value }): EditableSetting[] => {
+    const keys = parsePath(path);
+    const [owner, failures, failure, key] = keys.slice(-4);
+    if (keys[0] === "changes" && key === "chance")
+      return [{ heading: "Failure rates", label: `${owner} ${failure}: probability`, path, value }];
+    if (failures !== "failures" || !Object.hasOwn(RATES, key)) return [];
+    const cluster = keys[0] === "clusters" && keysAt("clusters").length > 1 ? `${keys[1]}/` : "";
+    return [{ heading: "Failure rates", label: `${cluster}${owner} ${failure}: ${RATES[key]}`, path, value }];
+  });
+  const only = inForce.get("only") ?? "";
+  const layer = {
+    heading: "Failure causes",
+    label: "simulate only",
+    path: "only",
+    value: only,
+    choices: [...new Set(["", "infrastructure", only])],
+  };
+  return [layer, ...keysAt("clusters").flatMap(ofCluster), ...rates];
+}

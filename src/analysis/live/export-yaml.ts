@@ -1,0 +1,39 @@
+/** Exports the edits and injected faults of a playground session as scenario YAML. */
+import { Document, visit } from "yaml";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { type InjectedFault, scriptOf } from "./injected-faults.ts";
+
+export interface ExportedYaml {
+  /**
+   * The YAML for the keys `only` and `script`, including the script entries that the scenario already had.
+   */
+  readonly script: string;
+  /** The whole scenario with the user's edits and the new script, but without comments and variants. */
+  readonly scenario: string;
+  /** Whether the injected faults replaced a file of recorded outages, because a script cannot have both. */
+  readonly replacesRecordedOutages: boolean;
+}
+
+export function exportYaml(
+  { written, scenario, record }: Resolved,
+  faults: readonly InjectedFault[],
+): ExportedYaml {
+  const before = Array.isArray(written.script) ? written.script : [];
+  const script = faults.length === 0 ? written.script : [...before, ...scriptOf(faults, scenario.horizon)];
+  return {
+    script: yamlOf({ only: written.only, script }),
+    scenario: yamlOf({ ...written, script }),
+    replacesRecordedOutages: record !== undefined && faults.length > 0,
+  };
+}
+
+/** Serializes `data` as YAML, with each map of scalars on one line as in handwritten scenarios. */
+function yamlOf(data: object): string {
+  const document = new Document(data);
+  visit(document, {
+    Map: (key, node) => {
+      node.flow = key !== null && Object.values(node.toJSON()).every((value) => typeof value !== "object");
+    },
+  });
+  return document.toString({ flowCollectionPadding: false, lineWidth: 0 });
+}

@@ -1,0 +1,133 @@
+/**
+ * Represents the faults that a user injects into a live simulation, and converts them to scenario script
+ * entries.
+ */
+import { parseUnit } from "../../text/units.ts";
+
+/** An action that the user can apply to a component: failing it, or starting maintenance on it. */
+export interface UserAction {
+  readonly verb: "fail" | "maintain";
+  /** The full name of a host, instance or domain. */
+  readonly part: string;
+  /** The duration of the failure, in whole milliseconds. By default, it lasts until the user repairs it. */
+  readonly lasts?: number;
+}
+
+/** A user action that has been applied at a specific simulated time. */
+export interface InjectedFault extends UserAction {
+  /** The simulated time of the action, in whole milliseconds. */
+  readonly at: number;
+  /** The time from the failure until the user repaired it, in whole milliseconds. */
+  readonly repairedAfter?: number;
+}
+
+/** A single intervention in the simulation. `time` and `duration` are in seconds. */
+export interface Intervention {
+  readonly time: number;
+  readonly verb: UserAction["verb"] | "mend";
+  readonly part: string;
+  readonly duration: number;
+}
+
+const UNITS = [
+  ["d", 86_400_000],
+  ["h", 3_600_000],
+  ["m", 60_000],
+] as const;
+
+/** Formats a number of milliseconds as a scenario duration, such as `30d4h5m3.001s`. */
+function scriptDuration(milliseconds: number): string {
+  let text = "";
+  let left = milliseconds;
+  for (const [unit, size] of UNITS) {
+    if (left >= size) text += `${Math.floor(left / size)}${unit}`;
+    left %= size;
+  }
+  return left > 0 || text === "" ? `${text}${left / 1000}s` : text;
+}
+
+/**
+ * Converts whole milliseconds to seconds with the same rounding as the script parser. Returns Infinity for
+ * undefined.
+ */
+export function secondsOf(milliseconds: number | undefined): number {
+  if (milliseconds === undefined) return Infinity;
+  const parsed = parseUnit(scriptDuration(milliseconds), "duration");
+  if ("problem" in parsed) throw new RangeError(parsed.problem);
+  return parsed.value;
+}
+
+/** Returns the time at which an injected failure ends, in seconds. */
+export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number {
+  return secondsOf(at) + secondsOf(repairedAfter ?? lasts);
+}
+
+/**
+ * Returns the instant, in milliseconds, for a new action just after `time`, which is in seconds. Each
+ * intervention gets a distinct millisecond within the second, so that it never coincides with a periodic
+ * timer. An exported script would run two simultaneous events in the opposite order.
+ */
+export function instantAfter(time: number, faults: readonly InjectedFault[]): number {
+  const taken = new Set(
+    faults.flatMap(({ at, repairedAfter = 0 }) => [at % 1000, (at + repairedAfter) % 1000]),
+  );
+  const first = Math.round(time * 1000) + 1;
+  let instant = first;
+  while ((instant % 100 === 0 || taken.has(instant % 1000)) && instant < first + 1000) instant++;
+  return instant;
+}
+
+/**
+ * Returns `faults` with `fault` added. A failure replaces any other action on the same component that starts
+ * during the failure or in the second before it.
+ */
+export function withFault(faults: readonly InjectedFault[], fault: InjectedFault): InjectedFault[] {
+  const isReplaced = ({ part, at }: InjectedFault) =>
+    fault.verb === "fail" &&
+    part === fault.part &&
+    at > fault.at - 1000 &&
+    secondsOf(at) <= endOfFault(fault);
+  return [...faults.filter((existing) => !isReplaced(existing)), fault];
+}
+
+/** Returns the interventions that carry out `faults`, including repairs, in chronological order. */
+export function interventionsOf(faults: readonly InjectedFault[]): Intervention[] {
+  return faults
+    .flatMap((fault): Intervention[] => {
+      const step = {
+        time: secondsOf(fault.at),
+        verb: fault.verb,
+        part: fault.part,
+        duration: secondsOf(fault.lasts),
+      };
+      return fault.repairedAfter === undefined
+        ? [step]
+        : [step, { ...step, verb: "mend", time: endOfFault(fault) }];
+    })
+    .sort((a, b) => a.time - b.time);
+}
+
+/**
+ * Returns the time in seconds up to which two lists of faults produce the same timeline, or Infinity if they
+ * never diverge.
+ */
+export function sameUntil(first: readonly InjectedFault[], second: readonly InjectedFault[]): number {
+  const [a, b] = [interventionsOf(first), interventionsOf(second)];
+  let i = 0;
+  while (i < a.length && JSON.stringify(a[i]) === JSON.stringify(b[i])) i++;
+  return Math.min(a[i]?.time ?? Infinity, b[i]?.time ?? Infinity) - 0.0005;
+}
+
+/**
+ * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
+ * seconds, because without `for` an instance would only crash and restart.
+ */
+export function scriptOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
+  return faults
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ at, verb, part, lasts, repairedAfter }) => ({
+      at: scriptDuration(at),
+      [verb]: part,
+      ...(verb === "fail" && { for: scriptDuration(repairedAfter ?? lasts ?? Math.ceil(horizon * 1000)) }),
+    }));
+}

@@ -1,0 +1,63 @@
+/**
+ * Estimates availability as `quorate run` does, with the same replications, stages and intervals, but reports
+ * intermediate results and writes no tables.
+ */
+import type { ReplicationRunner } from "../../../workers/task.ts";
+import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
+import {
+  unavailabilitiesOf,
+  unavailabilitiesWithSamplingError,
+} from "../../metrics/definitions/service/unavailability.ts";
+import type { Model } from "../../model/model.ts";
+import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
+import { chooseSampling } from "../../runner/method.ts";
+import { replan } from "../../runner/pilot.ts";
+import { initialPlan } from "../../runner/plan.ts";
+import { replicate } from "../../runner/pool/replicate.ts";
+import type { Interval } from "../../statistics/interval.ts";
+
+export interface LiveEstimate {
+  /** The unavailability of each service, with a 95 % confidence interval. */
+  readonly unavailabilities: readonly Interval[];
+  readonly replications: number;
+  readonly isFinal: boolean;
+}
+
+const CONFIDENCE = 0.95;
+
+/**
+ * The minimum number of replications before an estimate is reported, because intervals from fewer are
+ * overconfident. One replication with importance sampling is as informative as thousands of plain ones.
+ */
+const REPORTED_REPLICATIONS_MIN = { forced: 5, plain: 20 };
+
+/**
+ * Calls `onEstimate` with increasingly precise estimates, ending with the final one. Rejects if `runner`
+ * does.
+ */
+export async function refineEstimate(
+  runner: ReplicationRunner,
+  model: Model,
+  seed: string,
+  onEstimate: (estimate: LiveEstimate) => void,
+): Promise<void> {
+  const [simulated] = (await chooseSampling([runner], [model], { seed })) ?? [];
+  const minimum =
+    simulated.runner.plan === undefined ? REPORTED_REPLICATIONS_MIN.plain : REPORTED_REPLICATIONS_MIN.forced;
+  const record = new RunAccumulator(summarizeModel(model), uncertaintyOf(seed, model));
+  const estimate = (isFinal: boolean): LiveEstimate => ({
+    unavailabilities: unavailabilitiesOf(record, CONFIDENCE),
+    replications: record.replications,
+    isFinal,
+  });
+  let plan = await initialPlan(simulated, model, { seed, confidence: CONFIDENCE });
+  while (plan !== undefined && record.replications < plan.replications) {
+    const first = record.replications;
+    await replicate(simulated.runner, { seed, first, count: plan.replications - first }, ({ batches }) => {
+      record.add(batches);
+      if (record.replications >= minimum) onEstimate(estimate(false));
+    });
+    plan = replan(plan, unavailabilitiesWithSamplingError(record, CONFIDENCE));
+  }
+  onEstimate(estimate(true));
+}

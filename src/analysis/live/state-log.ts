@@ -1,0 +1,60 @@
+/**
+ * Reconstructs the state of a site at any recorded time without simulating, by applying and undoing a log of
+ * state changes.
+ */
+import type { Moment, MomentChanges } from "../../model/moment.ts";
+
+export class StateLog {
+  readonly #state: Moment;
+  /**
+   * The logged changes. An applied row holds the values that it overwrote, so applying it again undoes it.
+   */
+  readonly #rows: Record<keyof MomentChanges, number[]> = { times: [], parts: [], conditions: [], hosts: [] };
+  #played = 0;
+  #shown: Moment | undefined;
+
+  constructor(opening: Moment) {
+    this.#state = copyOf(opening);
+  }
+
+  /** The number of logged changes after the most recently requested time. */
+  get ahead(): number {
+    return this.#rows.times.length - this.#played;
+  }
+
+  append(changes: MomentChanges): void {
+    for (const [name, column] of Object.entries(this.#rows)) {
+      for (const value of changes[name as keyof MomentChanges]) column.push(value);
+    }
+  }
+
+  /** Discards all changes after `time`, in seconds. */
+  cutAfter(time: number): void {
+    this.at(time);
+    for (const column of Object.values(this.#rows)) column.length = this.#played;
+  }
+
+  /**
+   * Returns the state after all changes up to and including `time`, in seconds. The same object is returned
+   * until the state changes.
+   */
+  at(time: number): Moment {
+    const { times } = this.#rows;
+    while (this.ahead > 0 && times[this.#played] <= time) this.#swap(this.#played++);
+    while (this.#played > 0 && times[this.#played - 1] > time) this.#swap(--this.#played);
+    this.#shown ??= copyOf(this.#state);
+    return this.#shown;
+  }
+
+  #swap(row: number): void {
+    const { parts, conditions, hosts } = this.#rows;
+    const [state, part] = [this.#state, parts[row]];
+    [state.conditions[part], conditions[row]] = [conditions[row], state.conditions[part]];
+    [state.hosts[part], hosts[row]] = [hosts[row], state.hosts[part]];
+    this.#shown = undefined;
+  }
+}
+
+function copyOf({ conditions, hosts }: Moment): Moment {
+  return { conditions: conditions.slice(), hosts: hosts.slice() };
+}

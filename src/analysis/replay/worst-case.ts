@@ -1,0 +1,140 @@
+/**
+ * Replays the worst sample path of a run for one service and collects the events around its longest outage.
+ */
+
+import type { RowsOfRun } from "../../metrics/accumulators/stored-rows.ts";
+import type { Estimates } from "../../metrics/estimates/result.ts";
+import type { Model } from "../../model/model.ts";
+import type { StoredRun } from "../../runner/stored-run.ts";
+import { eventFilter } from "./filter.ts";
+import {
+  eventsOf,
+  overviewOf,
+  type ReplayedEvent,
+  type ReplayedOutage,
+  type ReplayOverview,
+} from "./replay.ts";
+import { type SamplePath, samplePathOf } from "./sample-path.ts";
+import { worstOutage } from "./worst-outage.ts";
+import { worstOfTable } from "./worst-replication.ts";
+
+/** The maximum number of events to keep. */
+const EVENTS_MAX = 50_000;
+/**
+ * The maximum number of contributing incidents whose events are kept in addition to those of the root cause.
+ */
+const CONTRIBUTING_MAX = 20;
+/** The time for which events are still collected after an outage ends, as a fraction of its duration. */
+const AFTERMATH_FRACTION = 0.1;
+
+export interface WorstSamplePath extends SamplePath {
+  readonly service: string;
+  /** The number of replications from which the worst was chosen. */
+  readonly of: number;
+  /** The downtime of the service in this sample path, in seconds. */
+  readonly downtime: number;
+  /**
+   * Under importance sampling, the return period: the expected time in seconds between outages that last at
+   * least as long as `longest`.
+   */
+  readonly apart?: number;
+  readonly overview: ReplayOverview;
+  /** The featured outage, normally the longest one of the service in this sample path. */
+  readonly longest: ReplayedOutage;
+  /**
+   * The events of the incidents behind the featured outage, from their start until shortly after the outage
+   * ends.
+   */
+  readonly events: readonly ReplayedEvent[];
+  /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
+  readonly cutAt: number | undefined;
+}
+
+/** The fields of a stored run that are needed to find and replay its worst sample path. */
+type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "plan"> &
+  Pick<RowsOfRun, "isStaged">;
+
+/**
+ * Finds the worst sample path for `service` in a run's tables and replays it. Returns undefined if the
+ * service was never down, or if the replay disagrees with the tables, as it may for a run made by another
+ * version. Rejects with a ResultsError if a table cannot be read.
+ */
+export async function worstSamplePath(
+  run: ReplayedRun,
+  service: string,
+): Promise<WorstSamplePath | undefined> {
+  return run.plan === undefined ? replayWorstReplication(run, service) : replayWorstOutage(run, service);
+}
+
+/**
+ * Returns the service whose worst case a run shows. Among the services that had downtime, it is the first
+ * with an SLO, or else the first.
+ */
+export function featuredService({ services }: Pick<Estimates, "services">): string | undefined {
+  const down = services.filter(({ metrics }) => metrics.availability.estimate < 1);
+  return (down.find(({ objective }) => objective !== undefined) ?? down[0])?.name;
+}
+
+async function replayWorstReplication(
+  run: ReplayedRun,
+  service: string,
+): Promise<WorstSamplePath | undefined> {
+  const { model, seed } = run;
+  const { replication, downtime, of } = await worstOfTable(run, service);
+  if (replication === undefined) return undefined;
+  const samplePath = { seed, replication };
+  const overview = overviewOf(model, samplePath);
+  const outages = overview.outages.filter((outage) => outage.service === service);
+  if (downtimeIn(overview, service) !== downtime || outages.length === 0) return undefined;
+  const longest = outages.reduce((a, b) => (b.duration > a.duration ? b : a));
+  return {
+    ...samplePath,
+    service,
+    of,
+    downtime,
+    overview,
+    longest,
+    ...eventsAround(model, samplePath, longest),
+  };
+}
+
+/** Replays the representative worst outage of an importance-sampling run, with the events that led to it. */
+async function replayWorstOutage(run: ReplayedRun, service: string): Promise<WorstSamplePath | undefined> {
+  const worst = await worstOutage(run, service);
+  if (worst === undefined) return undefined;
+  const { start, duration, apart } = worst;
+  const samplePath = samplePathOf(run, worst.replication, worst.branch);
+  if (samplePath === undefined) return undefined;
+  const { model, finished: of } = run;
+  const overview = overviewOf(model, samplePath);
+  const longest = overview.outages.find(
+    (outage) => outage.service === service && outage.start === start && outage.duration === duration,
+  );
+  if (longest === undefined) return undefined;
+  const downtime = downtimeIn(overview, service);
+  return {
+    ...samplePath,
+    service,
+    of,
+    downtime,
+    apart,
+    overview,
+    longest,
+    ...eventsAround(model, samplePath, longest),
+  };
+}
+
+function downtimeIn({ services }: ReplayOverview, service: string): number {
+  return services.find(({ name }) => name === service)?.downtime ?? 0;
+}
+
+function eventsAround(
+  model: Model,
+  samplePath: SamplePath,
+  { start, duration, incident, contributing }: ReplayedOutage,
+): Pick<WorstSamplePath, "events" | "cutAt"> {
+  const end = start + duration * (1 + AFTERMATH_FRACTION);
+  const behind = [incident ?? [], contributing.slice(0, CONTRIBUTING_MAX)].flat();
+  const filter = eventFilter(model, { incidents: new Set(behind), from: 0, to: end });
+  return eventsOf(model, samplePath, filter, end, EVENTS_MAX);
+}

@@ -1,0 +1,77 @@
+/** Finds the replication in which a service had the most downtime. */
+
+import { rowsOf } from "../../metrics/accumulators/columns.ts";
+import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import type { Model } from "../../model/model.ts";
+import { withPool } from "../../runner/pool/pool.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import { replicate } from "../../runner/pool/replicate.ts";
+import type { ColumnsOf } from "../../tables/table.ts";
+import { REPLICATIONS } from "../../tables/tables.ts";
+
+export interface WorstReplication {
+  /** The number of the replication, or undefined if the service was never down. */
+  readonly replication: number | undefined;
+  /** The downtime of the service in that replication, in seconds. It is 0 if the service was never down. */
+  readonly downtime: number;
+  /** The number of replications that were searched. */
+  readonly of: number;
+}
+
+/**
+ * Finds the worst replication for `service` in a run's replication table. Ties go to the earliest
+ * replication. Rejects with a ResultsError if the table cannot be read.
+ */
+export async function worstOfTable(run: RowsOfRun, service: string): Promise<WorstReplication> {
+  const search = new Search(run.model.services.findIndex(({ name }) => name === service));
+  for await (const { batches } of storedRows(run, [REPLICATIONS])) {
+    const { columns, rows } = rowsOf(batches, REPLICATIONS);
+    search.add(columns, rows);
+  }
+  return search.worst;
+}
+
+/** Finds the worst replication for `service` by simulating `count` replications, without writing tables. */
+export async function worstOfModel(
+  model: Model,
+  seed: string,
+  count: number,
+  service: string,
+  workers: number,
+  onProgress: (progress: Progress) => void,
+): Promise<WorstReplication> {
+  const search = new Search(model.services.findIndex(({ name }) => name === service));
+  const started = performance.now();
+  await withPool({ models: [model], migrations: false }, { workers }, (pool) =>
+    replicate(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
+      const { columns, rows } = rowsOf(batches, REPLICATIONS);
+      search.add(columns, rows);
+      const elapsed = (performance.now() - started) / 1000;
+      onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
+    }),
+  );
+  return search.worst;
+}
+
+/** Tracks the replication with the most downtime. Rows must be added in replication order. */
+class Search {
+  readonly #service: number;
+  worst: WorstReplication = { replication: undefined, downtime: 0, of: 0 };
+
+  /** `service` is the index of the service, as stored in the `service` column. */
+  constructor(service: number) {
+    this.#service = service;
+  }
+
+  add(columns: ColumnsOf<typeof REPLICATIONS>, rows: number): void {
+    for (let row = 0; row < rows; row++) {
+      if (columns.service[row] !== this.#service) continue;
+      const downtime = columns.downtime_s[row];
+      const { worst } = this;
+      this.worst =
+        downtime > worst.downtime
+          ? { replication: columns.replication[row], downtime, of: worst.of + 1 }
+          : { ...worst, of: worst.of + 1 };
+    }
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Chooses the results folder when `--out` is not given. Scenarios that have the same name but come from
+ * different files never overwrite each other's results.
+ */
+import { realpathSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { markOf, mayReplaceResults } from "../../compat/cli/index.ts";
+import type { Model } from "../../model/model.ts";
+import { writeAtomically } from "../../storage/atomic-file.ts";
+import { resultsFolder } from "../../storage/file-name.ts";
+import { isFolder, makeFolders, textOfFile } from "../../storage/folder/entries.ts";
+import { codeOf, onDisk } from "../../storage/results-error.ts";
+import { SOURCE_FILE } from "../../storage/run-folder.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/**
+ * Creates and returns results/NAME, or results/NAME.2 and so on if that folder belongs to other files or to
+ * another variant. A marker file reserves the folder for these `files` and this `variant`.
+ */
+export function claimDefaultFolder(
+  name: string,
+  files: readonly string[],
+  variant?: string,
+  models: readonly Model[] = [],
+): string {
+  // Input from a pipe, such as /dev/stdin, has no real path.
+  const paths = files.map((file) => (file.startsWith("/dev/") ? file : relative(".", realpathSync(file))));
+  const source = `${[...paths, ...(variant === undefined ? [] : [`--variant ${variant}`])].join("\n")}\n`;
+  const text = markOf(source, models);
+  for (let number = 1; ; number++) {
+    const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
+    const mark = join(folder, SOURCE_FILE);
+    makeDefaultFolder(dirname(folder));
+    makeDefaultFolder(folder);
+    onDisk(folder, "written", () => claim(mark, text));
+    const found = textOfFile(mark);
+    if (!mayReplaceResults(found, text)) continue;
+    if (found !== text) writeAtomically(mark, [text]);
+    return folder;
+  }
+}
+
+/**
+ * Creates an output folder that the user did not name. Throws a UsageError if it is a symbolic link, which
+ * could have been shipped with an untrusted scenario.
+ */
+export function makeDefaultFolder(folder: string): void {
+  makeFolders(folder);
+  if (!isFolder(folder))
+    throw new UsageError(
+      `${folder} is a symbolic link, which quorate does not follow by default; specify the output location with --out`,
+    );
+}
+
+/** Creates the marker file `mark` with the content `source`, unless it already exists. */
+function claim(mark: string, source: string): void {
+  try {
+    writeFileSync(mark, source, { flag: "wx" });
+  } catch (error) {
+    if (codeOf(error) !== "EEXIST") throw error;
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * Implements `--part 3/16`: simulates one shard of a run into a folder, without reporting any results yet.
+ */
+
+import { shellWord } from "../../report/shell-word.ts";
+import type { Shard } from "../../runner/checkpoints/job.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { ReadScenario } from "../input/scenarios.ts";
+import { type RunArguments, runOptionsOf } from "../options/run.ts";
+import { onInterrupt } from "./interrupt.ts";
+import { type ShowProgress, withProgress } from "./progress.ts";
+
+interface ShardArguments {
+  readonly out?: string;
+  readonly quiet?: boolean;
+}
+
+/**
+ * Runs one shard, prints its status and sets the exit code. `work` resolves to true if the shard is complete.
+ */
+export async function executeShard(
+  { number, of }: Shard,
+  { out: folder, quiet }: ShardArguments,
+  work: (folder: string, signal: AbortSignal, show: ShowProgress) => Promise<boolean>,
+): Promise<void> {
+  if (folder === undefined)
+    throw new UsageError("--part requires --out; specify the same folder for all shards");
+  const interrupt = onInterrupt();
+  const isComplete = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
+  process.stdout.write(
+    isComplete
+      ? `Shard ${number} of ${of} is complete. After the last shard, run: quorate resume ${shellWord(folder)}\n`
+      : `Shard ${number} of ${of} was interrupted. Run the same command again to resume it.\n`,
+  );
+  process.exitCode = isComplete ? 0 : interrupt.exitCode;
+}
+
+/** Simulates one shard of a run (one design) or of a comparison (several designs). */
+export async function executeRunShard(
+  designs: readonly ReadScenario[],
+  part: Shard,
+  options: RunArguments,
+): Promise<void> {
+  const runOptions = runOptionsOf(
+    options,
+    designs.map(({ model }) => model),
+  );
+  const { replications } = runOptions;
+  if (typeof replications !== "number")
+    throw new UsageError(
+      "--part requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
+    );
+  const { runShard } = await import("../../runner/run-job.ts");
+  return executeShard(part, options, (folder, signal, show) =>
+    runShard(designs.length === 1 ? "run" : "compare", designs, {
+      ...runOptions,
+      replications,
+      part,
+      folder,
+      signal,
+      onProgress: (now, i) => show(now, designs.length === 1 ? "" : `${designs[i].model.name}: `),
+    }),
+  );
+}

@@ -1,0 +1,32 @@
+/** Adapts the playground's editable settings to a 0.1.0 scenario, which is edited by its old paths. */
+import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
+import { PLATFORMS } from "./defaults.ts";
+import type { Legacy } from "./open.ts";
+import { oldPathOf } from "./positions.ts";
+
+interface Field {
+  readonly path: string;
+  readonly value: string;
+  readonly choices?: readonly string[];
+}
+
+/** Returns the `fields` that match a scalar or a recovery method in the file, with their 0.1.0 paths. */
+export function withOldPaths<T extends Field>(
+  fields: readonly T[],
+  { written, expansion, translation, settings }: Legacy,
+): T[] {
+  const found = fields.flatMap((field): T[] => {
+    const path = expansion.writtenAt(oldPathOf(parsePath(field.path), expansion.expanded, translation));
+    const value = valueAt(written, path);
+    if (path.at(-1) === "method") {
+      const { methods } = PLATFORMS[settings.clusters[path[1]].platform];
+      return methods.length === 1
+        ? []
+        : [{ ...field, path: pathText(path), value: String(value ?? ""), choices: ["", ...methods] }];
+    }
+    const isSingle = field.choices === undefined && (typeof value === "string" || typeof value === "number");
+    return isSingle ? [{ ...field, path: pathText(path), value: String(value) }] : [];
+  });
+  // Remove duplicates: host groups that inherit a value share its path, and so do tenants.
+  return found.filter(({ path }, i) => found.findIndex((other) => other.path === path) === i);
+}

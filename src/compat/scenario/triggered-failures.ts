@@ -1,0 +1,59 @@
+/** Translates 0.1.0 common causes and operator errors into failure modes with a `chance`. */
+import { timeOf } from "./failures.ts";
+import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
+
+/** Adds to the translated `scenario` those triggered failures that the current language can express. */
+export function addTriggeredFailures(old: Old, scenario: Old): void {
+  for (const [name, cause] of entriesOf(old.commonCauses)) {
+    const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
+    const { cluster, domain, group, in: place, failure } = mapOf(hits);
+    const owners = domain === undefined ? hostsOf(scenario, cluster, group) : domainOf(scenario, domain);
+    const after = timeOf(spread);
+    const change = isMap(when)
+      ? { chance, when: nameOf(when), after }
+      : { hits: { shocks: { mtbf, chance } } };
+    if (place === undefined && (isMap(when) || (mtbf !== undefined && after === undefined)))
+      changeFailure(owners, String(failure), name, change);
+  }
+  for (const [cluster, { maintenance }] of entriesOf(old.clusters)) {
+    const { mistake } = mapOf(maintenance);
+    if (!isMap(mistake)) continue;
+    const { probability: chance, failure, of } = mistake;
+    const [when] = entriesOf(scenario.changes).find(([, { to }]) => [to].flat().includes(cluster)) ?? [];
+    const isOfHost = of === "host" || of === "another-host";
+    const owners = isOfHost ? hostsOf(scenario, cluster) : domainOf(scenario, of);
+    const change = compact({ chance, when, hits: of === "another-host" ? "another" : undefined });
+    if (when !== undefined) changeFailure(owners, String(failure), "mistake", change);
+  }
+}
+
+/**
+ * Applies `change` to the mode `failure` of all `owners`, provided that each specifies its repair. A
+ * triggered failure becomes a separate mode called `name`, or replaces a mode that never occurs
+ * spontaneously. Shocks are added to the existing mode.
+ */
+function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
+  const known = owners.map(({ failures }) => mapOf(failures)[failure]);
+  if (known.length === 0 || !known.every((mode) => isMap(mode) && (mode.repair ?? mode.mttr) !== undefined))
+    return;
+  owners.forEach(({ failures }, i) => {
+    const { repair, mttr, by, effect, lifetime } = mapOf(known[i]);
+    const isTriggered = change.chance !== undefined;
+    (failures as Record<string, unknown>)[isTriggered && lifetime !== "never" ? name : failure] = isTriggered
+      ? compact({ ...change, repair, mttr, by, effect })
+      : { ...mapOf(known[i]), hits: mapOf(known[i]).hits ?? change.hits };
+  });
+}
+
+function hostsOf(scenario: Old, cluster: unknown, group?: unknown): Old[] {
+  const groups = entriesOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).hosts);
+  return groups.filter(([name]) => group === undefined || name === group).map(([, hosts]) => hosts);
+}
+
+function domainOf(scenario: Old, domain: unknown): Old[] {
+  return entriesOf(scenario.domains).flatMap(([name, given]) => (name === domain ? [given] : []));
+}
+
+function nameOf({ domain, cluster, group }: Old): string {
+  return domain === undefined ? [cluster, ...(group === undefined ? [] : [group])].join("/") : String(domain);
+}

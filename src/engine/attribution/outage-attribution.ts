@@ -1,0 +1,301 @@
+/**
+ * Attributes each service's downtime to root causes and recovery phases. While a service is down, the time
+ * between consecutive state changes is attributed to its current phase and to the components whose failures
+ * contribute. The causal chains from the root causes to the service are recorded when the outage begins. No
+ * work is done while all services are up.
+ */
+
+import type { Engine } from "../../kernel/engine.ts";
+import { NONE } from "../../kernel/none.ts";
+import { ShortLists } from "../../kernel/short-lists.ts";
+import type { Model } from "../../model/model.ts";
+import { type Parts, partNames } from "../../model/parts.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { CHAINS, PARTS } from "../../tables/tables.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { Incidents } from "../observers/incidents.ts";
+import type { Path } from "../state/path.ts";
+import { AttributedTimes, CONTRIBUTING, CRITICAL, DIRECT } from "./attributed-times.ts";
+import { CausalChains } from "./causal-chains.ts";
+import { Counterfactual } from "./counterfactual.ts";
+import { FaultTree, type IncidentVisitor } from "./fault-tree.ts";
+import type { PartTimes } from "./part-times.ts";
+import { PhaseResolver } from "./phase-resolver.ts";
+import { PHASES } from "./phases.ts";
+import type { Reasons } from "./reasons.ts";
+import { SoleCauses } from "./sole-causes.ts";
+import { Terms } from "./terms.ts";
+
+/** The largest number of components for which insertion sort is faster than calling `sort`. */
+const INSERTION_SORT_MAX = 32;
+
+export class OutageAttribution {
+  readonly chains = new ColumnLog(CHAINS);
+  readonly parts = new ColumnLog(PARTS);
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly numbering: Parts;
+  private readonly incidents: Incidents;
+  private readonly partTimes: PartTimes;
+  private readonly terms: Terms;
+  private readonly tree: FaultTree;
+  private readonly counterfactual: Counterfactual;
+  private readonly phaseResolver: PhaseResolver;
+  private readonly causalChains: CausalChains;
+  private readonly path: Path;
+
+  /** Holds 1 for each service that is down. */
+  private readonly isDown: Uint8Array;
+  /** The services that are down, stored as list 0. */
+  private readonly down: ShortLists;
+  /** Holds 1 for each service whose current outage has not had its causal chains found yet. */
+  private readonly isNew: Uint8Array;
+  /** The incident that triggered each service's current outage. */
+  private readonly trigger: Int32Array;
+  /** The seconds that each service's current outage has spent in each recovery phase. */
+  private readonly phases: Float64Array;
+  /** The simulation time up to which downtime has been attributed, in seconds. */
+  private readonly attributedUntil: Float64Array;
+  private readonly times: AttributedTimes;
+
+  /** Scratch space for the components that currently keep one service down. `marked` prevents duplicates. */
+  private readonly found: Int32Array;
+  private foundCount = 0;
+  private readonly marked: Uint8Array;
+  /** The incident through which each component in `found` was reached, indexed by component. */
+  private readonly incidentFound: Int32Array;
+  /**
+   * The causal chains found so far, concatenated. Each consists of its incident, its length and its
+   * components.
+   */
+  private chainsFound: number[] = [];
+  private readonly keepChain: IncidentVisitor = (incident, chain, depth) => {
+    const part = this.incidents.partOf(incident);
+    if (this.marked[part] === 0) this.incidentFound[part] = incident;
+    else if (this.incidentFound[part] === incident) return;
+    this.addFound(part);
+    this.chainsFound.push(incident, depth);
+    for (let i = 0; i < depth; i++) this.chainsFound.push(chain[i]);
+  };
+  private readonly keepPart: IncidentVisitor = (incident) => this.addFound(this.incidents.partOf(incident));
+  private readonly addFound = (part: number) => {
+    if (this.marked[part] === 1) return;
+    this.marked[part] = 1;
+    this.found[this.foundCount++] = part;
+  };
+
+  constructor(context: Context, reasons: Reasons, incidents: Incidents, partTimes: PartTimes) {
+    const { model, engine, state, parts, path } = context;
+    this.model = model;
+    this.engine = engine;
+    this.numbering = parts;
+    this.path = path;
+    this.incidents = incidents;
+    this.partTimes = partTimes;
+    const partOf = (incident: number) => incidents.partOf(incident);
+    const soleCauses = new SoleCauses(context, reasons);
+    this.terms = new Terms(model, parts, reasons, {
+      soleCauseOf: (part) => soleCauses.of(part),
+      equivalenceKeyOf: (part) => soleCauses.kinOf(part),
+      originOf: partOf,
+      phaseOf: (part) => this.phaseResolver.phaseOfPart(part),
+    });
+    this.tree = new FaultTree(model, parts, state, reasons, this.terms);
+    this.counterfactual = new Counterfactual(model, parts, state, reasons, this.terms, partOf);
+    this.phaseResolver = new PhaseResolver(model, parts, state, reasons, this.terms);
+    const partCount = partNames(model).length;
+    const { arrays } = engine;
+    const services = model.services.length;
+    this.causalChains = new CausalChains(arrays, services);
+    this.isDown = arrays.uint8(services);
+    this.down = new ShortLists(arrays, 1, services);
+    this.isNew = arrays.uint8(services);
+    this.trigger = arrays.int32(services);
+    this.phases = arrays.float64(services * PHASES.length);
+    this.attributedUntil = arrays.float64(1);
+    this.times = new AttributedTimes(context);
+    this.found = new Int32Array(partCount);
+    this.marked = new Uint8Array(partCount);
+    this.incidentFound = new Int32Array(partCount);
+  }
+
+  /**
+   * Attributes the downtime since the previous call. It must be called before any change to the reasons why
+   * components are down.
+   */
+  settle(): void {
+    if (this.down.first(0) !== NONE && this.engine.queue.now > this.attributedUntil[0]) this.attributeAll();
+  }
+
+  private attributeAll(): void {
+    const { now } = this.engine.queue;
+    const from = this.attributedUntil[0];
+    this.attributedUntil[0] = now;
+    this.terms.update();
+    const elapsed = now - Math.max(from, this.model.warmUp);
+    for (let service = this.down.first(0); service !== NONE; service = this.down.next(service)) {
+      if (this.isNew[service] === 1) this.findChains(service);
+      if (elapsed > 0) this.attribute(service, elapsed);
+    }
+  }
+
+  serviceDown(service: number): void {
+    if (this.isDown[service] === 0) this.down.add(0, service);
+    this.isDown[service] = 1;
+    this.attributedUntil[0] = this.engine.queue.now;
+    for (let phase = 0; phase < PHASES.length; phase++) this.phases[service * PHASES.length + phase] = 0;
+    this.isNew[service] = 1;
+    this.trigger[service] = this.engine.queue.incident;
+    this.causalChains.begin(service);
+  }
+
+  /**
+   * Ends a service's outage, on recovery or at the horizon, and adds its attributed times to the totals with
+   * the weight of the current sample path.
+   */
+  serviceUp(service: number): void {
+    if (this.isDown[service] === 0) return;
+    this.isDown[service] = 0;
+    this.down.remove(0, service);
+    this.times.close(service, this.path.weight);
+  }
+
+  /** Returns the number of incidents that were needed to start the service's latest outage. */
+  contributors(service: number): number {
+    return this.causalChains.count(service);
+  }
+
+  /** Returns the seconds that the service's latest outage has spent in recovery phase `phase`. */
+  secondsIn(service: number, phase: number): number {
+    return this.phases[service * PHASES.length + phase];
+  }
+
+  /** Writes the causal chains of a service's finished outage to the chains table, one row per step. */
+  writeChains(service: number, outage: number): void {
+    for (let chain = 0; chain < this.causalChains.count(service); chain++) {
+      const incident = this.causalChains.incidentOf(service, chain);
+      const part = this.incidents.partOf(incident);
+      const length = this.causalChains.lengthOf(service, chain);
+      let step = 0;
+      if (this.causalChains.partAt(service, chain, length - 1) !== part) {
+        this.writeStep(outage, incident, step++, part);
+      }
+      for (let i = length - 1; i >= 0; i--) {
+        this.writeStep(outage, incident, step++, this.causalChains.partAt(service, chain, i));
+      }
+    }
+  }
+
+  /**
+   * Writes the per-component totals at the horizon: one row for each component that failed, and one for each
+   * service to whose downtime it contributed.
+   */
+  end(): void {
+    const services = this.model.services.length;
+    if (services === 0) return;
+    for (const part of this.times.parts) {
+      const failed = this.partTimes.failedTime(part);
+      if (failed > 0) this.writePart(part, NONE, failed, 0, 0, 0);
+      for (let service = 0; service < services; service++) {
+        const contributing = this.times.total(CONTRIBUTING, service, part);
+        if (contributing === 0) continue;
+        const critical = this.times.total(CRITICAL, service, part);
+        this.writePart(
+          part,
+          service,
+          failed,
+          contributing,
+          critical,
+          this.times.total(DIRECT, service, part),
+        );
+      }
+    }
+  }
+
+  /**
+   * Finds the causal chains of a new outage, after all events of its first instant have run. It keeps the
+   * triggering incident and the other incidents that were jointly necessary, dropping redundant ones oldest
+   * first.
+   */
+  private findChains(service: number): void {
+    this.isNew[service] = 0;
+    const trigger = this.trigger[service];
+    const chains: number[] = [];
+    this.chainsFound = chains;
+    this.findParts(service, this.keepChain);
+    this.sortFound();
+    const last = trigger === NONE ? NONE : this.incidents.partOf(trigger);
+    const needed = this.counterfactual.keepNeeded(this.found, this.foundCount, last, service);
+    for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 1;
+    this.causalChains.begin(service);
+    for (let at = 0; at < chains.length; at += 2 + chains[at + 1]) {
+      const incident = chains[at];
+      if (this.marked[this.incidents.partOf(incident)] === 1)
+        this.causalChains.keep(incident, chains, at + 2, chains[at + 1]);
+    }
+    this.causalChains.end(trigger, this.numbering.firstService + service);
+    for (let i = 0; i < needed; i++) this.marked[this.found[i]] = 0;
+  }
+
+  /** Sorts the components in `found` by their incidents, earliest first. */
+  private sortFound(): void {
+    const { found, foundCount, incidentFound } = this;
+    if (foundCount > INSERTION_SORT_MAX)
+      found.subarray(0, foundCount).sort((a, b) => incidentFound[a] - incidentFound[b]);
+    for (let i = 1; i < foundCount; i++) {
+      const part = found[i];
+      let at = i;
+      for (; at > 0 && incidentFound[found[at - 1]] > incidentFound[part]; at--) found[at] = found[at - 1];
+      found[at] = part;
+    }
+  }
+
+  /** Walks the fault tree of a service that is down, and collects the responsible components in `found`. */
+  private findParts(
+    service: number,
+    onIncident: IncidentVisitor,
+    onSoleCause?: (part: number) => void,
+  ): void {
+    this.foundCount = 0;
+    this.tree.visit(service, onIncident, onSoleCause);
+    for (let i = 0; i < this.foundCount; i++) this.marked[this.found[i]] = 0;
+  }
+
+  private attribute(service: number, elapsed: number): void {
+    this.phases[service * PHASES.length + this.phaseResolver.phaseOf(service)] += elapsed;
+    this.findParts(service, this.keepPart, this.addFound);
+    for (let i = 0; i < this.foundCount; i++) {
+      const part = this.found[i];
+      const isCritical = this.counterfactual.isUpWithout(part, service);
+      this.times.attribute(service, part, elapsed, isCritical, isCritical && this.partTimes.isFailed(part));
+    }
+  }
+
+  private writeStep(outage: number, incident: number, step: number, part: number): void {
+    const row = this.chains.add();
+    const { columns } = this.chains;
+    columns.outage[row] = outage;
+    columns.incident[row] = incident;
+    columns.cause[row] = this.incidents.causeOf(incident);
+    columns.step[row] = step;
+    columns.part[row] = part;
+  }
+
+  private writePart(
+    part: number,
+    service: number,
+    failed: number,
+    contributing: number,
+    critical: number,
+    direct: number,
+  ): void {
+    const row = this.parts.add();
+    const { columns } = this.parts;
+    columns.part[row] = part;
+    columns.service[row] = service;
+    columns.failed_s[row] = failed;
+    columns.contributing_s[row] = contributing;
+    columns.critical_s[row] = critical;
+    columns.direct_s[row] = direct;
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * Computes the shortfall of each host and domain: its requirements (such as power or network) that are unmet
+ * and have taken effect. All hosts of a rack have the same requirements, so the result is computed once for
+ * all components with identical requirements.
+ */
+import type { Requirement } from "../../model/domains.ts";
+import type { Effect } from "../../model/effects.ts";
+import type { Context } from "../mechanisms/context.ts";
+
+/** The failure effects that make a host and all its instances unavailable. */
+export const UNREACHABLE: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
+/** The failure effects that take storage away from the instances on a host. */
+export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
+
+/** The unmet requirements of a host or domain, and the down domains that are responsible. */
+export interface RequirementShortfall {
+  readonly requirements: readonly Requirement[];
+  /** The down domains of all unmet requirements, as component indices. */
+  readonly domains: readonly number[];
+  /** The entries of `domains` that make a host unreachable. */
+  readonly unreachable: readonly number[];
+  /** The entries of `domains` that take a host's storage away. */
+  readonly stalled: readonly number[];
+}
+
+const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unreachable: [], stalled: [] };
+
+/** The cache entry shared by all hosts and domains that have identical requirements. */
+interface RequirementGroup {
+  readonly requirements: readonly Requirement[];
+  /** The index in `isInEffect` of this group's first requirement. */
+  readonly first: number;
+  moment: number;
+  shortfall: RequirementShortfall;
+}
+
+export class ShortfallCache {
+  private readonly firstDomain: number;
+  private readonly up: Uint8Array;
+  /** The requirement group of each host and domain, indexed by component. */
+  private readonly groupOf: RequirementGroup[];
+  /**
+   * Holds 1 for each requirement whose delayed effect has begun, such as power loss after the batteries run
+   * out. A component with a delayed requirement never shares its group.
+   */
+  private readonly isInEffect: Uint8Array;
+
+  /** Creates the cache. `up` is a live array that holds 1 for each available component. */
+  constructor({ model, engine, parts }: Context, up: Uint8Array) {
+    this.firstDomain = parts.firstDomain;
+    this.up = up;
+    const groups = new Map<string | number, RequirementGroup>();
+    let count = 0;
+    this.groupOf = Array.from({ length: parts.firstQuorum }, (_, part) => {
+      const { requirements = [] } = model.hosts[part] ?? model.domains[part - parts.firstDomain] ?? {};
+      const key = requirements.some(({ after }) => after !== undefined)
+        ? part
+        : requirements.map(({ effect, need, domains }) => `${effect} ${need} ${domains}`).join();
+      let group = groups.get(key);
+      if (group === undefined) {
+        group = { requirements, first: count, moment: -1, shortfall: NO_SHORTFALL };
+        groups.set(key, group);
+        count += requirements.length;
+      }
+      return group;
+    });
+    this.isInEffect = engine.arrays.uint8(count);
+  }
+
+  /** Records whether the delayed requirement at index `position` of the component `part` is now in effect. */
+  setInEffect(part: number, position: number, isInEffect: boolean): void {
+    this.isInEffect[this.groupOf[part].first + position] = isInEffect ? 1 : 0;
+  }
+
+  /**
+   * Returns the shortfall of the host or domain `part`. The result is cached per `moment`, so the caller must
+   * pass a new `moment` after any state change.
+   */
+  of(part: number, moment: number): RequirementShortfall {
+    const group = this.groupOf[part];
+    if (group.moment !== moment) {
+      group.moment = moment;
+      group.shortfall = this.compute(group);
+    }
+    return group.shortfall;
+  }
+
+  private compute({ requirements: allRequirements, first }: RequirementGroup): RequirementShortfall {
+    const requirements: Requirement[] = [];
+    const domains: number[] = [];
+    const unreachable: number[] = [];
+    const stalled: number[] = [];
+    for (let position = 0; position < allRequirements.length; position++) {
+      const requirement = allRequirements[position];
+      if (this.isMet(requirement)) continue;
+      if (requirement.after !== undefined && this.isInEffect[first + position] === 0) continue;
+      requirements.push(requirement);
+      for (const domain of requirement.domains) {
+        const part = this.firstDomain + domain;
+        if (this.up[part] === 1) continue;
+        domains.push(part);
+        if (UNREACHABLE.has(requirement.effect)) unreachable.push(part);
+        if (STALLED.has(requirement.effect)) stalled.push(part);
+      }
+    }
+    return requirements.length === 0 ? NO_SHORTFALL : { requirements, domains, unreachable, stalled };
+  }
+
+  private isMet({ need, domains }: Requirement): boolean {
+    let up = 0;
+    for (const domain of domains) up += this.up[this.firstDomain + domain];
+    return up >= need;
+  }
+}

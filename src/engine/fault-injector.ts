@@ -1,0 +1,116 @@
+/**
+ * Interactive fault injection into a running simulation, and previews of its impact. An injected fault has
+ * the same outcome as a script entry at that moment. The simulation needs the `conditions` option and a model
+ * from `withInjectionPoints`. Parts are hosts, instances and domains, numbered as in `Parts`.
+ */
+import { isInService } from "../model/moment.ts";
+import type { Simulation } from "./simulation.ts";
+
+/** The predicted impact of an action on one service. */
+export interface Interruption {
+  readonly service: number;
+  /** The downtime that the action adds to what the service would have had anyway, in seconds. */
+  readonly down: number;
+  /** Whether the service is still down at the end of the look-ahead period. */
+  readonly lasts: boolean;
+}
+
+/** The planned end of an injected failure of `part`, at `time` in seconds. */
+export interface ScheduledRepair {
+  readonly part: number;
+  readonly time: number;
+}
+
+/** The smallest added downtime that is reported, in seconds. Anything less is a rounding error. */
+const MIN_DOWNTIME = 1e-3;
+
+export class FaultInjector {
+  private readonly simulation: Simulation;
+  private readonly firstInjectionPoint: number;
+
+  constructor(simulation: Simulation) {
+    this.simulation = simulation;
+    const { model, parts } = simulation.context;
+    this.firstInjectionPoint = model.processes.length - parts.firstQuorum;
+  }
+
+  /**
+   * Fails `part` now for `duration` seconds, as a new incident. With Infinity, it stays failed until `mend`
+   * is called.
+   */
+  fail(part: number, duration: number): void {
+    const { model, events } = this.simulation.context;
+    this.simulation.intervene(({ failures }) => {
+      events.incidentOpened(model.causes.length - 1, part);
+      failures.injectFor(this.firstInjectionPoint + part, duration);
+    });
+  }
+
+  /** Ends the injected failure of `part` now. Any other reason for the part to be down remains. */
+  mend(part: number): void {
+    this.simulation.intervene(({ failures }) => failures.repairNow(this.firstInjectionPoint + part));
+  }
+
+  /**
+   * Starts draining `host` for maintenance, unless it is down or disconnected. Its cluster must have
+   * instances.
+   */
+  maintain(host: number): void {
+    this.simulation.intervene(({ maintenance }) => maintenance.maintain(host));
+  }
+
+  /**
+   * Predicts, for each of `actions` taken now and on its own, which services it interrupts within the next
+   * `within` seconds, even beyond the horizon, if no new faults occur. `repairs` must be sorted by time. The
+   * simulation state is restored afterward, but condition changes that were recorded and not yet taken are
+   * lost.
+   */
+  lookAhead(
+    actions: readonly (() => void)[],
+    within: number,
+    repairs: readonly ScheduledRepair[],
+  ): Interruption[][] {
+    const simulation = this.simulation;
+    const { engine } = simulation.context;
+    const until = engine.queue.now + within;
+    const before = simulation.snapshot();
+    const baseline = this.downtimes(() => {}, until, repairs);
+    const outcomes = actions.map((action) =>
+      this.downtimes(action, until, repairs)
+        .map((outcome) => ({ ...outcome, down: outcome.down - baseline[outcome.service].down }))
+        .filter(({ down }) => down > MIN_DOWNTIME),
+    );
+    simulation.restore(before);
+    return outcomes;
+  }
+
+  /**
+   * Simulates `action` and the scheduled `repairs` up to the time `until`, rolls back, and returns the
+   * downtime of every service.
+   */
+  private downtimes(action: () => void, until: number, repairs: readonly ScheduledRepair[]): Interruption[] {
+    const simulation = this.simulation;
+    const { model, engine, parts } = simulation.context;
+    const outcomes = model.services.map((_, service) => {
+      const lasts = !simulation.mechanisms.services.isUp(service);
+      return { service, down: lasts ? until - engine.queue.now : 0, lasts };
+    });
+    simulation.takeChanges();
+    simulation.withRollback(() => {
+      action();
+      for (const { part, time } of repairs.filter((repair) => repair.time < until)) {
+        simulation.advanceWithoutNewFaults(time);
+        this.mend(part);
+      }
+      simulation.advanceWithoutNewFaults(until);
+    });
+    const changes = simulation.takeChanges();
+    changes.parts.forEach((part, row) => {
+      if (part < parts.firstService) return;
+      const outcome = outcomes[part - parts.firstService];
+      outcome.lasts = !isInService(changes, row);
+      outcome.down += (outcome.lasts ? 1 : -1) * (until - changes.times[row]);
+    });
+    return outcomes;
+  }
+}

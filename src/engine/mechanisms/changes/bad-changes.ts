@@ -1,0 +1,187 @@
+/**
+ * Bad changes: a rollout may carry a defect, which makes each component that receives it fail after a delay.
+ * Some time after the first failure, the defect is noticed. The rollout then stops, pending failures are
+ * canceled, and responders roll back the failed components together, except for hosts, which are repaired
+ * individually. Applying the change to a component again replaces the bad version.
+ *
+ * All failures of a bad rollout form one incident, which opens when the first component that is going to fail
+ * receives the change.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
+import type { Context } from "../context.ts";
+import type { Failures } from "../failures/failures.ts";
+import { isHit } from "../is-hit.ts";
+import type { Responders } from "../responders.ts";
+
+export class BadChanges {
+  private readonly context: Context;
+  private readonly failures: Failures;
+  private readonly responders: Responders;
+  /** The block of timers, one per bad change, at which a new rollout is drawn to be good or bad. */
+  private readonly drawTimer: number;
+  private readonly noticeTimer: number;
+  private readonly rolloutStream: Int32Array;
+  private readonly noticeStream: Int32Array;
+  /** For each bad change, 1 while the current rollout carries it. */
+  private readonly isBad: Uint8Array;
+  /** For each bad change, the incident of its latest bad rollout, or `NONE` if none is open yet. */
+  private readonly incident: Int32Array;
+  /**
+   * For each bad change, the failure processes that it can trigger. A victim is a position in these packed
+   * lists.
+   */
+  private readonly victims: Lists;
+  /** For each part, the victims that belong to it. */
+  private readonly victimsAt: Lists;
+  /** For each victim, the bad change that it belongs to. */
+  private readonly badChangeOf: Int32Array;
+  private readonly failTimer: number;
+  private readonly afterStream: Int32Array;
+
+  constructor(context: Context, failures: Failures, responders: Responders) {
+    this.context = context;
+    this.failures = failures;
+    this.responders = responders;
+    const { model, engine, parts } = context;
+    const { badChanges, processes } = model;
+    const { timers, arrays } = engine;
+    this.drawTimer = timers.initiatingEvents(badChanges.length, (badChange) => this.draw(badChange));
+    this.noticeTimer = timers.block(badChanges.length, (badChange) => this.noticed(badChange));
+    this.rolloutStream = Int32Array.from(badChanges, ({ name }) => engine.stream(`${name}|flaw`));
+    this.noticeStream = Int32Array.from(badChanges, ({ name }) => engine.stream(`${name}|flaw noticed`));
+    this.isBad = arrays.uint8(badChanges.length);
+    this.incident = arrays.int32(badChanges.length).fill(NONE);
+    this.victims = flatten(badChanges.map((badChange) => badChange.processes));
+    const { items } = this.victims;
+    this.victimsAt = listsBy(
+      parts.count,
+      items.map((process) => parts.ownerOf(processes[process])),
+    );
+    this.badChangeOf = ownersOf(this.victims);
+    this.failTimer = timers.block(items.length, (victim) => this.fail(victim));
+    this.afterStream = items.map((process) => engine.stream(`${processes[process].name}|after`));
+  }
+
+  /**
+   * Schedules the draws that decide whether the new rollout of `change` is bad. Each draw is a separate
+   * event, so that rare-event sampling can branch right after it.
+   */
+  rolloutBegan(change: number): void {
+    const { model, engine } = this.context;
+    model.badChanges.forEach((definition, badChange) => {
+      if (definition.change === change) engine.queue.schedule(this.drawTimer + badChange, engine.queue.now);
+    });
+  }
+
+  rolloutEnded(change: number): void {
+    this.context.model.badChanges.forEach((definition, badChange) => {
+      if (definition.change === change) this.isBad[badChange] = 0;
+    });
+  }
+
+  /** Makes the rollout that is starting carry `badChange`. */
+  activate(badChange: number): void {
+    this.isBad[badChange] = 1;
+    this.incident[badChange] = NONE;
+  }
+
+  /** Whether a bad rollout is in progress or any failure that one has caused is still pending. */
+  get isAnyPending(): boolean {
+    const { queue } = this.context.engine;
+    return (
+      this.isBad.includes(1) || this.badChangeOf.some((_, victim) => queue.isPending(this.failTimer + victim))
+    );
+  }
+
+  /**
+   * Cancels the pending failures of `part` from earlier rollouts of `change`, because the work replaces that
+   * version.
+   */
+  workBegan(change: number, part: number): void {
+    const { model, engine } = this.context;
+    const { start, items } = this.victimsAt;
+    for (let i = start[part]; i < start[part + 1]; i++) {
+      if (model.badChanges[this.badChangeOf[items[i]]].change === change)
+        engine.queue.cancel(this.failTimer + items[i]);
+    }
+  }
+
+  /**
+   * Schedules the failure of `part` if the rollout that it has just received is bad. The delay is drawn for
+   * good rollouts too, to keep the random streams aligned.
+   */
+  changeApplied(change: number, part: number): void {
+    const { model, engine } = this.context;
+    const { queue, streams } = engine;
+    const { start, items } = this.victimsAt;
+    for (let i = start[part]; i < start[part + 1]; i++) {
+      const victim = items[i];
+      const badChange = this.badChangeOf[victim];
+      if (model.badChanges[badChange].change !== change) continue;
+      const delay = sample(model.badChanges[badChange].after, streams, this.afterStream[victim]);
+      if (this.isBad[badChange] === 0 || delay === Infinity) continue;
+      this.enterIncident(badChange, part);
+      queue.schedule(this.failTimer + victim, queue.now + delay);
+    }
+  }
+
+  private draw(badChange: number): void {
+    const { model, engine, sources } = this.context;
+    const drawn = engine.streams.uniform(this.rolloutStream[badChange]);
+    if (
+      isHit(this.context, sources.firstBadChange + badChange, model.badChanges[badChange].probability, drawn)
+    )
+      this.activate(badChange);
+  }
+
+  /**
+   * Makes the incident of a bad rollout current, opening it if necessary. For hosts and instances, the
+   * incident is attributed to their cluster, because the first victim is no more at fault than the others.
+   */
+  private enterIncident(badChange: number, part: number): void {
+    const { model, engine, state, parts, events } = this.context;
+    const { firstInstance, firstDomain, firstCluster } = parts;
+    const { cause } = model.badChanges[badChange];
+    if (this.incident[badChange] !== NONE) engine.queue.incident = this.incident[badChange];
+    else if (part < firstInstance) events.incidentOpened(cause, firstCluster + model.hosts[part].cluster);
+    else if (part < firstDomain)
+      events.incidentOpened(cause, firstCluster + state.clusterOf(part - firstInstance));
+    else events.incidentOpened(cause, part);
+    this.incident[badChange] = engine.queue.incident;
+  }
+
+  private fail(victim: number): void {
+    const { model, engine } = this.context;
+    const { queue, streams } = engine;
+    const badChange = this.badChangeOf[victim];
+    if (!queue.isPending(this.noticeTimer + badChange)) {
+      const delay = sample(model.badChanges[badChange].noticed, streams, this.noticeStream[badChange]);
+      queue.schedule(this.noticeTimer + badChange, queue.now + delay);
+    }
+    this.failures.inject(this.victims.items[victim]);
+  }
+
+  private noticed(badChange: number): void {
+    const { model, engine, events } = this.context;
+    const { start } = this.victims;
+    for (let victim = start[badChange]; victim < start[badChange + 1]; victim++)
+      engine.queue.cancel(this.failTimer + victim);
+    this.rollBack(badChange);
+    if (this.isBad[badChange] === 0) return;
+    this.isBad[badChange] = 0;
+    events.changeWithdrawn(model.badChanges[badChange].change);
+  }
+
+  private rollBack(badChange: number): void {
+    const { model, engine, path } = this.context;
+    const { processes, rollback, crew } = model.badChanges[badChange];
+    const { repairs } = this.failures;
+    const failed = processes.filter((process) => repairs.isUnnoticed(process));
+    if (failed.length === 0) return;
+    const duration = path.duration(rollback, engine.streams, this.noticeStream[badChange]);
+    const from = this.responders.repairFrom(crew, engine.queue.incident, engine.queue.now);
+    for (const process of failed) repairs.rollBack(process, from, duration);
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * Operator errors during a change. Either the component that was worked on fails to come back, or the
+ * operator works on the wrong component, which fails when the work begins. Each error is a separate incident.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { OperatorError } from "../../../model/changes.ts";
+import { type Lists, listsBy } from "../../../model/lists.ts";
+import type { Context } from "../context.ts";
+import type { Failures } from "../failures/failures.ts";
+import { isHit } from "../is-hit.ts";
+import type { IsUp } from "../is-up.ts";
+
+export class OperatorErrors {
+  private readonly context: Context;
+  private readonly failures: Failures;
+  private readonly isUp: IsUp;
+  /** For each part, the operator errors that can occur while it is worked on. */
+  private readonly errorsAt: Lists;
+  private readonly timer: number;
+  /** For each operator error, the random stream that decides whether it occurs, and after what delay. */
+  private readonly stream: Int32Array;
+  /** For each operator error, the random stream that chooses the wrong component to hit. */
+  private readonly hitStream: Int32Array;
+
+  constructor(context: Context, failures: Failures, isUp: IsUp) {
+    this.context = context;
+    this.failures = failures;
+    this.isUp = isUp;
+    const { model, engine, parts } = context;
+    const { operatorErrors } = model;
+    this.errorsAt = listsBy(
+      parts.count,
+      operatorErrors.map((definition) => parts.ownerOf(definition)),
+    );
+    this.timer = engine.timers.block(operatorErrors.length, (error) => this.injectFailure(error));
+    this.stream = Int32Array.from(operatorErrors, ({ name }) => engine.stream(`${name}|mistake`));
+    this.hitStream = Int32Array.from(operatorErrors, ({ name }) => engine.stream(`${name}|mistaken for`));
+  }
+
+  /** Draws whether the operator takes down the wrong component when work on `part` begins. */
+  workBegan(change: number, part: number): void {
+    this.draw(change, part, "another");
+  }
+
+  /**
+   * Draws whether `part` fails to come back from the work. An immediate failure precedes whatever the
+   * returning part schedules for this instant.
+   */
+  workDone(change: number, part: number): void {
+    this.draw(change, part, "itself");
+  }
+
+  /**
+   * Forces the operator error `error` to occur now. Without a delay, its failure precedes all other events of
+   * this instant.
+   */
+  force(error: number): void {
+    const { queue } = this.context.engine;
+    const delay = this.delay(error);
+    if (delay === 0) this.injectFailure(error);
+    else queue.schedule(this.timer + error, queue.now + delay);
+  }
+
+  /** Whether an operator error has occurred whose failure is still pending. */
+  get isAnyPending(): boolean {
+    const { queue } = this.context.engine;
+    return this.stream.some((_, error) => queue.isPending(this.timer + error));
+  }
+
+  private draw(change: number, part: number, victim: OperatorError["of"]): void {
+    const { model, engine, sources } = this.context;
+    const { queue, streams } = engine;
+    const { start, items } = this.errorsAt;
+    for (let i = start[part]; i < start[part + 1]; i++) {
+      const error = items[i];
+      const definition = model.operatorErrors[error];
+      if (definition.change !== change || definition.of !== victim) continue;
+      const drawn = streams.uniform(this.stream[error]);
+      const isMade = isHit(this.context, sources.firstOperatorError + error, definition.probability, drawn);
+      const delay = this.delay(error);
+      if (isMade) queue.schedule(this.timer + error, queue.now + delay);
+    }
+  }
+
+  /** Draws the delay between an operator error and the failure that it causes, in seconds. */
+  private delay(error: number): number {
+    const { model, engine } = this.context;
+    const { after } = model.operatorErrors[error];
+    return after === undefined ? 0 : sample(after, engine.streams, this.stream[error]);
+  }
+
+  private injectFailure(error: number): void {
+    const { model, parts, events } = this.context;
+    const { of, cause, processes } = model.operatorErrors[error];
+    const process = of === "itself" ? processes[0] : this.chooseWrongTarget(error);
+    if (process === NONE) return;
+    events.incidentOpened(cause, parts.ownerOf(model.processes[process]));
+    this.failures.inject(process);
+  }
+
+  /**
+   * Chooses the component that an operator hits by accident, uniformly among the other candidates that are
+   * up. Returns its failure process, or `NONE` if there is no such component.
+   */
+  private chooseWrongTarget(error: number): number {
+    const { model, engine, parts } = this.context;
+    const intended = parts.ownerOf(model.operatorErrors[error]);
+    const candidates = model.operatorErrors[error].processes.filter((process) => {
+      const part = parts.ownerOf(model.processes[process]);
+      return part !== intended && this.isUp(part);
+    });
+    return candidates[Math.floor(engine.streams.uniform(this.hitStream[error]) * candidates.length)] ?? NONE;
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Schedules the rollouts of recurring changes. A rollout that is due waits for its maintenance window, and
+ * then runs its stages in order, with a pause between them. Rollouts do not pile up: all that fall due before
+ * the next one can start are merged into it.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import { nextOpen } from "../../../model/hours.ts";
+import type { Context } from "../context.ts";
+
+/**
+ * Runs one stage of a rollout, and emits `stageEnded` when it is done. Changes and stages are given by index.
+ */
+export interface StageRunner {
+  beginStage(change: number, stage: number): void;
+  /** Stops the stage from starting work on further targets. Work in progress is completed. */
+  stopStage(change: number, stage: number): void;
+}
+
+export class Rollouts {
+  private readonly context: Context;
+  private readonly onHosts: StageRunner;
+  private readonly onOthers: StageRunner;
+  private readonly dueTimer: number;
+  private readonly openTimer: number;
+  private readonly stageTimer: number;
+  /** For each change, the stage that is running or next, or `NONE` between rollouts. */
+  private readonly stage: Int32Array;
+  /** For each change, 1 if a rollout is due and has not started yet. */
+  private readonly isDue: Uint8Array;
+  /** For each change, 1 if its current rollout has been stopped. */
+  private readonly isStopped: Uint8Array;
+
+  constructor(context: Context, onHosts: StageRunner, onOthers: StageRunner) {
+    this.context = context;
+    this.onHosts = onHosts;
+    this.onOthers = onOthers;
+    const { timers, arrays } = context.engine;
+    const count = context.model.changes.length;
+    this.dueTimer = timers.block(count, (change) => this.fallsDue(change));
+    this.openTimer = timers.block(count, (change) => this.beginIfDue(change));
+    this.stageTimer = timers.block(count, (change) =>
+      this.runnerOf(change).beginStage(change, this.stage[change]),
+    );
+    this.stage = arrays.int32(count).fill(NONE);
+    this.isDue = arrays.uint8(count);
+    this.isStopped = arrays.uint8(count);
+  }
+
+  start(): void {
+    const { model, engine } = this.context;
+    model.changes.forEach(({ every, first, stages }, change) => {
+      if (every < Infinity && stages.length > 0) engine.queue.schedule(this.dueTimer + change, first);
+    });
+  }
+
+  stageEnded(change: number): void {
+    const { model, engine } = this.context;
+    const { stages, pause } = model.changes[change];
+    if (++this.stage[change] === stages.length || this.isStopped[change] === 1) this.end(change);
+    else engine.queue.schedule(this.stageTimer + change, engine.queue.now + pause);
+  }
+
+  /** Stops the current rollout of `change`, if there is one. */
+  stop(change: number): void {
+    if (this.stage[change] === NONE) return;
+    const { queue } = this.context.engine;
+    this.isStopped[change] = 1;
+    if (queue.isPending(this.stageTimer + change)) this.end(change);
+    else this.runnerOf(change).stopStage(change, this.stage[change]);
+  }
+
+  private fallsDue(change: number): void {
+    const { model, engine } = this.context;
+    engine.queue.schedule(this.dueTimer + change, engine.queue.now + model.changes[change].every);
+    this.isDue[change] = 1;
+    this.beginIfDue(change);
+  }
+
+  private beginIfDue(change: number): void {
+    if (this.isDue[change] === 0 || this.stage[change] !== NONE) return;
+    const { model, engine, events } = this.context;
+    const { queue } = engine;
+    const open = nextOpen(model.changes[change].hours, queue.now);
+    if (open > queue.now) {
+      queue.schedule(this.openTimer + change, open);
+      return;
+    }
+    this.isDue[change] = 0;
+    this.isStopped[change] = 0;
+    this.stage[change] = 0;
+    events.rolloutBegan(change);
+    // Start the first stage from a timer, so that it follows the draws of whether this rollout is bad.
+    queue.schedule(this.stageTimer + change, queue.now);
+  }
+
+  private end(change: number): void {
+    const { engine, events } = this.context;
+    engine.queue.cancel(this.stageTimer + change);
+    this.stage[change] = NONE;
+    events.rolloutEnded(change);
+    this.beginIfDue(change);
+  }
+
+  private runnerOf(change: number): StageRunner {
+    const { kind } = this.context.model.changes[change].stages[this.stage[change]];
+    return kind === "host" ? this.onHosts : this.onOthers;
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Taint-based eviction, as in Kubernetes, of a host that keeps running while disconnected for longer than the
+ * platform tolerates. Replaceable instances are recreated elsewhere. The others are ordered to stop, but the
+ * host receives that order only when it reconnects; it then shuts them down, and they are restarted.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { RUNNING } from "../../state/state.ts";
+import type { Context } from "../context.ts";
+import type { Restart } from "./restart.ts";
+
+export class HostEviction {
+  private readonly context: Context;
+  private readonly restart: Restart;
+  private readonly streams: Int32Array;
+  /** For each host, 1 from its eviction until it reconnects and learns of it, or fails. */
+  private readonly isEvicted: Uint8Array;
+
+  constructor(context: Context, restart: Restart) {
+    this.context = context;
+    this.restart = restart;
+    const { model, engine } = context;
+    this.streams = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|told to stop`));
+    this.isEvicted = engine.arrays.uint8(model.hosts.length);
+  }
+
+  /**
+   * Recreates the replaceable instances of an evicted host elsewhere, except those that clients can still
+   * reach.
+   */
+  hostEvicted(host: number): void {
+    const { state } = this.context;
+    this.isEvicted[host] = 1;
+    let instance = state.firstOn[host];
+    while (instance >= 0) {
+      const next = state.nextOn[instance];
+      if (this.isReplaceable(instance) && state.available[instance] === 0) this.restart.kill(instance);
+      instance = next;
+    }
+  }
+
+  hostLost(host: number): void {
+    this.isEvicted[host] = 0;
+  }
+
+  /**
+   * Shuts down the remaining non-replaceable instances of an evicted host, once it is connected and the
+   * management plane is up to deliver the order.
+   */
+  hostReconnected(host: number): void {
+    const { model, state } = this.context;
+    if (this.isEvicted[host] === 0 || !state.isConnected(host)) return;
+    if (!state.isManaged(model.hosts[host].cluster)) return;
+    this.isEvicted[host] = 0;
+    let instance = state.firstOn[host];
+    while (instance >= 0) {
+      const next = state.nextOn[instance];
+      if (state.phase[instance] === RUNNING && !this.isReplaceable(instance)) this.stop(instance);
+      instance = next;
+    }
+  }
+
+  managementReturned(cluster: number): void {
+    for (const host of this.context.model.clusters[cluster].hosts) this.hostReconnected(host);
+  }
+
+  private stop(instance: number): void {
+    const { model, state, engine } = this.context;
+    const { shutDown } = model.clusters[state.clusterOf(instance)].recovery;
+    this.restart.evict(instance, sample(shutDown, engine.streams, this.streams[instance]));
+  }
+
+  /**
+   * Returns whether the platform creates a replacement for `instance` while the original may still be
+   * running.
+   */
+  private isReplaceable(instance: number): boolean {
+    const { state } = this.context;
+    return state.recoveryOf(instance).by === "automatic" && state.groupOf(instance).restartsElsewhere;
+  }
+}

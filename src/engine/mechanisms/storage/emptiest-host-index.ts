@@ -1,0 +1,57 @@
+/** An index that finds the host of a datastore that holds the fewest bytes, without scanning all hosts. */
+import type { StateArrays } from "../../../kernel/arrays.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { ReplicatedDatastore } from "../../../model/datastores.ts";
+import type { Model } from "../../../model/model.ts";
+import {
+  type CapacityIndex,
+  CapacityIndexes,
+  type HostFilter,
+  HostSearch,
+} from "../../state/capacity-index.ts";
+import { FEW_HOSTS } from "../../state/rules.ts";
+
+/**
+ * The number of places (failure domains) up to which a large datastore has one index per place. A volume then
+ * occupies a large share of the places, and a search can skip each of those as a whole.
+ */
+const FEW_PLACES = 8;
+
+export class EmptiestHostIndex {
+  private readonly model: Model;
+  private readonly search = new HostSearch();
+  private readonly indexes: CapacityIndexes;
+  private readonly ofStore: readonly (readonly CapacityIndex[])[];
+
+  constructor(model: Model, arrays: StateArrays) {
+    this.model = model;
+    // A failure domain can act as a witness, so domains are numbered as pseudo-hosts after the real hosts.
+    this.indexes = new CapacityIndexes(arrays, model.hosts.length + model.domains.length);
+    this.ofStore = model.stores.map((store) => {
+      if (store.kind !== "replicated" || store.layout === "spread") return [];
+      const { placeOfHost, places, cluster } = store;
+      const placed = model.clusters[cluster].hosts.filter((host) => placeOfHost[host] !== NONE);
+      if (places > FEW_PLACES || placed.length <= FEW_HOSTS) return [this.indexes.of(placed)];
+      return Array.from({ length: places }, (_, place) =>
+        this.indexes.of(placed.filter((host) => placeOfHost[host] === place)),
+      );
+    });
+  }
+
+  /** Records that `host` holds `bytes`. Infinity excludes the host from searches. */
+  update(host: number, bytes: number): void {
+    this.indexes.update(host, 0, 0, -bytes);
+  }
+
+  /**
+   * Returns the host of `store` with the fewest bytes among those that pass `accepts` and whose place passes
+   * `isFree`, or -1. Ties go to the lowest-numbered host.
+   */
+  best(store: number, isFree: (place: number) => boolean, accepts: HostFilter): number {
+    const { placeOfHost } = this.model.stores[store] as ReplicatedDatastore;
+    const storeIndexes = this.ofStore[store];
+    const indexes =
+      storeIndexes.length === 1 ? storeIndexes : storeIndexes.filter((_, place) => isFree(place));
+    return this.search.best(indexes, 0, 0, (host) => accepts(host) && isFree(placeOfHost[host]));
+  }
+}

@@ -1,0 +1,292 @@
+/**
+ * Tracks the host and state of each replica (including witnesses), and derives the availability of their data
+ * sets. Each query recounts the few replicas that are degraded instead of keeping counters.
+ */
+import { BitSet } from "../../../kernel/bit-set.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { ClusterState } from "../../state/state.ts";
+import type { Context } from "../context.ts";
+import type { DataSets } from "./data-sets.ts";
+import { EmptiestHostIndex } from "./emptiest-host-index.ts";
+
+/** The state of a replica that holds all writes. */
+export const CURRENT = 0;
+/** The state of a replica that missed writes while it was unreachable. */
+export const STALE = 1;
+/** The state of a replica that holds no data. */
+export const EMPTY = 2;
+/**
+ * The state of a replica of a striped data set whose data is held by the other hosts, so that nothing is
+ * missing.
+ */
+export const ABSENT = 3;
+
+type ReplicaFilter = (replica: number) => boolean;
+const ANY: ReplicaFilter = () => true;
+
+export class Replicas {
+  readonly sets: DataSets;
+  /** The state of each replica or witness: `CURRENT`, `STALE`, `EMPTY` or `ABSENT`. */
+  readonly state: Uint8Array;
+  readonly hostOf: Int32Array;
+  /** The replicas and witnesses that are not current, or whose host is unreachable or draining. */
+  readonly degraded: BitSet;
+  /** 1 for each host, or witness domain, whose replicas are reachable. */
+  readonly isReachable: Uint8Array;
+  /** The bytes of volume replicas on each host, including those being rebuilt onto it. */
+  readonly bytesOn: Float64Array;
+  /**
+   * For each host, the head of a linked list of its replicas, which continues in `nextOn` and ends with -1.
+   */
+  readonly firstOn: Int32Array;
+  readonly nextOn: Int32Array;
+  private readonly previousOn: Int32Array;
+  private readonly cluster: ClusterState;
+  private readonly emptiest: EmptiestHostIndex;
+  private readonly isMissing: ReplicaFilter = (replica) => !this.serves(replica);
+  private readonly isBehind: ReplicaFilter = (replica) => this.state[replica] !== CURRENT;
+
+  constructor({ model, state, engine: { arrays } }: Context, sets: DataSets) {
+    const hasJoined = (host: number) => host >= model.hosts.length || state.hasJoined(host);
+    this.sets = sets;
+    this.cluster = state;
+    const count = sets.setOf.length;
+    // A failure domain can act as a witness, so domains are numbered as pseudo-hosts after the real hosts.
+    const hosts = model.hosts.length + model.domains.length;
+    this.state = arrays.uint8(count);
+    this.hostOf = arrays.int32(count);
+    this.degraded = new BitSet(count, (length) => arrays.int32(length));
+    this.emptiest = new EmptiestHostIndex(model, arrays);
+    this.isReachable = arrays.uint8(hosts);
+    for (let host = 0; host < hosts; host++) this.isReachable[host] = hasJoined(host) ? 1 : 0;
+    this.bytesOn = arrays.float64(hosts);
+    this.firstOn = arrays.int32(hosts).fill(NONE);
+    this.nextOn = arrays.int32(count);
+    this.previousOn = arrays.int32(count);
+    for (let replica = count - 1; replica >= 0; replica--) {
+      const host = sets.initialHostOf[replica];
+      this.link(replica, host);
+      if (!hasJoined(host))
+        this.setState(replica, sets.isStriped[sets.setOf[replica]] === 1 ? ABSENT : EMPTY);
+    }
+    for (let host = 0; host < hosts; host++) this.updateIndex(host);
+    state.drainingChanged = (host) => this.hostChanged(host);
+  }
+
+  setState(replica: number, state: number): void {
+    this.state[replica] = state;
+    this.replicaChanged(replica);
+  }
+
+  setReachable(host: number, isReachable: boolean): void {
+    this.isReachable[host] = isReachable ? 1 : 0;
+    this.hostChanged(host);
+    this.updateIndex(host);
+  }
+
+  /** Returns the first degraded replica of data set `set` that is numbered `from` or higher, or -1. */
+  nextDegraded(set: number, from = this.sets.firstReplica[set]): number {
+    return this.degraded.next(from, this.sets.firstReplica[set + 1]);
+  }
+
+  /**
+   * Returns the bytes to copy to rebuild `replica`, which is 0 for a witness. A striped data set is divided
+   * equally among its replicas that are not `ABSENT`.
+   */
+  bytesOf(replica: number): number {
+    const { setOf, isStriped, bytes, firstReplica, firstWitness } = this.sets;
+    const set = setOf[replica];
+    if (isStriped[set] === 0) return replica < firstWitness[set] ? bytes[set] : 0;
+    const absent = this.degraded
+      .between(firstReplica[set], firstReplica[set + 1])
+      .filter((other) => this.state[other] === ABSENT);
+    return bytes[set] / (firstReplica[set + 1] - firstReplica[set] - absent.length);
+  }
+
+  /** Returns whether `replica` is current and reachable. */
+  serves(replica: number): boolean {
+    return this.state[replica] === CURRENT && this.isReachable[this.hostOf[replica]] === 1;
+  }
+
+  /**
+   * Returns whether a guest on `host` can use data set `set` without any other host. That requires a quorum
+   * of one and a current replica on `host`.
+   */
+  isEnoughOn(host: number, set: number): boolean {
+    const { firstReplica, firstWitness, isStriped, store } = this.sets;
+    if (store[set].need > 1 || isStriped[set] === 1) return false;
+    for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++)
+      if (this.hostOf[replica] === host && this.state[replica] === CURRENT) return true;
+    return false;
+  }
+
+  /** Returns whether enough replicas of data set `set` are current and reachable for it to be available. */
+  isUp(set: number): boolean {
+    return this.isUpDespite(set, this.isMissing);
+  }
+
+  /**
+   * Returns whether the data set of `replica` would be available without that replica and without those on
+   * draining hosts.
+   */
+  isUpWithout(replica: number): boolean {
+    this.degraded.set(replica, true);
+    const isUp = this.isUpDespite(this.sets.setOf[replica], ANY);
+    this.replicaChanged(replica);
+    return isUp;
+  }
+
+  /** Returns whether all data of data set `set` can be read from current, reachable replicas. */
+  hasSource(set: number): boolean {
+    return this.slotsWith(set, this.sets.firstWitness[set], this.isMissing) < this.sets.copies[set];
+  }
+
+  /**
+   * Returns whether all data replicas of `set` are current, reachable and not on a draining host. For a
+   * striped data set, replicas in the same place as the host `beside` are ignored, because no data has two
+   * copies in one place.
+   */
+  isWhole(set: number, beside: number): boolean {
+    const { firstReplica, firstWitness, isStriped, store } = this.sets;
+    const { placeOfHost } = store[set];
+    for (const replica of this.degraded.between(firstReplica[set], firstWitness[set])) {
+      const host = this.hostOf[replica];
+      if (this.state[replica] === ABSENT || !this.cluster.hasJoined(host)) continue;
+      if (isStriped[set] === 1 && placeOfHost[host] === placeOfHost[beside]) continue;
+      return false;
+    }
+    return true;
+  }
+
+  /** Returns whether some data of data set `set` has no current replica left, whether reachable or not. */
+  isLost(set: number): boolean {
+    return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.copies[set];
+  }
+
+  /**
+   * Returns whether data set `set` has enough current, reachable data replicas to be rebuilt: one for a
+   * volume, or one place per copy if it is striped.
+   */
+  couldHoldAll(set: number): boolean {
+    const { firstReplica, firstWitness, slotOf, minServing } = this.sets;
+    let slots = 0;
+    let last = NONE;
+    for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++) {
+      if (!this.serves(replica) || slotOf[replica] === last) continue;
+      last = slotOf[replica];
+      if (++slots >= minServing[set]) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Returns the reachable host with the fewest bytes that can take `replica`, or -1. Its `load` entry must be
+   * below `most`, and its place (host or failure domain) must contain neither another replica of the volume
+   * nor the host `reserved` (-1 for none). The replica's current place qualifies. A witness with a fixed
+   * location never moves.
+   */
+  hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
+    const { setOf, store, storeIndex, firstWitness } = this.sets;
+    const { placeOfHost, witnessAt } = store[setOf[replica]];
+    if (witnessAt !== undefined && replica >= firstWitness[setOf[replica]]) {
+      const host = this.hostOf[replica];
+      return this.isReachable[host] === 1 ? host : NONE;
+    }
+    const reservedPlace = reserved === NONE ? NONE : placeOfHost[reserved];
+    return this.emptiest.best(
+      storeIndex[setOf[replica]],
+      (place) => place !== reservedPlace && !this.isTaken(replica, placeOfHost, place),
+      (host) => load[host] < most,
+    );
+  }
+
+  /**
+   * Adds the bytes of `replica` to the total of `host`, or subtracts them if `sign` is -1. Striped replicas
+   * never move, so they are not counted.
+   */
+  countBytes(replica: number, host: number, sign: 1 | -1): void {
+    if (this.sets.isStriped[this.sets.setOf[replica]] === 1) return;
+    this.bytesOn[host] += sign * this.bytesOf(replica);
+    this.updateIndex(host);
+  }
+
+  /** Moves `replica` to `host`, and updates the byte totals of both hosts. */
+  move(replica: number, host: number): void {
+    this.countBytes(replica, this.hostOf[replica], -1);
+    this.unlink(replica);
+    this.link(replica, host);
+  }
+
+  private unlink(replica: number): void {
+    const old = this.hostOf[replica];
+    const next = this.nextOn[replica];
+    const previous = this.previousOn[replica];
+    if (previous === NONE) this.firstOn[old] = next;
+    else this.nextOn[previous] = next;
+    if (next !== NONE) this.previousOn[next] = previous;
+  }
+
+  private link(replica: number, host: number): void {
+    const first = this.firstOn[host];
+    this.hostOf[replica] = host;
+    this.nextOn[replica] = first;
+    this.previousOn[replica] = NONE;
+    if (first !== NONE) this.previousOn[first] = replica;
+    this.firstOn[host] = replica;
+    this.countBytes(replica, host, 1);
+    this.replicaChanged(replica);
+  }
+
+  private updateIndex(host: number): void {
+    this.emptiest.update(host, this.isReachable[host] === 1 ? this.bytesOn[host] : Infinity);
+  }
+
+  private hostChanged(host: number): void {
+    for (let replica = this.firstOn[host]; replica !== NONE; replica = this.nextOn[replica])
+      this.replicaChanged(replica);
+  }
+
+  private replicaChanged(replica: number): void {
+    const { draining } = this.cluster;
+    const host = this.hostOf[replica];
+    this.degraded.set(replica, !this.serves(replica) || (host < draining.length && draining[host] > 0));
+  }
+
+  private isUpDespite(set: number, isGone: ReplicaFilter): boolean {
+    const { firstReplica, firstWitness, tolerance, copies } = this.sets;
+    return (
+      this.slotsWith(set, firstReplica[set + 1], isGone) <= tolerance[set] &&
+      this.slotsWith(set, firstWitness[set], isGone) < copies[set]
+    );
+  }
+
+  /**
+   * Counts the slots of data set `set` that contain a degraded replica for which `isGone` returns true. Only
+   * replicas numbered below `end` count, and `ABSENT` replicas are ignored.
+   */
+  private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
+    const { degraded } = this;
+    const { firstReplica, slotOf } = this.sets;
+    let slots = 0;
+    let last = NONE;
+    for (
+      let replica = degraded.next(firstReplica[set], end);
+      replica !== NONE;
+      replica = degraded.next(replica + 1, end)
+    ) {
+      if (this.state[replica] === ABSENT || slotOf[replica] === last || !isGone(replica)) continue;
+      last = slotOf[replica];
+      slots++;
+    }
+    return slots;
+  }
+
+  private isTaken(replica: number, placeOfHost: Int32Array, place: number): boolean {
+    const { setOf, firstReplica } = this.sets;
+    const set = setOf[replica];
+    for (let other = firstReplica[set]; other < firstReplica[set + 1]; other++) {
+      if (other !== replica && placeOfHost[this.hostOf[other]] === place) return true;
+    }
+    return false;
+  }
+}

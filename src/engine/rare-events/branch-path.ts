@@ -1,0 +1,103 @@
+/**
+ * Describes and replays the path to a single importance-sampling branch: the nominal path up to the first
+ * forced failure, then each enclosing branch up to the next.
+ */
+import { NONE } from "../../kernel/none.ts";
+import type { Model } from "../../model/model.ts";
+import type { Context } from "../mechanisms/context.ts";
+import { Simulation, type SimulationOptions } from "../simulation.ts";
+import { Sources } from "./sources.ts";
+
+/**
+ * The point at which an importance-sampling branch splits off its parent path, and the failure forced there.
+ */
+export interface BranchPoint {
+  /** The simulation time of the forced failure, in seconds. */
+  readonly time: number;
+  readonly branch: number;
+  /** The name of the failing source's class. */
+  readonly what: string;
+  /** The number of branches of this class that had already split off the same path. */
+  readonly count: number;
+  /** The number of the failure source that is forced to fail. */
+  readonly source: number;
+  /** The uniform variate in [0, 1) that determines the repair time. */
+  readonly repair: number;
+}
+
+/** The sequence of forced failures that leads to one importance-sampling branch, sufficient to replay it. */
+export interface BranchPath {
+  readonly number: number;
+  /** The branch points from the nominal path inward. The last one starts the branch itself. */
+  readonly branchPoints: readonly BranchPoint[];
+  /**
+   * The end of the branch in seconds: full recovery, the horizon, or just before a natural failure that other
+   * branches represent.
+   */
+  readonly end: number;
+}
+
+/**
+ * Turns the current path into the branch that the last of `branchPoints` starts, and reseeds the random
+ * streams for that branch.
+ */
+export function enterBranch(
+  { path, engine }: Context,
+  branchPoints: readonly BranchPoint[],
+  seed: string,
+  replication: number,
+): void {
+  path.branch = branchPoints[branchPoints.length - 1].branch;
+  const name = branchPoints.map(({ what, count }) => `${what} ${count}`).join("/");
+  engine.streams.reseed(`${seed}|branch=${name}`, replication);
+}
+
+/**
+ * Starts a simulation that replays the forced failures of one branch path. Everything is recorded with weight
+ * 1, however rare it is.
+ */
+export function beginBranchReplay(
+  model: Model,
+  seed: string,
+  replication: number,
+  { branchPoints }: BranchPath,
+  options: SimulationOptions,
+): Simulation {
+  let first = 0;
+  const simulation = new Simulation(model, {
+    ...options,
+    extension: (context, mechanisms) => {
+      const sources = new Sources(context, mechanisms);
+      const { path, engine } = context;
+      path.weightChanged = () => {
+        path.weight = 1;
+      };
+      const next = engine.arrays.int32(1);
+      const forceFailure = (index: number) => {
+        const { source, repair } = branchPoints[index];
+        next[0] = index + 1;
+        enterBranch(context, branchPoints.slice(0, next[0]), seed, replication);
+        sources.drawRepair(source, repair);
+        sources.fail(source);
+        engine.queue.incident = NONE;
+      };
+      first = engine.timers.initiatingEvents(branchPoints.length, forceFailure);
+      // A failure on demand is forced right after the event in which the demand succeeded.
+      let isDue = false;
+      const sourceSpared = (source: number) => {
+        isDue ||= source === branchPoints[next[0]]?.source && engine.queue.now === branchPoints[next[0]].time;
+      };
+      const afterEvent = () => {
+        if (isDue) forceFailure(next[0]);
+        isDue = false;
+      };
+      return { listeners: [{ sourceSpared }], afterEvent };
+    },
+  });
+  simulation.begin(seed, replication);
+  const { engine, sources } = simulation.context;
+  branchPoints.forEach(({ source, time }, index) => {
+    if (source < sources.firstDiskLoss) engine.queue.schedule(first + index, time);
+  });
+  return simulation;
+}

@@ -1,0 +1,323 @@
+/**
+ * Plans the branching frequencies of importance sampling by optimal (Neyman) allocation over strata and
+ * source classes. A branch's weight follows from its frequency: it is the number of natural failures per
+ * forced failure.
+ *
+ * For a fixed number of events, the variance is smallest when the number of branches is proportional to A
+ * sqrt(V / E). A is the expected number of failures, V the mean squared outcome of a branch, and E the events
+ * that a branch costs. A "cell" in this file is one combination of stratum and source class.
+ */
+
+import type { Model } from "../../model/model.ts";
+import { STEP } from "../mechanisms/demand/profiles.ts";
+import type { PilotStatistics } from "./pilot-statistics.ts";
+import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import { IN_MAINTENANCE, stratumAfter, stratumCount, translateStratum, UNDISTURBED } from "./strata.ts";
+
+export interface BranchPlan {
+  /** The names of the failure source classes that the plan covers. */
+  readonly classes: readonly string[];
+  /**
+   * The branches per second that split off a path of weight 1, indexed by stratum and then source class. A
+   * value of 0 means that those failures are not forced.
+   */
+  readonly frequencies: Float64Array;
+}
+
+export function frequencyOf(
+  { classes, frequencies }: BranchPlan,
+  stratum: number,
+  sourceClass: number,
+): number {
+  return frequencies[stratum * classes.length + sourceClass];
+}
+
+/** Returns a copy of `plan` with every branching frequency multiplied by `factor`. */
+export function scalePlan(plan: BranchPlan, factor: number): BranchPlan {
+  return { ...plan, frequencies: plan.frequencies.map((frequency) => factor * frequency) };
+}
+
+/** The number of branches per replication in the initial plan, before any pilot data exists. */
+const INITIAL_BRANCHES = 300;
+/** The assumed number of events per branch for a source class that has no pilot data. */
+const DEFAULT_BRANCH_EVENTS = 100;
+/**
+ * The cost of copying the state for a branch and rolling it back, expressed as a number of simulation events.
+ */
+export const COPY_COST_IN_EVENTS = 10;
+/**
+ * Every additional group of this many hosts adds the cost of one small-site event to each event. This was
+ * measured with 200 hosts, and underestimates the cost when 2,000 hosts fail at once.
+ */
+const HOSTS_PER_COST_UNIT = 100;
+/** The number of per-instance CPU demand steps that take as long to compute as one event of a small site. */
+const DEMAND_STEPS_PER_EVENT = 1000;
+/**
+ * The strength, in branches, of the prior that shrinks each stratum's mean toward the mean of its source
+ * class.
+ */
+const PRIOR_BRANCHES = 20;
+
+/**
+ * The largest factor by which the evenly spread share of the budget may oversample a failure. Without this
+ * limit, the rarest failures would be forced in large clusters.
+ */
+const MAX_OVERSAMPLING = 1e6;
+
+/** Returns the approximate CPU cost of one event of the model, relative to one event of a small site. */
+export function relativeEventCost({ hosts }: Model): number {
+  return 1 + hosts.length / HOSTS_PER_COST_UNIT;
+}
+
+/**
+ * Returns the cost of computing CPU demand for one replication, as an equivalent number of the model's
+ * events. That work generates hardly any events itself, so event counts miss it.
+ */
+export function demandCostInEvents(model: Model): number {
+  return (model.instances.length * model.horizon) / STEP / DEMAND_STEPS_PER_EVENT / relativeEventCost(model);
+}
+
+/**
+ * Returns the initial plan, used before any pilot data exists. It gives every class the same number of
+ * branches while the system is undisturbed, and forces nothing after a failure.
+ */
+export function firstPlan(sources: readonly SourceClass[], horizon: number): BranchPlan {
+  const exposure = new Float64Array(stratumCount(sources.length) * sources.length);
+  exposure.fill(horizon, UNDISTURBED * sources.length, (UNDISTURBED + 1) * sources.length);
+  const branches = new Float64Array(exposure.length);
+  return planFor(sources, exposure, branches.fill(INITIAL_BRANCHES / sources.length));
+}
+
+/**
+ * Returns the plan for one of several models that are compared under common random numbers. Each frequency is
+ * the highest in any of `plans`, so that all models force the same failures. Where no plan has the class or
+ * stratum, the frequency comes from `firstPlan`.
+ */
+export function sharedPlan(
+  plans: readonly BranchPlan[],
+  sources: readonly SourceClass[],
+  horizon: number,
+): BranchPlan {
+  const initial = firstPlan(sources, horizon);
+  const classIndices = plans.map(({ classes }) => initial.classes.map((name) => classes.indexOf(name)));
+  const frequencies = initial.frequencies.map((fallback, cell) => {
+    const sourceClass = cell % sources.length;
+    const known = plans.flatMap((plan, i) => {
+      const localStratum = Math.floor(cell / sources.length);
+      const stratum = translateStratum(localStratum, classIndices[i], plan.classes.length);
+      return stratum === undefined || classIndices[i][sourceClass] < 0
+        ? []
+        : [frequencyOf(plan, stratum, classIndices[i][sourceClass])];
+    });
+    return known.length === 0 ? fallback : Math.max(...known);
+  });
+  return { ...initial, frequencies };
+}
+
+/**
+ * Adapts the plan of `model` to `sample`, the same model with its uncertain parameters drawn. Class names
+ * contain probabilities, which may differ, so classes are matched by their members.
+ */
+export function planForParameterSample(plan: BranchPlan, model: Model, sample: Model): BranchPlan {
+  if (sample === model) return plan;
+  const known = sourceClasses(model);
+  const sources = sourceClasses(sample).map((sampled) => ({
+    ...sampled,
+    name: known.find(({ members }) => members.includes(sampled.members[0]))?.name ?? sampled.name,
+  }));
+  return sharedPlan([plan], sources, sample.horizon);
+}
+
+/**
+ * Returns the plan that yields the given numbers of `branches` per replication in the given `exposure` times
+ * (in seconds). Both arrays are indexed by stratum and then source class.
+ */
+function planFor(
+  sources: readonly SourceClass[],
+  exposure: Float64Array,
+  branches: Float64Array,
+): BranchPlan {
+  const frequencies = branches.map((wanted, cell) => (exposure[cell] > 0 ? wanted / exposure[cell] : 0));
+  return { classes: sources.map(({ name }) => name), frequencies };
+}
+
+/**
+ * First failures (those in a healthy system) get at least the branches that this share of the budget would
+ * buy them alone. Otherwise a frequent, harmless failure that was once seen during a very long outage would
+ * attract the whole budget.
+ */
+const FIRST_FAILURE_SHARE = 0.3;
+
+/**
+ * Returns the best plan for a budget of `events` branch events per replication, given the `pilot` statistics.
+ *
+ * The share `evenShare` of the budget is spread evenly, whatever the pilot found. During maintenance, each
+ * class also gets at least that share of its undisturbed branches. A failure can then be a hundred times as
+ * harmful, but only while particular hosts are out of service, which a few branches would miss.
+ */
+export function nextPlan(
+  sources: readonly SourceClass[],
+  pilot: PilotStatistics,
+  events: number,
+  evenShare: number,
+): BranchPlan {
+  const classes = sources.length;
+  const exposure = pilot.exposure.map((seconds) => seconds / pilot.replications);
+  const cost = costsOf(pilot);
+  const expected = exposure.map((seconds, cell) => seconds * sources[cell % classes].rate);
+  for (const cell of overlappingCells(sources, pilot)) expected[cell] = 0;
+  const values = relativeMeanSquares(pilot);
+  const firstFailures = expected.slice().fill(0, stratumAfter(1, 0, classes) * classes);
+  const first = minimaxAllocation(
+    firstFailures,
+    cost,
+    values,
+    FIRST_FAILURE_SHARE * (1 - evenShare) * events,
+  );
+  const best = minimaxAllocation(expected, cost, values, (1 - evenShare) * events).map((branches, cell) =>
+    Math.max(branches, first[cell]),
+  );
+  for (let sourceClass = 0; sourceClass < classes; sourceClass++) {
+    const cell = IN_MAINTENANCE * classes + sourceClass;
+    if (expected[cell] > 0)
+      best[cell] = Math.max(best[cell], evenShare * best[UNDISTURBED * classes + sourceClass]);
+  }
+  const least = (evenShare * events) / stratumCount(classes) / classes;
+  return planFor(
+    sources,
+    exposure,
+    best.map((branches, cell) => branches + Math.min(least / cost[cell], MAX_OVERSAMPLING * expected[cell])),
+  );
+}
+
+/** The limit on the expected number of natural failures of forced classes during one branch. */
+const MAX_OVERLAP = 0.7;
+
+/**
+ * Returns the cells (stratum and source class) whose failures are not forced, because they are seldom over
+ * before the next one occurs. If they were forced, each branch would soon delegate to sub-branches, and so
+ * would those. The estimate would stay unbiased, but nearly every run would fall far short of it.
+ */
+function overlappingCells(
+  sources: readonly SourceClass[],
+  { classes, branches, branchSeconds }: PilotStatistics,
+): number[] {
+  const overlaps = shrunkenMeans(branchSeconds, branches, classes).map(
+    (seconds, cell) => seconds * sources[cell % classes].rate,
+  );
+  const sums = new Float64Array(stratumCount(classes));
+  const cells = [...overlaps.keys()].sort((a, b) => overlaps[a] - overlaps[b]);
+  return cells.filter((cell) => {
+    const stratum = Math.floor(cell / classes);
+    sums[stratum] += overlaps[cell];
+    return sums[stratum] > MAX_OVERLAP;
+  });
+}
+
+/** The number of iterations in which the allocation shifts weight toward the least precise statistics. */
+const REWEIGHTING_ROUNDS = 30;
+
+/**
+ * Returns the number of branches per cell (stratum and source class) that minimizes the largest relative
+ * variance of any statistic, for a budget of `events`. `values` holds the mean squared outcome of a branch,
+ * indexed by statistic and then cell, relative to the square of the statistic.
+ */
+function minimaxAllocation(
+  expected: Float64Array,
+  cost: Float64Array,
+  values: readonly Float64Array[],
+  events: number,
+): Float64Array {
+  const weights = values.map(() => 1);
+  let branches = new Float64Array(expected.length);
+  for (let round = 0; round < REWEIGHTING_ROUNDS; round++) {
+    branches = expected.map((failures, cell) => {
+      const square = values.reduce(
+        (sum, meanSquares, statistic) => sum + weights[statistic] * meanSquares[cell],
+        0,
+      );
+      return failures * Math.sqrt(square / cost[cell]);
+    });
+    const total = branches.reduce((sum, number, cell) => sum + number * cost[cell], 0);
+    if (total === 0) return branches;
+    branches = branches.map((number) => (number * events) / total);
+    const variances = values.map((meanSquares) => varianceOf(meanSquares, expected, branches));
+    const most = Math.max(...variances);
+    variances.forEach((variance, statistic) => {
+      weights[statistic] *= Math.sqrt(variance / most);
+    });
+  }
+  return branches;
+}
+
+/**
+ * Returns the relative variance of one statistic, given each cell's mean squared branch outcome, expected
+ * failures and number of branches.
+ */
+function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches: Float64Array): number {
+  return meanSquares.reduce(
+    (sum, square, cell) => (branches[cell] > 0 ? sum + (expected[cell] ** 2 * square) / branches[cell] : sum),
+    0,
+  );
+}
+
+/**
+ * Returns each statistic's relative variance per replication that is due to branching under the given plan.
+ */
+export function branchingVariances(
+  sources: readonly SourceClass[],
+  pilot: PilotStatistics,
+  { frequencies }: BranchPlan,
+): number[] {
+  const exposure = pilot.exposure.map((seconds) => seconds / pilot.replications);
+  const expected = exposure.map((seconds, cell) => seconds * sources[cell % sources.length].rate);
+  const branches = exposure.map((seconds, cell) => seconds * frequencies[cell]);
+  return relativeMeanSquares(pilot).map((meanSquares) => varianceOf(meanSquares, expected, branches));
+}
+
+/**
+ * Returns the mean squared outcome of a branch of weight 1, relative to the square of the statistic's mean.
+ * The result is indexed by statistic, and then by stratum and source class.
+ */
+function relativeMeanSquares({
+  classes,
+  branches,
+  squares,
+  figures,
+  replications,
+}: PilotStatistics): Float64Array[] {
+  return squares.map((sums, statistic) => {
+    const expected = figures[statistic] / replications;
+    const means = shrunkenMeans(sums, branches, classes);
+    return means.map((square) => (expected > 0 ? Math.max(0, square) / (expected * expected) : 0));
+  });
+}
+
+function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64Array {
+  return shrunkenMeans(branchEvents, branches, classes).map(
+    (events) => (events || DEFAULT_BRANCH_EVENTS) + COPY_COST_IN_EVENTS,
+  );
+}
+
+/**
+ * Returns `sums` divided by `counts` for each stratum and source class, shrunk toward the mean of the class.
+ * The strata before and after a first failure are pooled separately.
+ */
+function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
+  const groupOf = (cell: number) => {
+    const stratum = Math.floor(cell / classes);
+    const isFirst = stratum < stratumAfter(1, 0, classes);
+    return (isFirst ? 0 : classes) + (cell % classes);
+  };
+  const groupSums = new Float64Array(2 * classes);
+  const groupCounts = new Float64Array(2 * classes);
+  sums.forEach((sum, cell) => {
+    groupSums[groupOf(cell)] += sum;
+    groupCounts[groupOf(cell)] += counts[cell];
+  });
+  return sums.map((sum, cell) => {
+    const group = groupOf(cell);
+    const expected = groupCounts[group] > 0 ? groupSums[group] / groupCounts[group] : 0;
+    return (sum + PRIOR_BRANCHES * expected) / (counts[cell] + PRIOR_BRANCHES);
+  });
+}

@@ -1,0 +1,143 @@
+/**
+ * Adaptive importance sampling: learns the branching plan in rounds of a few pilot replications, each round
+ * using the plan derived from all earlier ones. Round sizes are fixed, so the plan depends only on the model
+ * and the seed.
+ */
+import type { Model } from "../../model/model.ts";
+import { bestBranchFraction } from "./branch-fraction.ts";
+import {
+  type BranchPlan,
+  branchingVariances,
+  demandCostInEvents,
+  firstPlan,
+  nextPlan,
+  relativeEventCost,
+  scalePlan,
+} from "./branch-plan.ts";
+import {
+  addPilotStatistics,
+  emptyPilotStatistics,
+  isMostlyBroken,
+  type PilotStatistics,
+} from "./pilot-statistics.ts";
+import { type SourceClass, sourceClasses } from "./source-classes.ts";
+
+/**
+ * The number of replications in each pilot round. The last round uses an almost final plan, so it also serves
+ * to estimate how many replications the run needs.
+ */
+const ROUNDS: readonly number[] = [2, 4, 12];
+
+/**
+ * The minimum number of events to spend on one replication's branches. Above this minimum, branches get as
+ * many events as the nominal path. Systematic sampling spreads them so evenly that many branches of one
+ * replication are more informative than the same number over several.
+ */
+const MIN_BRANCH_EVENTS = 50_000;
+
+/**
+ * The share of the branch budget that is spread evenly over all classes and strata while the pilot is
+ * running.
+ */
+const PILOT_EVEN_SHARE = 0.5;
+/** The share of the branch budget that is spread evenly over all classes and strata in the final plan. */
+const FINAL_EVEN_SHARE = 0.1;
+
+/**
+ * An optional survey round before the last pilot round. A failure may leave instances in a worse placement in
+ * only one replication in ten, which a dozen replications can miss. The survey therefore runs many
+ * `replications` with a small `fraction` of the branches, provided that this costs no more than `maxCost`
+ * regular replications.
+ */
+const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
+
+/**
+ * The outcome of an earlier pilot on a similar model: its plan, and in `part` the fraction of the usual
+ * branch budget that was worthwhile.
+ */
+export interface PriorPilot {
+  readonly plan: BranchPlan;
+  readonly part: number;
+}
+
+export class PilotPlanner {
+  private readonly model: Model;
+  private readonly sources: readonly SourceClass[];
+  private readonly statistics: PilotStatistics;
+  private mayReduceBranches: boolean;
+  /** The fraction of the usual branch budget that is worth spending. */
+  branchFraction: number;
+  /** The number of replications in each remaining pilot round. */
+  roundsLeft: readonly number[];
+  plan: BranchPlan;
+
+  /**
+   * Creates a planner for `model`. Given the `prior` outcome for a similar model, only the last pilot round
+   * runs.
+   */
+  constructor(model: Model, prior?: PriorPilot) {
+    this.model = model;
+    this.sources = sourceClasses(model);
+    this.statistics = emptyPilotStatistics(model.services.length, this.sources.length);
+    this.mayReduceBranches = prior === undefined;
+    this.branchFraction = prior?.part ?? 1;
+    this.plan = prior?.plan ?? firstPlan(this.sources, model.horizon);
+    this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(-1);
+  }
+
+  get isMostlyBroken(): boolean {
+    return isMostlyBroken(this.statistics, this.model.horizon);
+  }
+
+  /** Adds the statistics of a finished pilot round, one entry per replication, and updates the plan. */
+  add(round: readonly PilotStatistics[]): void {
+    for (const pilot of round) addPilotStatistics(this.statistics, pilot);
+    const wasSurvey = this.roundsLeft[0] === SURVEY.replications;
+    this.roundsLeft = this.roundsLeft.slice(1);
+    const nominalEvents =
+      this.statistics.nominalEvents / this.statistics.replications + demandCostInEvents(this.model);
+    const events = Math.max(MIN_BRANCH_EVENTS / relativeEventCost(this.model), nominalEvents);
+    if (this.mayReduceBranches && (wasSurvey || this.roundsLeft.length === 0))
+      this.reduceBranches(round, nominalEvents, events);
+    const evenShare =
+      this.roundsLeft.length > 0 && this.branchFraction === 1 ? PILOT_EVEN_SHARE : FINAL_EVEN_SHARE;
+    this.plan = nextPlan(this.sources, this.statistics, this.branchFraction * events, evenShare);
+    if (
+      this.mayReduceBranches &&
+      !wasSurvey &&
+      this.roundsLeft.length === 1 &&
+      this.isWorthASurvey(nominalEvents, events)
+    ) {
+      this.roundsLeft = [SURVEY.replications, ...this.roundsLeft];
+      this.plan = scalePlan(this.plan, SURVEY.fraction);
+    }
+  }
+
+  private isWorthASurvey(nominalEvents: number, events: number): boolean {
+    const { replications, fraction, maxCost } = SURVEY;
+    return (
+      this.model.instances.length > 0 &&
+      !this.isMostlyBroken &&
+      replications * (nominalEvents + fraction * events) <= maxCost * (nominalEvents + events)
+    );
+  }
+
+  /**
+   * Reduces `branchFraction` if more replications with fewer branches would be more efficient, and then
+   * schedules a last pilot round with the reduced budget.
+   */
+  private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
+    const variances = (plan: BranchPlan) => branchingVariances(this.sources, this.statistics, plan);
+    const usual = nextPlan(this.sources, this.statistics, events, FINAL_EVEN_SHARE);
+    this.branchFraction = bestBranchFraction(
+      round,
+      variances(this.plan),
+      variances(usual),
+      nominalEvents,
+      events,
+    );
+    if (this.branchFraction === 1) return;
+    this.mayReduceBranches = false;
+    this.roundsLeft = ROUNDS.slice(-1);
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * The statistics that importance-sampling branches collect, as plain data. They are summed over pilot
+ * replications to compute the next branching plan.
+ */
+
+import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
+import { IN_MAINTENANCE, stratumCount, UNDISTURBED } from "./strata.ts";
+
+export interface PilotStatistics {
+  readonly classes: number;
+  replications: number;
+  /** The number of events simulated on nominal paths, excluding branches. */
+  nominalEvents: number;
+  /** The number of events simulated in total, including branches. */
+  events: number;
+  /**
+   * The statistics being estimated, summed over replications: all services' downtimes, then their outage
+   * counts, then their infrastructure downtimes.
+   */
+  readonly figures: Float64Array;
+  /**
+   * The weighted time in seconds during which failures could occur, indexed by stratum and then source class.
+   */
+  readonly exposure: Float64Array;
+  /** The number of branches, indexed by stratum and then source class. */
+  readonly branches: Float64Array;
+  /**
+   * The events simulated in branches, excluding their sub-branches, indexed by stratum and then source class.
+   */
+  readonly branchEvents: Float64Array;
+  /** The total duration of the branches in seconds, indexed by stratum and then source class. */
+  readonly branchSeconds: Float64Array;
+  /**
+   * For each statistic, the summed squared outcomes of the branches, including their sub-branches and
+   * normalized to weight 1. Each array is indexed by stratum and then source class.
+   */
+  readonly squares: readonly Float64Array[];
+}
+
+export function emptyPilotStatistics(services: number, classes: number): PilotStatistics {
+  const statistics = STATISTICS_PER_SERVICE * services;
+  const cells = stratumCount(classes) * classes;
+  return {
+    classes,
+    replications: 0,
+    nominalEvents: 0,
+    events: 0,
+    figures: new Float64Array(statistics),
+    exposure: new Float64Array(cells),
+    branches: new Float64Array(cells),
+    branchEvents: new Float64Array(cells),
+    branchSeconds: new Float64Array(cells),
+    squares: Array.from({ length: statistics }, () => new Float64Array(cells)),
+  };
+}
+
+/**
+ * Returns whether something is failed for more than half of the time. `horizon` is the length of one
+ * replication in seconds.
+ */
+export function isMostlyBroken(
+  { classes, exposure, replications }: PilotStatistics,
+  horizon: number,
+): boolean {
+  const healthySeconds = Array.from(
+    { length: classes },
+    (_, sourceClass) =>
+      exposure[UNDISTURBED * classes + sourceClass] + exposure[IN_MAINTENANCE * classes + sourceClass],
+  );
+  return Math.max(...healthySeconds) < (replications * horizon) / 2;
+}
+
+/** Adds the pilot statistics in `more` to `total`, in place. */
+export function addPilotStatistics(total: PilotStatistics, more: PilotStatistics): void {
+  total.replications += more.replications;
+  total.nominalEvents += more.nominalEvents;
+  total.events += more.events;
+  for (const name of ["figures", "exposure", "branches", "branchEvents", "branchSeconds"] as const)
+    add(total[name], more[name]);
+  total.squares.forEach((squares, statistic) => {
+    add(squares, more.squares[statistic]);
+  });
+}
+
+function add(sums: Float64Array, more: Float64Array): void {
+  for (let i = 0; i < sums.length; i++) sums[i] += more[i];
+}

@@ -1,0 +1,75 @@
+/**
+ * Initializes a replication at time 0. Domains, hosts and the placed instances come up, and instances that
+ * could not be placed are queued for a start.
+ */
+
+import { outermostFirst } from "../model/nesting.ts";
+import { engineCause } from "../model/parts.ts";
+import type { Mechanisms } from "./mechanisms/all.ts";
+import type { Context } from "./mechanisms/context.ts";
+import type { Events } from "./mechanisms/events.ts";
+import { LOST } from "./state/state.ts";
+
+/**
+ * Brings all components up. Anything that is down from the start is reported only to `recordOnly`, so that it
+ * is recorded without triggering consequences.
+ */
+export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
+  const { model, parts, events } = context;
+  const { hosts, quorums, detection, services } = mechanisms;
+  for (let domain = 0; domain < model.domains.length; domain++) {
+    events.partChanged(parts.firstDomain + domain, true);
+  }
+  for (let host = 0; host < model.hosts.length; host++) hosts.refresh(host);
+  for (const cluster of outermostFirst(model)) {
+    for (const instance of model.clusters[cluster].instances) bringUpInstance(mechanisms, instance);
+  }
+  quorums.begin();
+  detection.begin();
+  queueUnplaced(context, mechanisms, recordOnly);
+  for (let service = 0; service < model.services.length; service++) {
+    if (!services.isUp(service)) recordOnly.partChanged(parts.firstService + service, false);
+  }
+}
+
+/**
+ * Schedules the first events of all mechanisms that act on their own, such as failures, scripts and rollouts.
+ */
+export function startClocks(mechanisms: Mechanisms): void {
+  mechanisms.failures.start();
+  mechanisms.commonCauses.start();
+  mechanisms.hosts.start();
+  mechanisms.script.start();
+  mechanisms.traces.start();
+  mechanisms.demand.start();
+  mechanisms.rounds.start();
+  mechanisms.returnHome.start();
+}
+
+/** Brings `instance` up and updates the nested host that it backs, if any, which may not be usable yet. */
+function bringUpInstance({ instances, nesting, volumes }: Mechanisms, instance: number): void {
+  instances.refresh(instance);
+  nesting.instanceChanged(instance);
+  const host = nesting.hostIn(instance);
+  if (host >= 0) volumes.reachabilityChanged(host);
+}
+
+/**
+ * Queues the instances that the initial placement found no capacity for, with one incident for each affected
+ * cluster.
+ */
+function queueUnplaced(
+  { model, state, parts, events }: Context,
+  { restart }: Mechanisms,
+  recordOnly: Events,
+): void {
+  const cause = engineCause(model, "not yet started");
+  model.clusters.forEach(({ instances }, cluster) => {
+    const unplaced = instances.filter((instance) => state.phase[instance] === LOST);
+    if (unplaced.length > 0) events.incidentOpened(cause, parts.firstCluster + cluster);
+    for (const instance of unplaced) {
+      recordOnly.instanceLost(instance);
+      restart.neverStarted(instance);
+    }
+  });
+}

@@ -1,0 +1,72 @@
+/**
+ * Length-biased importance sampling of durations, for cases where long durations dominate the result. It
+ * samples a defensive mixture, which multiplies the density at x by 1/2 + x / (2 mean). The likelihood ratio
+ * of a duration x is then at most about 2 mean / x, however heavy the tail.
+ */
+
+import { exp } from "../statistics/numerics/elementary.ts";
+import { type Distribution, mean, valueAt } from "./distributions.ts";
+
+/** The number of probability bins on each side of the median. They narrow geometrically toward the tails. */
+const BINS_PER_SIDE = 64;
+/** The outermost bins have a probability of exp(-DEPTH) / 2, which is about 1e-9. */
+const DEPTH = 20;
+
+/** The edges of the bins, as cumulative probabilities from 0 to 1. */
+const EDGES = Float64Array.of(
+  0,
+  ...Array.from(
+    { length: BINS_PER_SIDE },
+    (_, i) => 0.5 * exp(((i - BINS_PER_SIDE) / BINS_PER_SIDE) * DEPTH),
+  ),
+  ...Array.from({ length: BINS_PER_SIDE + 1 }, (_, i) => 1 - 0.5 * exp((-i / BINS_PER_SIDE) * DEPTH)),
+  1,
+);
+
+export class LengthBiasedSampler {
+  private readonly distribution: Distribution;
+  /** For each bin, the total probability with which the bins before it are sampled. */
+  private readonly below = new Float64Array(EDGES.length);
+  /** The likelihood ratio of each bin: its true probability divided by the probability of sampling it. */
+  private readonly ratio = new Float64Array(EDGES.length - 1);
+  /** The most recently drawn duration, in seconds, or NaN if the distribution cannot be inverted (gamma). */
+  duration = Number.NaN;
+  /** The likelihood ratio of the most recently drawn duration. */
+  weight = 1;
+
+  constructor(distribution: Distribution) {
+    this.distribution = distribution;
+    const expected = mean(distribution);
+    const bins = this.ratio.length;
+    // A bin's midpoint only approximates its mean. That adds no bias, because each likelihood ratio is exact
+    // for whatever sampling probabilities result.
+    const chances = Float64Array.from({ length: bins }, (_, i) => {
+      const width = EDGES[i + 1] - EDGES[i];
+      const value = valueAt(distribution, (EDGES[i] + EDGES[i + 1]) / 2);
+      return expected > 0 && value < Infinity ? width * (0.5 + value / (2 * expected)) : width;
+    });
+    const total = chances.reduce((sum, chance) => sum + chance, 0);
+    for (let i = 0; i < bins; i++) {
+      this.below[i + 1] = this.below[i] + chances[i] / total;
+      this.ratio[i] = ((EDGES[i + 1] - EDGES[i]) * total) / chances[i];
+    }
+  }
+
+  /**
+   * Draws a sample from `number`, which is uniform between 0 and 1, and stores it in `duration` and `weight`.
+   */
+  draw(number: number): void {
+    const below = this.below;
+    let low = 0;
+    let high = this.ratio.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (below[middle] <= number) low = middle;
+      else high = middle - 1;
+    }
+    const within = Math.min(1, (number - below[low]) / (below[low + 1] - below[low]));
+    const u = EDGES[low] + within * (EDGES[low + 1] - EDGES[low]);
+    this.duration = valueAt(this.distribution, Math.min(1 - 2 ** -53, Math.max(Number.MIN_VALUE, u)));
+    this.weight = Number.isNaN(this.duration) ? 1 : this.ratio[low];
+  }
+}

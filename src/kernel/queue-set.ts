@@ -1,0 +1,66 @@
+/**
+ * One FIFO queue of integers per owner, stored in the simulation's state arrays. A member is in at most one
+ * queue at a time. All operations take constant time.
+ */
+import type { StateArrays } from "./arrays.ts";
+import { BitSet } from "./bit-set.ts";
+import { NONE } from "./none.ts";
+
+export class QueueSet {
+  /** For each owner, the first member of its queue, or -1 if the queue is empty. */
+  readonly first: Int32Array;
+  /** For each queued member, the member behind it, or -1 at the end of the queue. */
+  readonly next: Int32Array;
+  /** The owners whose queue is not empty. */
+  readonly owners: BitSet;
+  private readonly last: Int32Array;
+  private readonly previous: Int32Array;
+  private readonly ownerOf: Int32Array;
+  private readonly length: Int32Array;
+
+  constructor(arrays: StateArrays, owners: number, members: number) {
+    this.first = arrays.int32(owners).fill(NONE);
+    this.last = arrays.int32(owners).fill(NONE);
+    this.next = arrays.int32(members);
+    this.previous = arrays.int32(members);
+    this.ownerOf = arrays.int32(members).fill(NONE);
+    this.length = arrays.int32(owners);
+    this.owners = new BitSet(owners, (length) => arrays.int32(length));
+  }
+
+  lengthAt(owner: number): number {
+    return this.length[owner];
+  }
+
+  has(member: number): boolean {
+    return this.ownerOf[member] !== NONE;
+  }
+
+  /** Appends `member`, which must not be in any queue, to the queue of `owner`. */
+  add(member: number, owner: number): void {
+    const last = this.last[owner];
+    this.ownerOf[member] = owner;
+    this.previous[member] = last;
+    this.next[member] = NONE;
+    if (last === NONE) this.first[owner] = member;
+    else this.next[last] = member;
+    this.last[owner] = member;
+    this.length[owner]++;
+    this.owners.set(owner, true);
+  }
+
+  /** Removes `member` from its queue. Does nothing if it is not queued. */
+  remove(member: number): void {
+    const owner = this.ownerOf[member];
+    if (owner === NONE) return;
+    const previous = this.previous[member];
+    const next = this.next[member];
+    if (previous === NONE) this.first[owner] = next;
+    else this.next[previous] = next;
+    if (next === NONE) this.last[owner] = previous;
+    else this.previous[next] = previous;
+    this.ownerOf[member] = NONE;
+    this.length[owner]--;
+    this.owners.set(owner, this.length[owner] > 0);
+  }
+}

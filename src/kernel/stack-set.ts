@@ -1,0 +1,37 @@
+/**
+ * One LIFO stack of integers per owner, stored in the simulation's state arrays. Pushing a member that is
+ * already on a stack has no effect. All operations take constant time.
+ */
+import type { StateArrays } from "./arrays.ts";
+import { NONE } from "./none.ts";
+
+/** The value of `below` for a member that is not on any stack. */
+const UNSTACKED = -2;
+
+export class StackSet {
+  private readonly top: Int32Array;
+  private readonly below: Int32Array;
+
+  /**
+   * Creates `owners` empty stacks for the integers below `members`. Each member belongs to a single owner.
+   */
+  constructor(arrays: StateArrays, owners: number, members: number) {
+    this.top = arrays.int32(owners).fill(NONE);
+    this.below = arrays.int32(members).fill(UNSTACKED);
+  }
+
+  push(owner: number, member: number): void {
+    if (this.below[member] !== UNSTACKED) return;
+    this.below[member] = this.top[owner];
+    this.top[owner] = member;
+  }
+
+  /** Removes and returns the top member of the stack of `owner`, or returns -1 if it is empty. */
+  pop(owner: number): number {
+    const member = this.top[owner];
+    if (member === NONE) return NONE;
+    this.top[owner] = this.below[member];
+    this.below[member] = UNSTACKED;
+    return member;
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * Accumulates a service's downtime by root cause, level and recovery phase. Only replications with outages
+ * take up space.
+ */
+import { NumberList } from "./number-list.ts";
+
+/** The minimum duration of a long outage, in seconds. It excludes brief outages such as leader elections. */
+const LONG_OUTAGE_MIN = 60;
+
+export class AttributedDowntime {
+  /** The service's total downtime in each replication that had an outage, in seconds. */
+  readonly downtimes = new NumberList();
+  readonly byCause = new Breakdown();
+  /** The downtime by the level (such as host or rack) of the component whose failure caused it. */
+  readonly byLevel = new Breakdown();
+  readonly byPhase = new Breakdown();
+  /** The number of outages by root cause. */
+  readonly outages = new Breakdown();
+  /** The number of long outages (a minute or more) by root cause. */
+  readonly longOutages = new Breakdown();
+  /** The downtime of long outages (a minute or more) by root cause, in seconds. */
+  readonly longDowntime = new Breakdown();
+  /** The indexes of the replications in which the service had an outage. */
+  readonly #down = new NumberList();
+  #replications = 0;
+
+  /** Adds a finished replication. Its outages must be added before the next replication. */
+  addReplication(downtime: number, outages: number): void {
+    if (outages > 0) {
+      this.downtimes.push(downtime);
+      this.#down.push(this.#replications);
+    }
+    this.#replications++;
+  }
+
+  /**
+   * Returns the amount that `breakdown` attributes to `code` in every replication, including those without
+   * outages.
+   */
+  of(breakdown: Breakdown, code: number): Float64Array {
+    return this.expand(breakdown.of(code));
+  }
+
+  /**
+   * Expands `values`, which cover only the replications with outages, to all replications by inserting zeros.
+   */
+  expand(values: Float64Array): Float64Array {
+    const expanded = new Float64Array(this.#replications);
+    const down = this.#down.values();
+    for (let i = 0; i < values.length; i++) expanded[down[i]] = values[i];
+    return expanded;
+  }
+
+  /**
+   * Adds an outage to the latest replication. `phases` are its seconds in each recovery phase, and `cause`
+   * and `level` are -1 if unknown.
+   */
+  addOutage(duration: number, cause: number, level: number, phases: readonly number[], weight = 1): void {
+    const last = this.downtimes.length - 1;
+    this.outages.add(cause, weight, last);
+    if (duration >= LONG_OUTAGE_MIN) {
+      this.longOutages.add(cause, weight, last);
+      this.longDowntime.add(cause, weight * duration, last);
+    }
+    this.byCause.add(cause, weight * duration, last);
+    this.byLevel.add(level, weight * duration, last);
+    phases.forEach((seconds, phase) => {
+      if (seconds > 0) this.byPhase.add(phase, weight * seconds, last);
+    });
+  }
+}
+
+/**
+ * Totals of downtime or outages per replication, keyed by the code of a root cause, level or recovery phase.
+ */
+export class Breakdown {
+  readonly #byCode = new Map<number, NumberList>();
+
+  /**
+   * Adds `amount` to the total of `code`. `index` counts only the replications with outages, and must never
+   * decrease.
+   */
+  add(code: number, amount: number, index: number): void {
+    let numbers = this.#byCode.get(code);
+    if (numbers === undefined) {
+      numbers = new NumberList();
+      this.#byCode.set(code, numbers);
+    }
+    numbers.padTo(index);
+    if (numbers.length === index) numbers.push(amount);
+    else numbers.addToLast(amount);
+  }
+
+  get codes(): number[] {
+    return [...this.#byCode.keys()];
+  }
+
+  /**
+   * Returns the totals of `code` per replication with outages, up to the last one in which the code occurred.
+   */
+  of(code: number): Float64Array {
+    return this.#byCode.get(code)?.values() ?? new Float64Array(0);
+  }
+
+  /** Returns each code with its totals, padded with zeros to `count` replications. */
+  entries(count: number): [code: number, seconds: Float64Array][] {
+    return [...this.#byCode].map(([code, numbers]) => {
+      numbers.padTo(count);
+      return [code, numbers.values()];
+    });
+  }
+}

@@ -1,0 +1,145 @@
+/** Accumulates the sums over replications from which the importance measures of components are estimated. */
+
+import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+import type { ColumnsOf } from "../../tables/table.ts";
+import type { PARTS } from "../../tables/tables.ts";
+
+/**
+ * The sums over replications for one component and one service, with the squares and products needed for
+ * variances. The variables, in seconds, are:
+ * - `failed`: the time for which the component was failed.
+ * - `critical`: the downtime that would not have occurred without its failures.
+ * - `direct`: the critical downtime while the component itself was failed.
+ * - `contributing`: the downtime to which it contributed.
+ * - `down`: the total downtime of the service.
+ */
+export interface PartSums {
+  /** The number of replications in which the component failed. */
+  failedCount: number;
+  failed: number;
+  failedSquares: number;
+  critical: number;
+  criticalSquares: number;
+  direct: number;
+  directSquares: number;
+  contributing: number;
+  contributingSquares: number;
+  criticalFailed: number;
+  criticalDown: number;
+  contributingDown: number;
+  failedDown: number;
+  directFailed: number;
+  directCritical: number;
+  directDown: number;
+  /**
+   * The critical downtime in each half (even or odd replications) of each parameter sample. Present only if
+   * parameters are uncertain.
+   */
+  criticalByHalf?: Float64Array;
+}
+
+export interface DownSums {
+  /** The number of replications in which the service was down. */
+  count: number;
+  down: number;
+  downSquares: number;
+}
+
+export class ImportanceAccumulator {
+  readonly services: readonly DownSums[];
+  readonly #parts = new Map<number, PartSums[]>();
+  readonly #hasUncertainty: boolean;
+
+  constructor(services: number, hasUncertainty = false) {
+    this.#hasUncertainty = hasUncertainty;
+    this.services = Array.from({ length: services }, () => ({ count: 0, down: 0, downSquares: 0 }));
+  }
+
+  /** Returns each component that has failed, with its sums for each service. */
+  parts(): Iterable<[part: number, sums: readonly PartSums[]]> {
+    return this.#parts;
+  }
+
+  /**
+   * Adds one replication, given each service's downtime in seconds and the replication's rows of the parts
+   * table, `from` to `to` (exclusive).
+   */
+  addReplication(downtimes: Float64Array, columns: ColumnsOf<typeof PARTS>, from: number, to: number): void {
+    downtimes.forEach((down, service) => {
+      const sums = this.services[service];
+      if (down > 0) sums.count++;
+      sums.down += down;
+      sums.downSquares += down * down;
+    });
+    for (let row = from; row < to; row++) {
+      const service = columns.service[row];
+      const failed = columns.failed_s[row];
+      const sums = this.#sumsOf(columns.part[row]);
+      if (service < 0) {
+        for (const [index, serviceSums] of sums.entries()) addFailed(serviceSums, failed, downtimes[index]);
+      } else {
+        const { contributing_s, critical_s, direct_s } = columns;
+        const attributed = [contributing_s[row], critical_s[row], direct_s[row]] as const;
+        addDowntime(sums[service], failed, downtimes[service], ...attributed);
+        if (!this.#hasUncertainty) continue;
+        sums[service].criticalByHalf ??= new Float64Array(HALVES);
+        sums[service].criticalByHalf[columns.replication[row] % HALVES] += critical_s[row];
+      }
+    }
+  }
+
+  #sumsOf(part: number): PartSums[] {
+    let sums = this.#parts.get(part);
+    if (sums === undefined) {
+      sums = this.services.map(() => ({
+        failedCount: 0,
+        failed: 0,
+        failedSquares: 0,
+        critical: 0,
+        criticalSquares: 0,
+        direct: 0,
+        directSquares: 0,
+        contributing: 0,
+        contributingSquares: 0,
+        criticalFailed: 0,
+        criticalDown: 0,
+        contributingDown: 0,
+        failedDown: 0,
+        directFailed: 0,
+        directCritical: 0,
+        directDown: 0,
+      }));
+      this.#parts.set(part, sums);
+    }
+    return sums;
+  }
+}
+
+function addFailed(sums: PartSums, failed: number, down: number): void {
+  sums.failedCount++;
+  sums.failed += failed;
+  sums.failedSquares += failed * failed;
+  sums.failedDown += failed * down;
+}
+
+function addDowntime(
+  sums: PartSums,
+  failed: number,
+  down: number,
+  contributing: number,
+  critical: number,
+  direct: number,
+): void {
+  sums.contributing += contributing;
+  sums.contributingSquares += contributing * contributing;
+  sums.contributingDown += contributing * down;
+  sums.critical += critical;
+  sums.criticalSquares += critical * critical;
+  sums.criticalFailed += critical * failed;
+  sums.criticalDown += critical * down;
+  sums.direct += direct;
+  sums.directSquares += direct * direct;
+  sums.directFailed += direct * failed;
+  sums.directCritical += direct * critical;
+  sums.directDown += direct * down;
+}

@@ -1,0 +1,87 @@
+/**
+ * Validates rows that are read from a file, by checking that a simulation of the model could have produced
+ * them.
+ */
+import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../../engine/mechanisms/migration/outcomes.ts";
+import type { Model } from "../../model/model.ts";
+import { causeNames, partNames } from "../../model/parts.ts";
+import type { Column, ColumnBatch, Table } from "../../tables/table.ts";
+import { ACTIVITY, OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import { replicationColumn } from "./columns.ts";
+
+const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
+
+/** Returns the lists of names that the dictionary codes in a model's tables refer to, keyed by dictionary. */
+export function dictionaries(model: Model): Record<string, readonly string[]> {
+  const known = DICTIONARIES.get(model) ?? {
+    variants: [model.name],
+    services: model.services.map(({ name }) => name),
+    causes: causeNames(model),
+    parts: partNames(model),
+    rules: model.rules.map(({ name }) => name),
+    instances: model.instances.map(({ name }) => name),
+    hosts: model.hosts.map(({ name }) => name),
+    reasons: MIGRATION_REASONS,
+    outcomes: MIGRATION_OUTCOMES,
+  };
+  DICTIONARIES.set(model, known);
+  return known;
+}
+
+/** The limits that the stored rows of a run must respect. */
+export interface RowLimits {
+  /** The length of a replication, in seconds. */
+  readonly horizon: number;
+  /**
+   * The lists of names, keyed by dictionary. `services` is required; codes of missing dictionaries are not
+   * checked.
+   */
+  readonly names: Readonly<Record<string, readonly string[]>>;
+}
+
+/**
+ * Checks `batch`, which must contain all rows of `table` for replications `from` to `to` (exclusive). Returns
+ * a description of the first problem, or undefined if the rows are valid.
+ */
+export function findRowProblem(
+  batch: ColumnBatch,
+  table: Table,
+  limits: RowLimits,
+  { from, to }: { readonly from: number; readonly to: number },
+): string | undefined {
+  const replications = replicationColumn(batch, table);
+  const rowsPerReplication =
+    table === ACTIVITY ? 1 : table === REPLICATIONS ? limits.names.services.length : undefined;
+  const isInOrder =
+    rowsPerReplication === undefined
+      ? replications.every(
+          (replication, row) => replication >= (replications[row - 1] ?? from) && replication < to,
+        )
+      : batch.rows === rowsPerReplication * (to - from) &&
+        replications.every((replication, row) => replication === from + Math.floor(row / rowsPerReplication));
+  if (!isInOrder) return "its rows do not match the replications of the run";
+  const invalid = table.columns.find((column, i) => {
+    const [least, most] = boundsOf(column, table, limits);
+    const values = batch.columns[i];
+    for (let row = 0; row < values.length; row++) {
+      const value = values[row];
+      if (!(value >= least && value <= most) && !(column.nullable && Number.isNaN(value))) return true;
+    }
+    return false;
+  });
+  return invalid && `column "${invalid.name}" has an invalid value`;
+}
+
+/** The largest accepted value. It exceeds any real count or time, and its square is far from overflowing. */
+const LARGEST = 1e30;
+
+function boundsOf(
+  { name, dictionary, nullable }: Column,
+  table: Table,
+  { horizon, names }: RowLimits,
+): [number, number] {
+  if (dictionary !== undefined) return [nullable ? -1 : 0, (names[dictionary]?.length ?? Infinity) - 1];
+  const isTimed = table === OUTAGES && (name === "start_s" || name === "duration_s");
+  if (isTimed) return [0, horizon];
+  return [table === REPLICATIONS || name === "weight" ? 0 : -LARGEST, LARGEST];
+}

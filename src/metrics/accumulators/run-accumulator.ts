@@ -1,0 +1,222 @@
+/**
+ * Accumulates the rows of finished replications, in order of their numbers, as the input of all estimates.
+ */
+
+import { PHASES } from "../../engine/attribution/phases.ts";
+import { COUNTERS } from "../../engine/observers/activity.ts";
+import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
+import type { Cost } from "../../model/cost.ts";
+import type { Hours } from "../../model/hours.ts";
+import { softwareCauses } from "../../model/infrastructure.ts";
+import { type Levels, levelsOf } from "../../model/levels.ts";
+import type { Model } from "../../model/model.ts";
+import { causeNames, partNames } from "../../model/parts.ts";
+import type { Service, ServiceObjectives } from "../../model/services.ts";
+import {
+  NO_UNCERTAINTY,
+  type ParameterUncertainty,
+} from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
+import { ACTIVITY, CHAINS, OUTAGES, PARTS, REPLICATIONS, VIOLATIONS } from "../../tables/tables.ts";
+import { AttributedDowntime } from "./attributed-downtime.ts";
+import { type Rows, rowsByReplication, rowsOf } from "./columns.ts";
+import { CutSets } from "./cut-sets.ts";
+import { ImportanceAccumulator } from "./importance-accumulator.ts";
+import { NumberList } from "./number-list.ts";
+import { addViolations, RuleAccumulator } from "./rule-accumulator.ts";
+import type { ServiceAccumulator } from "./service-accumulator.ts";
+import { replicationsOf, ServiceAccumulators } from "./service-accumulators.ts";
+
+/** The columns of the activity table that are accumulated. */
+export const ACTIVITY_COLUMNS = [
+  "incidents",
+  ...COUNTERS,
+  "stranded_instance_s",
+  "unmet_cpu_core_s",
+  "demanded_cpu_core_s",
+] as const;
+export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
+
+/** The properties of a model that the accumulators and estimators need. */
+export interface ModelSummary {
+  readonly name: string;
+  readonly services: readonly (ServiceObjectives & {
+    readonly name: string;
+    readonly oneOf?: string;
+    readonly terms?: Service["terms"];
+  })[];
+  readonly causes: readonly string[];
+  /**
+   * The indexes in `causes` of the root causes that are not infrastructure: software, changes and operator
+   * errors.
+   */
+  readonly softwareCauses?: readonly number[];
+  readonly sources?: readonly SourceClass[];
+  /** The business hours of the first response team. */
+  readonly hours?: Hours;
+  readonly parts: readonly string[];
+  readonly levels: Levels;
+  readonly instances: number;
+  /** The time at which observation begins in each replication, in seconds. */
+  readonly warmUp: number;
+  readonly horizon: number;
+  readonly cost?: Cost;
+  /** The placement rules. Undefined if the model has none. */
+  readonly rules?: RuleSummary;
+}
+
+export interface RuleSummary {
+  readonly list: readonly { readonly name: string; readonly must: boolean }[];
+  /** The time for which the rules are observed, from the end of the warm-up to the horizon, in seconds. */
+  readonly observed: number;
+}
+
+export function summarizeModel(model: Model): ModelSummary {
+  return {
+    name: model.name,
+    services: model.services,
+    causes: causeNames(model),
+    softwareCauses: softwareCauses(model),
+    sources: sourceClasses(model),
+    hours: model.crews[0]?.hours,
+    parts: partNames(model),
+    levels: levelsOf(model),
+    instances: model.instances.length,
+    warmUp: model.warmUp,
+    horizon: model.horizon,
+    cost: model.cost,
+    ...(model.rules.length > 0 && {
+      rules: { list: model.rules, observed: model.horizon - model.warmUp },
+    }),
+  };
+}
+
+/**
+ * Accumulates the replications of one run. It uses about 150 bytes per replication plus 16 per service, and
+ * for each service at most 8 MB for yearly downtimes and 9.6 MB for outages.
+ */
+export class RunAccumulator {
+  readonly model: ModelSummary;
+  /** The uncertain parameters, with the values that the replications sampled. */
+  readonly uncertainty: ParameterUncertainty;
+  /** The accumulator of each service. `attributed` and `cutSets` are also indexed by service. */
+  readonly services: readonly ServiceAccumulator[];
+  readonly attributed: readonly AttributedDowntime[];
+  readonly cutSets: readonly CutSets[];
+  readonly importance: ImportanceAccumulator;
+  readonly activity: Readonly<Record<ActivityColumn, NumberList>>;
+  readonly rules: readonly RuleAccumulator[];
+  readonly #serviceAccumulators: ServiceAccumulators;
+  #replications = 0;
+  #events = 0;
+
+  constructor(model: ModelSummary, uncertainty = NO_UNCERTAINTY) {
+    this.uncertainty = uncertainty;
+    this.model = model;
+    this.#serviceAccumulators = new ServiceAccumulators(model);
+    this.services = model.services.map((_, number) => this.#serviceAccumulators.of(number));
+    this.attributed = model.services.map(() => new AttributedDowntime());
+    this.cutSets = model.services.map(() => new CutSets());
+    this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
+    this.rules = (model.rules?.list ?? []).map(() => new RuleAccumulator());
+    const columns = ACTIVITY_COLUMNS.map((name) => [name, new NumberList()]);
+    this.activity = Object.fromEntries(columns) as Record<ActivityColumn, NumberList>;
+  }
+
+  get replications(): number {
+    return this.#replications;
+  }
+
+  get events(): number {
+    return this.#events;
+  }
+
+  /** Adds the rows of complete replications, which must be the next ones in order. */
+  add(batches: readonly ColumnBatch[]): void {
+    const activity = rowsOf(batches, ACTIVITY);
+    const totals = rowsOf(batches, REPLICATIONS);
+    const outages = rowsOf(batches, OUTAGES);
+    this.#addActivity(activity);
+    this.#serviceAccumulators.add(totals, outages);
+    this.#addAttributed(totals, outages);
+    this.#addCutSets(outages, rowsOf(batches, CHAINS));
+    this.#addImportance(totals, rowsOf(batches, PARTS));
+    if (this.rules.length > 0) this.#addRules(activity, rowsOf(batches, VIOLATIONS));
+  }
+
+  #addActivity({ rows, columns }: Rows<typeof ACTIVITY>): void {
+    for (let row = 0; row < rows; row++) {
+      for (const name of ACTIVITY_COLUMNS) this.activity[name].push(columns[name][row]);
+      this.#events += columns.events[row];
+    }
+    this.#replications += rows;
+  }
+
+  #addAttributed(totals: Rows<typeof REPLICATIONS>, { rows, columns }: Rows<typeof OUTAGES>): void {
+    const { attributed, model } = this;
+    const { downtime_s, outages } = totals.columns;
+    const { service, duration_s, cause, part, weight } = columns;
+    let row = 0;
+    const replications = replicationsOf(totals, attributed.length);
+    for (const { first, end } of rowsByReplication(replications, { rows, columns })) {
+      for (const downtime of attributed) {
+        downtime.addReplication(downtime_s[row], outages[row]);
+        row++;
+      }
+      for (let outage = first; outage < end; outage++) {
+        const level = part[outage] < 0 ? -1 : model.levels.of[part[outage]];
+        const phases = PHASES.map((phase) => columns[`${phase}_s`][outage]);
+        attributed[service[outage]].addOutage(
+          duration_s[outage],
+          cause[outage],
+          level,
+          phases,
+          weight[outage],
+        );
+      }
+    }
+  }
+
+  /**
+   * Adds each outage's cut set. The rows of `chains` are grouped by outage, in the same order as `outages`.
+   */
+  #addCutSets(outages: Rows<typeof OUTAGES>, chains: Rows<typeof CHAINS>): void {
+    const { service, duration_s, weight } = outages.columns;
+    let chain = 0;
+    for (let outage = 0; outage < outages.rows; outage++) {
+      const first = chain;
+      while (chain < chains.rows && isOfOutage(chains.columns, chain, outages.columns, outage)) chain++;
+      const sets = this.cutSets[service[outage]];
+      sets.addOutage(duration_s[outage], chains.columns, first, chain, weight[outage]);
+    }
+  }
+
+  #addImportance(totals: Rows<typeof REPLICATIONS>, parts: Rows<typeof PARTS>): void {
+    const services = this.services.length;
+    let row = 0;
+    for (const { first, end } of rowsByReplication(replicationsOf(totals, services), parts)) {
+      const downtimes = totals.columns.downtime_s.subarray(row, row + services);
+      this.importance.addReplication(downtimes, parts.columns, first, end);
+      row += services;
+    }
+  }
+
+  /** Adds the rule violations of each replication. A replication without rows in `violations` had none. */
+  #addRules({ columns }: Rows<typeof ACTIVITY>, violations: Rows<typeof VIOLATIONS>): void {
+    for (const { first, end } of rowsByReplication(columns.replication, violations)) {
+      addViolations(this.rules, violations.columns, first, end);
+    }
+  }
+}
+
+function isOfOutage(
+  chains: ColumnsOf<typeof CHAINS>,
+  chain: number,
+  outages: ColumnsOf<typeof OUTAGES>,
+  outage: number,
+): boolean {
+  return (
+    chains.replication[chain] === outages.replication[outage] &&
+    chains.outage[chain] === outages.outage[outage]
+  );
+}

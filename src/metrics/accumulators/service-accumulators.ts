@@ -1,0 +1,76 @@
+/** Distributes the rows of replications to the accumulators of all or some of a model's services. */
+
+import type { SourceClass } from "../../engine/rare-events/source-classes.ts";
+import type { Service } from "../../model/services.ts";
+import type { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import { type Rows, rowsByReplication } from "./columns.ts";
+import { ServiceAccumulator } from "./service-accumulator.ts";
+
+/** The properties of a model that are needed to accumulate and estimate the downtime of its services. */
+export interface ObservedModel {
+  readonly services: readonly { readonly terms?: Service["terms"] }[];
+  /** The classes of failure sources that importance sampling forces. */
+  readonly sources?: readonly SourceClass[];
+  /** The time at which observation begins in each replication, in seconds. */
+  readonly warmUp: number;
+  readonly horizon: number;
+}
+
+export class ServiceAccumulators {
+  /** The accumulators by service index, with undefined for services that are not tracked. */
+  readonly #byNumber: readonly (ServiceAccumulator | undefined)[];
+
+  /**
+   * Tracks the services whose indexes are in `numbers`, or all by default, and stores up to `outagesMax`
+   * outages of each.
+   */
+  constructor(
+    { services, warmUp, horizon }: ObservedModel,
+    numbers?: readonly number[],
+    outagesMax?: number,
+  ) {
+    this.#byNumber = services.map((_, number) =>
+      numbers === undefined || numbers.includes(number)
+        ? new ServiceAccumulator(warmUp, horizon, outagesMax)
+        : undefined,
+    );
+  }
+
+  /**
+   * Returns the accumulator for the service index `service`. Throws a RangeError if that service is not
+   * tracked.
+   */
+  of(service: number): ServiceAccumulator {
+    const accumulator = this.#byNumber[service];
+    if (accumulator === undefined) throw new RangeError(`service ${service} is not recorded`);
+    return accumulator;
+  }
+
+  /** Adds the rows of complete replications, which must be the next ones in order. */
+  add(totals: Rows<typeof REPLICATIONS>, outages: Rows<typeof OUTAGES>): void {
+    const { downtime_s, outages: counts } = totals.columns;
+    const { service, start_s, duration_s, censored, weight, branch } = outages.columns;
+    let row = 0;
+    for (const { first, end } of rowsByReplication(replicationsOf(totals, this.#byNumber.length), outages)) {
+      const rows = new Uint32Array(this.#byNumber.length);
+      for (let outage = first; outage < end; outage++) rows[service[outage]]++;
+      this.#byNumber.forEach((accumulator, number) => {
+        accumulator?.addReplication(downtime_s[row], counts[row], rows[number]);
+        row++;
+      });
+      for (let outage = first; outage < end; outage++) {
+        const isCensored = censored[outage] === 1;
+        const path = [weight[outage], branch[outage]] as const;
+        this.#byNumber[service[outage]]?.addOutage(start_s[outage], duration_s[outage], isCensored, ...path);
+      }
+    }
+  }
+}
+
+/**
+ * Returns the distinct replication numbers in rows of the replications table, which has `services` rows for
+ * each.
+ */
+export function replicationsOf({ columns }: Rows<typeof REPLICATIONS>, services: number): Uint32Array {
+  return columns.replication.filter((_, row) => row % services === 0);
+}

@@ -1,0 +1,69 @@
+/**
+ * Defines the metrics that compare outages starting in and out of business hours. They exist only if the
+ * first response team has business hours.
+ */
+
+import { nextOpen } from "../../../model/hours.ts";
+import { formatDurationInterval, formatShareOfTotal } from "../../../text/format/format.ts";
+import { shareOfTotal, timePerEvent } from "../estimators.ts";
+import type { ServiceMetrics, ServiceSource } from "./source.ts";
+
+export const BUSINESS_HOURS_METRICS = {
+  outages_in_hours_share: {
+    unit: "1",
+    label: "share of outages in business hours",
+    detail: "page",
+    description: "Share of outages that start in business hours: the `hours` of the first team in `people`.",
+    format: formatShareOfTotal,
+    estimate: (source) => {
+      const [inHours, outOfHours] = [
+        outagesStarting(source, true).outages,
+        outagesStarting(source, false).outages,
+      ];
+      const total = inHours.map((outages, i) => outages + outOfHours[i]);
+      return total.some((outages) => outages > 0) ? shareOfTotal(inHours, total, source) : undefined;
+    },
+  },
+  outage_duration_in_hours: {
+    unit: "s",
+    label: "mean outage duration, business hours",
+    detail: "page",
+    description: "Mean duration of outages that start in business hours.",
+    format: formatDurationInterval,
+    estimate: (source) => meanDuration(source, true),
+  },
+  outage_duration_out_of_hours: {
+    unit: "s",
+    label: "mean outage duration, out of hours",
+    detail: "page",
+    description: "Mean duration of outages that start out of hours. Their causes may also differ.",
+    format: formatDurationInterval,
+    estimate: (source) => meanDuration(source, false),
+  },
+} satisfies ServiceMetrics;
+
+function meanDuration(source: ServiceSource, inHours: boolean) {
+  const { downtimes, outages } = outagesStarting(source, inHours);
+  return outages.some((count) => count > 0) ? timePerEvent(downtimes, outages, source) : undefined;
+}
+
+/**
+ * Returns the weighted number and downtime (in seconds) per replication of the outages that start in business
+ * hours, or out of them if `inHours` is false. All values are 0 if there are no business hours.
+ */
+function outagesStarting({ accumulator: { outages: log }, hours }: ServiceSource, inHours: boolean) {
+  const [outages, downtimes] = [new Float64Array(log.replications), new Float64Array(log.replications)];
+  if (hours === undefined) return { outages, downtimes };
+  const [weight, duration, replication] = [
+    log.weights.values(),
+    log.durations.values(),
+    log.replicationIndexes.values(),
+  ];
+  log.starts.values().forEach((start, i) => {
+    const time = log.warmUp + start;
+    if ((nextOpen(hours, time) === time) !== inHours) return;
+    outages[replication[i]] += weight[i];
+    downtimes[replication[i]] += weight[i] * duration[i];
+  });
+  return { outages, downtimes };
+}

@@ -1,0 +1,159 @@
+/**
+ * Estimates the distribution of a service's downtime over single years, or over whole replications if those
+ * are shorter than a year. Plain Monte Carlo counts the simulated periods directly. With importance sampling
+ * or uncertain parameters, periods are synthesized from the nominal paths and the branch episodes.
+ */
+
+import { NONE } from "../../../kernel/none.ts";
+import {
+  clusteredProportionInterval,
+  clusteredQuantileInterval,
+  countsUpTo,
+} from "../../../statistics/clustered.ts";
+import type { Interval } from "../../../statistics/interval.ts";
+import { Periods } from "../../../statistics/periods.ts";
+import { wilsonInterval } from "../../../statistics/proportion.ts";
+import {
+  NO_UNCERTAINTY,
+  type ParameterUncertainty,
+} from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { UncertainPeriods } from "../../../statistics/uncertainty/uncertain-periods.ts";
+import { YEAR } from "../../../text/units.ts";
+import { branchEpisodes } from "../../accumulators/episodes.ts";
+import type { OutageLog } from "../../accumulators/outage-log.ts";
+import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+
+/**
+ * The estimators for a service's downtime in single periods, usually years. Each returns undefined if there
+ * is too little data.
+ */
+export interface PeriodEstimators {
+  /**
+   * Returns downtimes in seconds for plotting: those of all simulated periods, or evenly spaced quantiles.
+   */
+  readonly downtimes: () => Float64Array;
+  /** Estimates the share of periods with at most `downtime` seconds of downtime. */
+  readonly upTo: (downtime: number) => Interval | undefined;
+  /** Estimates the downtime, in seconds, that a period exceeds with probability `chance`. */
+  readonly exceededBy: (chance: number) => Interval | undefined;
+  /**
+   * Estimates the share of periods in which no outage longer than `duration` seconds starts. If `downtime` is
+   * given, the outages that start in the period must also total at most that many seconds.
+   */
+  readonly withoutOutageOver: (duration: number, downtime?: number) => Interval | undefined;
+}
+
+/** The number of quantiles that represent synthesized years in a plot. */
+const YEARS_SHOWN = 1000;
+
+/**
+ * Returns the estimators for single years of a service, or undefined if a replication is shorter than a year.
+ */
+export function yearsOf(
+  accumulator: ServiceAccumulator,
+  confidence: number,
+  uncertainty = NO_UNCERTAINTY,
+): PeriodEstimators | undefined {
+  if (accumulator.yearly.years === 0) return undefined;
+  return accumulator.hasBranches || !uncertainty.isNone
+    ? synthesizedPeriods(accumulator, YEAR, confidence, uncertainty)
+    : observedYears(accumulator, confidence);
+}
+
+/** Estimates the share of replications in which the service is down for at most `downtime` seconds. */
+export function replicationsUpTo(
+  accumulator: ServiceAccumulator,
+  downtime: number,
+  confidence: number,
+  uncertainty = NO_UNCERTAINTY,
+) {
+  if (accumulator.hasBranches || !uncertainty.isNone)
+    return synthesizedPeriods(accumulator, accumulator.observed, confidence, uncertainty).upTo(downtime);
+  const { downtimeShares, observed, replications } = accumulator;
+  const upTo = downtimeShares.values().filter((share) => share <= downtime / observed).length;
+  return wilsonInterval(upTo, replications, confidence);
+}
+
+function observedYears({ yearly, outages }: ServiceAccumulator, confidence: number): PeriodEstimators {
+  const { years } = yearly;
+  const downtimes = yearly.values();
+  return {
+    downtimes: () => downtimes,
+    upTo: (downtime) =>
+      clusteredProportionInterval(countsUpTo(downtimes, years, downtime), years, confidence),
+    exceededBy: (chance) =>
+      // The sample must be large enough that at least one worse year is expected.
+      downtimes.length * chance < 1
+        ? undefined
+        : clusteredQuantileInterval(downtimes, years, 1 - chance, confidence),
+    withoutOutageOver: (duration, downtime) => {
+      if (outages.replications === 0) return undefined;
+      const without = countsUpTo(
+        nominalPeriods(outages, YEAR, years, limitOutages(duration, downtime)),
+        years,
+        downtime ?? 0,
+      );
+      return clusteredProportionInterval(without, years, confidence);
+    },
+  };
+}
+
+function synthesizedPeriods(
+  { yearly, outages, observed }: ServiceAccumulator,
+  span: number,
+  confidence: number,
+  uncertainty: ParameterUncertainty,
+): PeriodEstimators {
+  const histories = outages.replications;
+  const size = Math.max(1, yearly.years);
+  const periodsOf = (combine: CombineOutage) => {
+    const seen = nominalPeriods(outages, span, size, combine);
+    const episodes = branchEpisodes(outages, combine);
+    const found = { seen, histories, length: observed / span, episodes };
+    return uncertainty.isNone ? new Periods(found, span) : new UncertainPeriods(found, span, uncertainty);
+  };
+  const downtimes = periodsOf((downtime, duration) => downtime + duration);
+  const ifAnyData = <Value>(compute: () => Value) => (histories === 0 ? undefined : compute());
+  return {
+    downtimes: () =>
+      Float64Array.from({ length: histories === 0 ? 0 : YEARS_SHOWN }, (_, i) =>
+        downtimes.levelOf((i + 0.5) / YEARS_SHOWN),
+      ),
+    upTo: (downtime) => ifAnyData(() => downtimes.upTo(downtime, confidence)),
+    exceededBy: (chance) => ifAnyData(() => downtimes.quantile(1 - chance, confidence)),
+    withoutOutageOver: (duration, downtime) =>
+      ifAnyData(() => periodsOf(limitOutages(duration, downtime)).upTo(downtime ?? 0, confidence)),
+  };
+}
+
+/** Folds an outage of `duration` seconds into the running `amount` of a period, which starts at 0. */
+type CombineOutage = (amount: number, duration: number) => number;
+
+/**
+ * Returns a fold that gives Infinity once an outage exceeds `longest` seconds. Shorter outages are summed
+ * only if there is a `downtime` limit.
+ */
+function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
+  return (amount, duration) =>
+    duration > longest ? Infinity : amount + (downtime === undefined ? 0 : duration);
+}
+
+/**
+ * Folds the outages of the nominal path into the periods of `span` seconds in which they start. Returns
+ * `size` amounts per replication, with 0 for a period without outages.
+ */
+function nominalPeriods(
+  { replications, starts, durations, replicationIndexes, branches }: OutageLog,
+  span: number,
+  size: number,
+  combine: CombineOutage,
+): Float64Array {
+  const amounts = new Float64Array(replications * size);
+  const [start, replication, branch] = [starts.values(), replicationIndexes.values(), branches.values()];
+  durations.values().forEach((duration, outage) => {
+    const period = Math.floor(start[outage] / span);
+    const index = replication[outage] * size + period;
+    if (period < size && branch[outage] === NONE) amounts[index] = combine(amounts[index], duration);
+  });
+  return amounts;
+}

@@ -1,0 +1,54 @@
+/**
+ * Defines the metrics that split the uncertainty of a service's downtime into sampling error and the
+ * contribution of each uncertain parameter. They exist only if parameters are uncertain.
+ */
+
+import { availabilityInterval } from "../../../statistics/availability.ts";
+import { scaleInterval } from "../../../statistics/interval.ts";
+import { formatDurationInterval } from "../../../text/format/format.ts";
+import { YEAR } from "../../../text/units.ts";
+import { exact } from "../metric.ts";
+import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
+
+export const SAMPLING_ERROR_METRICS = {
+  downtime_per_year_luck: {
+    unit: "s/year",
+    label: "downtime per year, sampling error only",
+    detail: "alone",
+    description:
+      "Expected downtime per year, with an interval for sampling error only, which `--precision` targets. Present if parameters are uncertain.",
+    format: formatDurationInterval,
+    estimate: (source) =>
+      source.uncertainty.isNone ? undefined : source.uncertainty.samplingError(...pooled(source)),
+  },
+} satisfies ServiceMetrics;
+
+export const BY_PARAMETER = {
+  doubt_share: {
+    unit: "1",
+    each: "INPUT",
+    description:
+      "Share of the parameter uncertainty (variance) in the downtime that one uncertain parameter explains alone. No interval.",
+    estimate: (source) =>
+      parameterEffects(source).map(({ input, share }) => ({
+        of: input,
+        value: exact(share, source.accumulator.replications, "share of the variance between worlds"),
+      })),
+  },
+  downtime_per_year_given: {
+    unit: "s/year",
+    each: "INPUT",
+    description:
+      "Expected downtime per year with one uncertain parameter fixed at its median. The interval covers the others.",
+    estimate: (source) => parameterEffects(source).map(({ input, given }) => ({ of: input, value: given })),
+  },
+} satisfies ServiceFamilies;
+
+function parameterEffects(source: ServiceSource) {
+  return source.uncertainty.contributions(...pooled(source));
+}
+
+function pooled({ accumulator, confidence }: ServiceSource) {
+  const shares = accumulator.downtimeShares.values();
+  return [scaleInterval(availabilityInterval(shares, confidence), YEAR), shares] as const;
+}

@@ -1,0 +1,82 @@
+/** Datastores, which hold the volumes of instances. */
+import type { Distribution } from "../kernel/distributions.ts";
+import type { Part } from "./services.ts";
+
+/**
+ * A datastore: either external storage, such as an array, or storage replicated on the hosts of a cluster.
+ */
+export type Datastore = ExternalDatastore | ReplicatedDatastore;
+
+export interface ExternalDatastore {
+  readonly name: string;
+  readonly kind: "external";
+  readonly cluster: number;
+  /** The failure domain of the storage. The datastore's volumes are unavailable while it is down. */
+  readonly domain: number;
+}
+
+export interface ReplicatedDatastore {
+  readonly name: string;
+  readonly kind: "replicated";
+  readonly cluster: number;
+  /** The number of data replicas of each volume. */
+  readonly replicas: number;
+  /** The number of witnesses of each volume. A witness votes but holds no data. */
+  readonly witnesses: number;
+  /** The number of replicas and witnesses that must be reachable for a volume to be available. */
+  readonly need: number;
+  /**
+   * The dedicated host or domain that holds every volume's witness and no replicas. By default, witnesses are
+   * placed like replicas.
+   */
+  readonly witnessAt?: Part;
+  /**
+   * The data layout. With "volumes", each volume has its replicas on a few hosts. With "spread", every volume
+   * is striped across all hosts.
+   */
+  readonly layout: "volumes" | "spread";
+  /**
+   * For each host of the model, the index of its place for separating replicas (the host itself, or its
+   * domain), or -1 if it holds no replicas.
+   */
+  readonly placeOfHost: Int32Array;
+  /** The number of distinct places in `placeOfHost`. */
+  readonly places: number;
+  /** The time for which a volume's I/O pauses when it loses a replica, in seconds. */
+  readonly pause: Distribution;
+  /**
+   * The time to wait for a missing replica before rebuilding it elsewhere, in seconds. Infinity means never.
+   */
+  readonly rebuildAfter: number;
+  /** The time to wait before rebuilding a replica whose disks were destroyed, in seconds. */
+  readonly rebuildAfterDiskLoss: number;
+  /** The minimum time to wait before rebuilding a replica whose host is in maintenance, in seconds. */
+  readonly rebuildAfterWork: number;
+  /**
+   * The total bandwidth of all rebuilds at one host, in bytes per second, or Infinity if only the network
+   * limits it.
+   */
+  readonly rebuildBandwidth: number;
+  /** The maximum number of concurrent rebuilds at one host. */
+  readonly rebuildsPerHost: number;
+  /** The time that a returning replica takes to resynchronize, in seconds. */
+  readonly resync: Distribution;
+  /** The time to restore a volume from backup after all its replicas are lost, in seconds. */
+  readonly restore: Distribution;
+  /**
+   * The condition for taking a host out of service for maintenance:
+   * - "anytime": volumes are ignored.
+   * - "while-available": every volume must stay available without the host.
+   * - "when-whole": in addition, the next host starts only when all replicas are current.
+   */
+  readonly maintenance: "anytime" | "while-available" | "when-whole";
+}
+
+/**
+ * Returns the number of data replicas of each volume (`copies`), and the number of replicas and witnesses
+ * together (`total`). Both are lower than configured if there are too few places to separate them.
+ */
+export function replicaCounts({ replicas, witnesses, places, witnessAt }: ReplicatedDatastore) {
+  const copies = Math.min(replicas, places);
+  return { copies, total: witnessAt === undefined ? Math.min(replicas + witnesses, places) : copies + 1 };
+}

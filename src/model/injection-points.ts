@@ -1,0 +1,35 @@
+/**
+ * Adds injection points to a model, so that any host, instance or domain can be failed on request. They do
+ * not change a replication until they are used.
+ */
+import { fixed } from "../kernel/distributions.ts";
+import type { FailureProcess } from "./failures.ts";
+import type { Model } from "./model.ts";
+
+/** The name of the cause to which injected failures are attributed. */
+export const INJECTED_CAUSE = "by hand";
+
+const NEVER = fixed(Number.POSITIVE_INFINITY);
+
+/**
+ * Returns a copy of `model` with one injection point for each host, instance and domain: a failure process
+ * that never fails spontaneously. These processes are appended in part order, and their cause is appended to
+ * `causes`.
+ */
+export function withInjectionPoints(model: Model): Model {
+  const shared = { cause: model.causes.length, lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0 };
+  const pointsFor = (owner: FailureProcess["owner"], components: readonly unknown[]) =>
+    components.map(
+      (_, subject): FailureProcess => ({ name: `|${owner}|${subject}`, owner, subject, ...shared }),
+    );
+  return {
+    ...model,
+    causes: [...model.causes, INJECTED_CAUSE],
+    processes: [
+      ...model.processes,
+      ...pointsFor("host", model.hosts),
+      ...pointsFor("instance", model.instances),
+      ...pointsFor("domain", model.domains),
+    ],
+  };
+}

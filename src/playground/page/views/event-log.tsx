@@ -1,0 +1,202 @@
+/**
+ * Renders a site's event log: its current state, any growth in blast radius, the events of the current
+ * incident, and earlier incidents.
+ */
+import { useComputed } from "@preact/signals";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { unbroken } from "../../../report/document/document.ts";
+import { foldedLines } from "../../../report/narrative/event-text.ts";
+import { downtimeText, headingOf, type TimeSegment } from "../../../report/narrative/incident-narrative.ts";
+import { repairLines, statusLines } from "../../../report/narrative/status.ts";
+import { countUpTo } from "../../../report/timeline/time-scale.ts";
+import { blastRadiusSentences, worseThan } from "../../../report/topology/blast-radius.ts";
+import { counted } from "../../../report/topology/names.ts";
+import { formatDayMinute, formatDayTime } from "../../../text/format/day-time.ts";
+import { formatDuration } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { KEYBOARD_HELP } from "../keys.ts";
+import { clock, session } from "../state/session.ts";
+import type { Site } from "../state/site.ts";
+import { nameOf } from "./choosers.tsx";
+import { InjectedFaults } from "./injected-faults.tsx";
+
+const EARLIER_MAX = 10;
+const LINES_MAX = 80;
+const WORSE_MAX = 2;
+
+interface SiteProps {
+  readonly site: Site;
+}
+
+export function EventLog({ site }: SiteProps) {
+  const { opening, history, changes, text } = session.choices.value;
+  const index = session.sites.value.indexOf(site);
+  const segment = clock.segments.value[index];
+  const isAsRun =
+    index === 0 &&
+    history === opening.history &&
+    text === opening.written.text &&
+    Object.keys(changes).length === 0;
+  return (
+    <section class="account" aria-label={`Event log of ${nameOf(site)}`}>
+      <div tabIndex={0}>
+        <InjectedFaults site={site} />
+        <CurrentState site={site} />
+        <NextFailureButton site={site} />
+        <BlastRadiusWarning site={site} />
+        {isAsRun && opening.why !== undefined && <p class="quiet">{opening.why}</p>}
+      </div>
+      <div tabIndex={0}>
+        {segment !== undefined && <IncidentLog key={segment} segment={segment} site={site} />}
+        <EarlierIncidents site={site} atHand={segment} />
+        <p class="quiet keys">{KEYBOARD_HELP}</p>
+      </div>
+    </section>
+  );
+}
+
+function CurrentState({ site }: SiteProps) {
+  const { plan } = site;
+  const { narrative } = site.recorded.value;
+  const time = narrative.events[site.eventCount.value - 1]?.time ?? -1;
+  const repairs = useMemo(
+    () =>
+      repairLines(
+        plan,
+        narrative.faults.filter(({ from, to }) => from <= time && time < to),
+      ),
+    [narrative, time],
+  );
+  const problems = [...repairs, ...statusLines(plan, site.moment.value)];
+  return (
+    <div class="now">
+      <h2>Current state</h2>
+      <ul>
+        {problems.length === 0 && (
+          <li>
+            All components are up. To inject a failure, select a component in the topology, such as a rack or
+            a host.
+          </li>
+        )}
+        {problems.map(({ what, who }) => (
+          <li key={what + who}>
+            <span class="quiet">{what}:</span> {who}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function BlastRadiusWarning({ site }: SiteProps) {
+  const sentences = blastRadiusSentences(
+    site.plan,
+    worseThan(site.initialBlastRadii.value, site.blastRadii.value),
+  );
+  if (sentences.length === 0) return null;
+  return (
+    <p class="worse">
+      <b>The blast radius has grown since the start.</b>{" "}
+      {sentences.slice(0, WORSE_MAX).map(({ text }) => `${unbroken(text)} `)}
+      {sentences.length > WORSE_MAX && "The letters in the topology show the rest."}
+    </p>
+  );
+}
+
+/** Returns the incidents of a site and the number of them that have begun by the playback time. */
+function useSegments({ recorded }: Site): [readonly TimeSegment[], number] {
+  const begun = useComputed(() =>
+    countUpTo(recorded.value.narrative.segments, clock.time.value, ({ start }) => start),
+  );
+  return [recorded.value.narrative.segments, begun.value];
+}
+
+function NextFailureButton({ site }: SiteProps) {
+  const [segments, begun] = useSegments(site);
+  const next = segments[begun];
+  if (next === undefined) return null;
+  return (
+    <button type="button" class="main" onClick={() => clock.watch(next.start)}>
+      Play the next failure
+    </button>
+  );
+}
+
+function IncidentLog({ site, segment }: SiteProps & { readonly segment: TimeSegment }) {
+  const { start, events, outages } = segment;
+  const count = useComputed(() =>
+    countUpTo(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
+  ).value;
+  const lines = useMemo(() => foldedLines(events.slice(0, count), start), [count]);
+  const isOver = count === events.length && outages.every(({ to }) => to < Infinity);
+  const article = useRef<HTMLElement>(null);
+  // Keep the newest line visible. Avoid scrollIntoView, which would scroll the diagram off a phone's screen.
+  useEffect(() => {
+    const [content, panel] = [article.current!, article.current!.parentElement!];
+    const observer = new ResizeObserver(() =>
+      panel.scrollTo({ top: content.offsetHeight - panel.clientHeight }),
+    );
+    for (const element of [content, panel]) observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <article ref={article}>
+      <h2>{headingOf(segment)}</h2>
+      <p class="quiet">
+        {count === 0 && "Starts at "}
+        {formatDayTime(start)}
+      </p>
+      {lines.length > LINES_MAX && (
+        <p class="quiet">{counted(lines.length - LINES_MAX, "earlier line")} omitted</p>
+      )}
+      <ol class="lines">
+        {grouped(lines.slice(-LINES_MAX), ({ time }) =>
+          formatDuration(Math.round(10 * (time - start)) / 10),
+        ).map(([offset, simultaneous]) => (
+          <li key={offset}>
+            <span class="quiet">+{offset}</span>
+            <div>
+              {simultaneous.map(({ text, tone }) => (
+                <p key={text} class={tone}>
+                  {text}
+                </p>
+              ))}
+            </div>
+          </li>
+        ))}
+      </ol>
+      {isOver && (
+        <p class={outages.length > 0 ? "outcome bad" : "outcome good"}>{downtimeText(outages, Infinity)}</p>
+      )}
+    </article>
+  );
+}
+
+function EarlierIncidents({ site, atHand }: SiteProps & { readonly atHand: TimeSegment | undefined }) {
+  const [segments, begun] = useSegments(site);
+  const earlier = segments
+    .slice(Math.max(0, begun - EARLIER_MAX), begun)
+    .filter((other) => other !== atHand)
+    .reverse();
+  if (earlier.length === 0) return null;
+  return (
+    <>
+      <h2>Other recent failures</h2>
+      <ol class="lines">
+        {earlier.map((segment) => (
+          <li key={segment}>
+            <button type="button" class="link" onClick={() => clock.watch(segment.start)}>
+              {formatDayMinute(segment.start)}
+            </button>
+            <div>
+              <p>{headingOf(segment)}</p>
+              <p class={segment.outages.length > 0 ? "bad" : "quiet"}>
+                {downtimeText(segment.outages, site.recorded.value.until)}
+              </p>
+            </div>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,207 @@
+/**
+ * Renders the dialog for a selected component, which forecasts the impact of its failure and lets the user
+ * inject it.
+ */
+import { signal } from "@preact/signals";
+import type { UserAction } from "../../../analysis/live/injected-faults.ts";
+import { conditionOf } from "../../../model/moment.ts";
+import { guestsOf } from "../../../report/topology/host.tsx";
+import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
+import { formatDuration } from "../../../text/format/format.ts";
+import { DAY, parseUnit } from "../../../text/units.ts";
+import { clock, session } from "../state/session.ts";
+import type { Site } from "../state/site.ts";
+import { nameOf } from "./choosers.tsx";
+import { Dialog, useAsyncResult } from "./dialog.tsx";
+
+/** The failure duration that the user last entered. An empty string means until repaired. */
+const durationInput = signal("4h");
+const PRESET_DURATIONS = ["10m", "4h", "1d", ""];
+
+/** How far a forecast extends beyond the repair, in seconds. */
+const FORECAST_AFTER_REPAIR = DAY;
+/** The maximum length of a forecast, in seconds. */
+const FORECAST_MAX = 8 * DAY;
+
+interface FaultDialogProps {
+  readonly site: Site;
+  readonly part: number;
+  readonly choose: (part: number | undefined) => void;
+}
+
+export function FaultDialog({ site, part, choose }: FaultDialogProps) {
+  const { plan } = site;
+  const { model, parts, names, fullNames } = plan;
+  const condition = conditionOf(site.moment.value, part);
+  const activeFault = session.activeFault(fullNames[part]);
+  const isOver = clock.time.value + 1 > clock.horizon.value;
+  const canBeDrained =
+    part < parts.firstInstance &&
+    condition === "up" &&
+    model.clusters[model.hosts[part].cluster].instances.length > 0;
+  const related = relatedParts(site, part);
+  return (
+    <Dialog title={names[part]} onClose={() => choose(undefined)}>
+      <p class="quiet">
+        {describe(site, part)}. State: {CONDITION_TEXT[condition] || "up"}.
+      </p>
+      {isOver ? (
+        <p>The timeline ends here. Go back in time to inject a failure.</p>
+      ) : activeFault === undefined ? (
+        <FailureForm part={fullNames[part]} canBeDrained={canBeDrained} />
+      ) : (
+        <p class="buttons">
+          <button type="submit" class="main" onClick={() => session.repair(activeFault)}>
+            Repair
+          </button>
+        </p>
+      )}
+      {related.length > 0 && <h3>Related components</h3>}
+      <p class="buttons">
+        {related.map((other) => (
+          <button
+            key={other}
+            type="button"
+            onClick={({ currentTarget }) => {
+              currentTarget.form?.querySelector<HTMLElement>(".main")?.focus();
+              choose(other);
+            }}
+          >
+            {other < parts.firstInstance && "host "}
+            {names[other]}
+          </button>
+        ))}
+      </p>
+    </Dialog>
+  );
+}
+
+function describe({ plan: { model, parts, names }, moment }: Site, part: number): string {
+  if (part >= parts.firstDomain) return `Failure domain (${model.domains[part - parts.firstDomain].level})`;
+  if (part >= parts.firstInstance) return `Instance on ${names[moment.value.hosts[part]]}`;
+  const { name, platform } = model.clusters[model.hosts[part].cluster];
+  return `Host in cluster ${name} (${platform})`;
+}
+
+/**
+ * Returns related components that are too small to click in the diagram. For a host, these are its instances
+ * and its private failure domains. For an instance, they are its host and any nested host that it backs.
+ */
+function relatedParts({ plan, moment: { value: moment } }: Site, part: number): number[] {
+  const { firstInstance, firstDomain } = plan.parts;
+  if (part >= firstDomain) return [];
+  if (part >= firstInstance)
+    return [moment.hosts[part], plan.hostIn[part - firstInstance]].filter((host) => host >= 0);
+  return [
+    ...guestsOf({ plan, moment })[part],
+    ...plan.dedicatedDomains[part].map((domain) => firstDomain + domain),
+  ];
+}
+
+/**
+ * Returns the action that fails `part` for the duration in `text`, or an error message if the duration is
+ * invalid.
+ */
+function failureActionOf(part: string, text: string): UserAction | string {
+  if (text.trim() === "") return { verb: "fail", part };
+  const parsed = parseUnit(text, "duration");
+  if ("problem" in parsed) return parsed.problem;
+  const lasts = Math.round(1000 * Math.min(parsed.value, clock.horizon.value));
+  return lasts > 0 ? { verb: "fail", part, lasts } : "Enter a duration of at least 1ms, such as 10m or 4h.";
+}
+
+function FailureForm({ part, canBeDrained }: { readonly part: string; readonly canBeDrained: boolean }) {
+  const action = failureActionOf(part, durationInput.value);
+  const isInvalid = typeof action === "string";
+  return (
+    <>
+      <h3>Failure duration</h3>
+      <p class="buttons">
+        {PRESET_DURATIONS.map((text) => (
+          <button
+            key={text}
+            type="button"
+            aria-pressed={text === durationInput.value}
+            onClick={() => {
+              durationInput.value = text;
+            }}
+          >
+            {text || "until repaired"}
+          </button>
+        ))}
+        <input
+          type="text"
+          size={5}
+          aria-label="Failure duration"
+          aria-invalid={isInvalid}
+          value={durationInput.value}
+          onInput={({ currentTarget }) => {
+            durationInput.value = currentTarget.value;
+          }}
+        />
+      </p>
+      <h3>
+        Impact if it fails now <small>(assuming no other new failures)</small>
+      </h3>
+      <div class="forecast" aria-live="polite">
+        {isInvalid ? (
+          <p class="bad">{action}</p>
+        ) : (
+          session.sites.value.map((site) => <Forecast key={site} site={site} action={action} />)
+        )}
+      </div>
+      <p class="buttons">
+        <button
+          type="submit"
+          class="main"
+          disabled={isInvalid}
+          onClick={() => isInvalid || session.inject(action, true)}
+        >
+          Inject failure
+        </button>
+        <button type="submit" disabled={isInvalid} onClick={() => isInvalid || session.inject(action, false)}>
+          Inject and stay paused
+        </button>
+        {canBeDrained && (
+          <button type="submit" onClick={() => session.inject({ verb: "maintain", part }, true)}>
+            Start maintenance
+          </button>
+        )}
+      </p>
+    </>
+  );
+}
+
+function Forecast({ site, action }: { readonly site: Site; readonly action: UserAction }) {
+  const { model, fullNames } = site.plan;
+  const within = Math.min(
+    FORECAST_MAX,
+    model.horizon - clock.time.peek(),
+    (action.lasts ?? 0) / 1000 + FORECAST_AFTER_REPAIR,
+  );
+  const [outcome] =
+    useAsyncResult(
+      () => site.thread.lookAhead(clock.time.peek(), [action], within),
+      JSON.stringify(action),
+    ) ?? [];
+  const nothing = fullNames.includes(action.part)
+    ? `No additional downtime within ${formatDuration(within)}.`
+    : "This configuration does not have the component.";
+  return (
+    <ul>
+      {session.sites.value.length > 1 && (
+        <li>
+          <b>{nameOf(site)}</b>
+        </li>
+      )}
+      {outcome === undefined && <li class="quiet">Simulating …</li>}
+      {outcome?.length === 0 && <li class="good">{nothing}</li>}
+      {outcome?.map(({ service, down, lasts }) => (
+        <li key={service} class="bad">
+          {model.services[service].name} down for {lasts && "more than "}
+          {formatDuration(down)}
+        </li>
+      ))}
+    </ul>
+  );
+}

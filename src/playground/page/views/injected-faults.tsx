@@ -1,0 +1,135 @@
+/**
+ * Renders the list of injected faults, with controls to repair them, undo them or export them as a script.
+ */
+import { useComputed, useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import { type InjectedFault, secondsOf } from "../../../analysis/live/injected-faults.ts";
+import { shellWord } from "../../../report/shell-word.ts";
+import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { formatDuration } from "../../../text/format/format.ts";
+import { clock, session } from "../state/session.ts";
+import type { Site } from "../state/site.ts";
+import { Dialog, useAsyncResult } from "./dialog.tsx";
+
+/** The file name under which a scenario is downloaded. */
+const FILE = "played.yaml";
+
+export function InjectedFaults({ site }: { readonly site: Site }) {
+  const isCopying = useSignal(false);
+  if (session.faults.value.length === 0) return null;
+  return (
+    <div class="acts">
+      <ul>
+        {session.faults.value.map((fault) => (
+          <FaultItem key={fault} site={site} fault={fault} />
+        ))}
+      </ul>
+      <p class="buttons">
+        <button type="button" onClick={() => session.undo()}>
+          Undo
+        </button>
+        <button
+          type="button"
+          onClick={() => {
+            isCopying.value = true;
+          }}
+        >
+          Export as script
+        </button>
+      </p>
+      {isCopying.value && (
+        <Script
+          site={site}
+          onClose={() => {
+            isCopying.value = false;
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+function FaultItem({ site, fault }: { readonly site: Site; readonly fault: InjectedFault }) {
+  const { verb, part, at, lasts, repairedAfter = lasts } = fault;
+  const isActive = useComputed(() => session.activeFault(part) === fault);
+  const what =
+    verb === "maintain"
+      ? "drained for maintenance"
+      : repairedAfter === undefined
+        ? "failed until repaired"
+        : `failed for ${formatDuration(repairedAfter / 1000)}`;
+  return (
+    <li>
+      <button type="button" class="link" onClick={() => clock.watch(secondsOf(at))}>
+        {formatDayMinute(at / 1000)}
+      </button>
+      <span>
+        {part} {site.plan.fullNames.includes(part) ? what : "does not exist in this configuration"}
+      </span>
+      {isActive.value && (
+        <button type="button" aria-label={`Repair ${part}`} onClick={() => session.repair(fault)}>
+          Repair
+        </button>
+      )}
+    </li>
+  );
+}
+
+function exportOf({ thread, plan }: Site) {
+  return thread.exportYaml(session.faults.value.filter(({ part }) => plan.fullNames.includes(part)));
+}
+
+export function Save({ text }: { readonly text: () => Promise<string> }) {
+  const save = async () => {
+    const href = URL.createObjectURL(new Blob([await text()], { type: "application/yaml" }));
+    Object.assign(document.createElement("a"), { href, download: FILE }).click();
+  };
+  return (
+    <button type="button" onClick={save}>
+      Download scenario
+    </button>
+  );
+}
+
+function Script({ site, onClose }: { readonly site: Site; readonly onClose: () => void }) {
+  const { seed, replication, branch } = session.choices.value.history;
+  const exported = useAsyncResult(() => exportOf(site), "");
+  const area = useRef<HTMLTextAreaElement>(null);
+  const outcome = useSignal("");
+  const copy = async () => {
+    area.current?.select();
+    try {
+      await navigator.clipboard.writeText(exported?.script ?? "");
+      outcome.value = "Copied.";
+    } catch {
+      outcome.value = "Selected. Press Ctrl+C or ⌘C to copy.";
+    }
+  };
+  return (
+    <Dialog title="Fault injection script" onClose={onClose}>
+      <p>Add these lines to the scenario, or download the whole scenario with the script and your edits.</p>
+      <textarea ref={area} readOnly rows={6} aria-label="Script" value={exported?.script ?? ""} />
+      <p class="buttons">
+        <button type="button" class="main" onClick={copy}>
+          Copy
+        </button>
+        <Save text={async () => (await exportOf(site)).scenario} />
+        <span role="status">{outcome}</span>
+      </p>
+      <p>To reproduce the same outages on the command line:</p>
+      <pre>
+        quorate replay {FILE} --seed {shellWord(seed)} --replication {replication}
+      </pre>
+      {branch !== undefined && (
+        <p class="warning">
+          The script omits the rare failure that importance sampling forced in this timeline.
+        </p>
+      )}
+      {exported?.replacesRecordedOutages && (
+        <p class="warning">
+          The script replaces the file of recorded outages, because a scenario cannot have both.
+        </p>
+      )}
+    </Dialog>
+  );
+}

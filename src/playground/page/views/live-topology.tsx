@@ -1,0 +1,102 @@
+/**
+ * Renders the interactive topology diagram of a site, in which the user can select components and unfold
+ * boxes, and in which moving instances are animated.
+ */
+import { useSignal } from "@preact/signals";
+import type { RefObject } from "preact";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { Moment } from "../../../model/moment.ts";
+import type { Box } from "../../../report/topology/boxes.ts";
+import { partsBehind } from "../../../report/topology/margin.ts";
+import { Picture } from "../../../report/topology/picture.tsx";
+import { moveFocus } from "../keys.ts";
+import { clock } from "../state/session.ts";
+import type { Site } from "../state/site.ts";
+import { nameOf } from "./choosers.tsx";
+import { FaultDialog } from "./fault-dialog.tsx";
+
+export function LiveTopology({
+  site,
+  pointed,
+}: {
+  readonly site: Site;
+  readonly pointed: number | undefined;
+}) {
+  const { plan } = site;
+  const [moment, unfolded] = [site.moment.value, site.unfolded.value];
+  const element = useRef<HTMLElement>(null);
+  const chosen = useSignal<number | undefined>(undefined);
+  const needed = useMemo(
+    () =>
+      pointed === undefined ? undefined : new Set(partsBehind(plan, { kind: "service", index: pointed })),
+    [plan, pointed],
+  );
+  const toggle = (box: Box) => {
+    site.unfolded.value = new Set(
+      unfolded.has(box) ? [...unfolded].filter((other) => other !== box) : [...unfolded, box],
+    );
+  };
+  const choose = ({ target }: MouseEvent) => {
+    // A tap on one of many identical instances usually means its host, whose dialog lists the instance.
+    const part = (target as Element).closest<HTMLElement>("button, .rows :is(.voter, .single, .nest)")
+      ?.dataset.part;
+    if (part === undefined) return;
+    clock.pause();
+    chosen.value = Number(part);
+  };
+  useMoveAnimations(element, moment, plan.scale === "rows");
+  return (
+    <>
+      <section
+        class="stage"
+        ref={element}
+        tabIndex={0}
+        aria-label={`Topology of ${nameOf(site)}. Use the arrow keys to move between components.`}
+        onClick={choose}
+        onKeyDown={moveFocus}
+      >
+        <Picture
+          view={{ plan, moment, blastRadii: site.blastRadii.value, live: { unfolded, toggle, needed } }}
+        />
+      </section>
+      {chosen.value !== undefined && (
+        <FaultDialog
+          site={site}
+          part={chosen.value}
+          choose={(part) => {
+            chosen.value = part;
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+/** The maximum number of instances whose moves are animated at once. More would be hard to follow. */
+const ANIMATED_MOVES_MAX = 40;
+/** The playback rate, in simulated seconds per second, at which move animations are turned off. */
+const RATE_MAX = 900;
+const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
+
+/**
+ * A hook that animates instances moving to new hosts, by measuring their positions before and after each
+ * render.
+ */
+function useMoveAnimations(stage: RefObject<HTMLElement | null>, { hosts }: Moment, isWanted: boolean): void {
+  const before = useRef(hosts);
+  const isAnimated = isWanted && !REDUCED_MOTION.matches && clock.rate.peek() < RATE_MAX;
+  const moved = isAnimated ? [...hosts.keys()].filter((part) => hosts[part] !== before.current[part]) : [];
+  before.current = hosts;
+  const cellOf = (part: number) => stage.current?.querySelector(`.cell[data-part="${part}"]`);
+  const places = () =>
+    moved.length > ANIMATED_MOVES_MAX ? [] : moved.map((part) => cellOf(part)?.getBoundingClientRect());
+  const starts = places();
+  useLayoutEffect(() => {
+    places().forEach((to, i) => {
+      const from = starts[i];
+      if (from === undefined || to === undefined) return;
+      const frames = { translate: [`${from.x - to.x}px ${from.y - to.y}px`, "0 0"], zIndex: [2, 2] };
+      cellOf(moved[i])?.animate(frames, { duration: 650, easing: "cubic-bezier(.3,0,.2,1)" });
+    });
+  });
+}

@@ -1,0 +1,111 @@
+/** Groups the events of a timeline into segments, one for each failure and its consequences. */
+import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
+import { INJECTED_CAUSE } from "../../model/injection-points.ts";
+import { formatDuration } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import { counted } from "../topology/names.ts";
+
+/** A period in which a service was down or a component was failed. */
+export interface DownSpan {
+  readonly part: string;
+  readonly cause: string;
+  /** The start and end of the period in seconds. `to` is Infinity until the end is known. */
+  readonly from: number;
+  to: number;
+}
+
+export interface TimeSegment {
+  readonly cause: string;
+  /** The components whose failures opened the segment; empty for events outside any incident. */
+  readonly parts: string[];
+  /** The times of the segment's first and last events, in seconds. */
+  readonly start: number;
+  end: number;
+  readonly events: ReplayedEvent[];
+  readonly outages: DownSpan[];
+  readonly faults: DownSpan[];
+}
+
+/** Consecutive incidents with the same cause share a segment if they start within this many seconds. */
+const MERGE_WINDOW = 600;
+
+export class IncidentNarrative {
+  /** The events of the timeline. This list and the three below are sorted by start time. */
+  readonly events: ReplayedEvent[] = [];
+  readonly segments: TimeSegment[] = [];
+  readonly outages: DownSpan[] = [];
+  readonly faults: DownSpan[] = [];
+  readonly #segmentByIncident = new Map<number | undefined, TimeSegment>();
+  readonly #open = new Map<string, DownSpan>();
+
+  constructor(events: readonly ReplayedEvent[]) {
+    this.add(events);
+  }
+
+  /** Appends `events`, which must not be earlier than the events added so far. */
+  add(events: readonly ReplayedEvent[]): void {
+    for (const entry of events) {
+      const { event, time, part, detail, incident } = entry;
+      const segment = this.#segmentByIncident.get(incident) ?? this.#begin(entry);
+      this.events.push(entry);
+      segment.events.push(entry);
+      segment.end = time;
+      const key = `${incident} ${detail} ${part}`;
+      if (event === "incident opened") segment.parts.push(part);
+      else if (event === "service down" || event === "process failed") {
+        const span = { part, cause: detail ?? segment.cause, from: time, to: Infinity };
+        const list = event === "service down" ? "outages" : "faults";
+        this.#open.set(key, span);
+        this[list].push(span);
+        segment[list].push(span);
+      } else if (event === "service up" || event === "process repaired") {
+        const span = this.#open.get(key);
+        if (span !== undefined) span.to = time;
+        this.#open.delete(key);
+      }
+    }
+  }
+
+  segmentOf({ incident }: ReplayedEvent): TimeSegment | undefined {
+    return this.#segmentByIncident.get(incident);
+  }
+
+  #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): TimeSegment {
+    let segment = this.segments.at(-1);
+    if (segment === undefined || segment.cause !== cause || time > segment.start + MERGE_WINDOW) {
+      segment = { cause, parts: [], start: time, end: time, events: [], outages: [], faults: [] };
+      this.segments.push(segment);
+    }
+    this.#segmentByIncident.set(incident, segment);
+    return segment;
+  }
+}
+
+const NAMES_MAX = 3;
+
+/** Returns the heading of a segment, such as "rack-4: rack outage" or "Injected failure of rack-2". */
+export function headingOf({ cause, parts }: TimeSegment): string {
+  const names = nameList(parts, NAMES_MAX);
+  if (cause === INJECTED_CAUSE) return `Injected failure of ${names}`;
+  return names === "" || cause.includes(names) ? cause : `${names}: ${cause}`;
+}
+
+/** Sums the downtime of each service up to `until` seconds, as in "api down for 2 min, db down for 40 s". */
+export function downtimeText(outages: readonly DownSpan[], until: number): string {
+  const services = grouped(
+    outages.filter(({ from }) => from <= until),
+    ({ part }) => part,
+  )
+    .map(([name, spans]) => ({
+      name,
+      down: spans.reduce((sum, { from, to }) => sum + Math.min(to, until) - from, 0),
+    }))
+    .sort((a, b) => b.down - a.down);
+  const phrases = services
+    .slice(0, NAMES_MAX)
+    .map(({ name, down }) => `${name} down for ${formatDuration(down)}`);
+  const others =
+    services.length > NAMES_MAX ? ` and ${counted(services.length - NAMES_MAX, "more service")}` : "";
+  return phrases.length === 0 ? "no outages" : `${phrases.join(", ")}${others}`;
+}

@@ -1,0 +1,86 @@
+/** Describes the unhealthy components at one moment of a timeline, and the pending repairs. */
+
+import { INJECTED_CAUSE } from "../../model/injection-points.ts";
+import { CONDITIONS, type Condition, isInService, type Moment } from "../../model/moment.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import { counted } from "../topology/names.ts";
+import type { SitePlan } from "../topology/plan.ts";
+import type { DownSpan } from "./incident-narrative.ts";
+
+/** The label of each unhealthy condition, the most important first. */
+const CONDITION_LABELS: Readonly<Record<Exclude<Condition, "up" | "absent">, string>> = {
+  down: "Down",
+  "cut-off": "Unreachable",
+  stalled: "No storage access",
+  lost: "Down, recovery not started",
+  "needs-people": "Waiting for an operator",
+  stranded: "Waiting for a host",
+  queued: "Queued for restart",
+  starting: "Starting",
+  booting: "Booting",
+  isolated: "No management connection",
+  slow: "Running slowly",
+  off: "Powered off",
+  maintenance: "In maintenance",
+  emptying: "Draining",
+  migrating: "Migrating",
+};
+
+const NAMES_MAX = 3;
+
+/** A status line: `what` is a condition or a pending action, and `who` lists the affected components. */
+export interface StatusLine {
+  readonly what: string;
+  readonly who: string;
+}
+
+/** Lists the services that are down at `moment`. Returns an empty string if all are up. */
+export function servicesDown({ model, parts }: SitePlan, moment: Moment): string {
+  const down = model.services.filter((_, service) => !isInService(moment, parts.firstService + service));
+  return nameList(
+    down.map(({ name }) => name),
+    NAMES_MAX,
+  );
+}
+
+/** Returns one line for each unhealthy condition of domains, hosts or instances at a moment. */
+export function statusLines({ parts, names }: SitePlan, { conditions }: Moment): StatusLine[] {
+  const unhealthy: number[] = [];
+  for (let part = 0; part < parts.firstQuorum; part++)
+    if (CONDITIONS[conditions[part]] !== "up") unhealthy.push(part);
+  const byCondition = new Map<string, readonly number[]>(
+    grouped(unhealthy, (part) => CONDITIONS[conditions[part]]),
+  );
+  const nounOf = (part: number) =>
+    part < parts.firstInstance ? "host" : part < parts.firstDomain ? "instance" : "failure domain";
+  return Object.entries(CONDITION_LABELS).flatMap(([condition, what]) => {
+    const kinds = grouped(byCondition.get(condition) ?? [], nounOf).sort(([a], [b]) => (a < b ? -1 : 1));
+    const who = kinds.map(([noun, group]) =>
+      group.length > NAMES_MAX
+        ? counted(group.length, noun)
+        : nameList(
+            group.map((part) => names[part]),
+            NAMES_MAX,
+          ),
+    );
+    return who.length === 0 ? [] : [{ what, who: who.join(", ") }];
+  });
+}
+
+/** Returns one line for each cause of the ongoing `faults`, naming the team that repairs them. */
+export function repairLines({ model }: SitePlan, faults: readonly DownSpan[]): StatusLine[] {
+  return grouped(faults, ({ cause }) => cause).map(([cause, group]) => {
+    const index = model.causes.indexOf(cause);
+    const crew = model.crews[model.processes.find((process) => process.cause === index)?.crew ?? -1];
+    const names = nameList(
+      group.map(({ part }) => part),
+      NAMES_MAX,
+    );
+    if (cause === INJECTED_CAUSE) return { what: "Injected failure", who: names };
+    return {
+      what: crew === undefined ? "To be repaired" : `To be repaired by ${crew.name}`,
+      who: `${names} (${cause})`,
+    };
+  });
+}

@@ -1,0 +1,45 @@
+/** Builds the parts of a run's report that need a simulation: the site picture and the worst timeline. */
+import { featuredService, worstSamplePath } from "../../analysis/replay/worst-case.ts";
+import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../analysis/replay/worst-timeline.ts";
+import { readStoredRun, type StoredRun } from "../../runner/stored-run.ts";
+import { ScenarioError } from "../../scenario/index.ts";
+import { engineNotice } from "../../storage/provenance.ts";
+import { foldedLines } from "../narrative/event-text.ts";
+import { snapshotOf } from "../topology/snapshot.ts";
+import type { NarrativeLine, ReplayedData, RunData } from "./run-data.ts";
+
+/** Reads the worst timeline, or else simulates it and keeps it only if it reproduces the stored outage. */
+export async function replayForReport(run: RunData): Promise<ReplayedData> {
+  const compiled = compiledRun(run);
+  const snapshot = compiled && snapshotOf(compiled.model, { seed: compiled.seed, replication: 0 }, 0);
+  const stored = readWorstTimeline(run.folder);
+  const timeline = stored ?? (compiled && (await simulatedTimeline(compiled, run)));
+  return {
+    snapshot,
+    timeline,
+    isTimelineStored: stored !== undefined,
+    narrative: timeline ? linesOf(timeline) : [],
+  };
+}
+
+/** Compiles a stored run. Returns undefined if another engine version made it and this one rejects it. */
+function compiledRun({ folder, result }: RunData): StoredRun | undefined {
+  try {
+    return readStoredRun(folder);
+  } catch (error) {
+    if (error instanceof ScenarioError && engineNotice(result.run) !== undefined) return undefined;
+    throw error;
+  }
+}
+
+async function simulatedTimeline(run: StoredRun, { result }: RunData): Promise<WorstTimeline | undefined> {
+  const service = featuredService(result);
+  const history = service === undefined ? undefined : await worstSamplePath(run, service);
+  return history && timelineOf(history, run.model);
+}
+
+/** Describes the events of a timeline from the start of the incident that caused its longest outage. */
+function linesOf({ events, longest, incidents }: WorstTimeline): NarrativeLine[] {
+  const began = incidents.find(({ incident }) => incident === longest.incident);
+  return foldedLines(events, began?.start ?? longest.start);
+}

@@ -1,0 +1,11 @@
+/** The return period of an outage that importance sampling found. */
+import { formatCount, formatDuration } from "../text/format/format.ts";
+import { formatSpan } from "../text/format/span.ts";
+import { YEAR } from "../text/units.ts";
+
+/** Describes how often an outage of at least `duration` seconds occurs: once every `period` seconds. */
+export function returnPeriodText(service: string, duration: number, period: number): string {
+  const years = Number((period / YEAR).toPrecision(2));
+  const span = years < 10 ? formatSpan(period) : `${formatCount(years)} years`;
+  return `An outage of ${service} at least this long (${formatDuration(duration)}) is expected once in ${span}.`;
+}

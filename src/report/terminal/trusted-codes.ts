@@ -1,0 +1,23 @@
+/**
+ * Distinguishes quorate's terminal escape codes from codes that an input file injects, by prefixing the
+ * former with a random marker. The marker looks like a color code, so that width measurements ignore it.
+ */
+import { visible } from "../../text/visible.ts";
+
+const SECRET = crypto.getRandomValues(new Uint32Array(2)).join("");
+const MARK = `\u001b[9${SECRET}m`;
+const MARKED = new RegExp(`\u001b\\[9${SECRET}m(\r?\u001b\\[\\d+[mK])`);
+
+/** Marks the escape codes in `codes` as trusted. The string must not contain any external input. */
+export function markTrusted(codes: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it is about
+  return codes.replace(/\r?\u001b/g, `${MARK}$&`);
+}
+
+/** Sanitizes `text` for a terminal: trusted escape codes pass, and all others become visible text. */
+export function forTerminal(text: string): string {
+  return text
+    .split(MARKED)
+    .map((piece, i) => (i % 2 === 1 ? piece : visible(piece)))
+    .join("");
+}

@@ -1,0 +1,65 @@
+/** The blast radius of each component: the services that go down when its loss is simulated. */
+
+import type { UserAction } from "../../analysis/live/injected-faults.ts";
+import type { Interruption } from "../../engine/fault-injector.ts";
+import { formatDuration } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import type { SitePlan } from "./plan.ts";
+
+/** The service interruptions that the loss of a component causes, for each component that was tested. */
+export type BlastRadii = ReadonlyMap<number, readonly Interruption[]>;
+
+/** The time for which each tested component stays failed and its effects are observed, in seconds. */
+export const LOOK_AHEAD = 3600;
+
+/** Shorter interruptions, such as a leader election, do not count toward a blast radius. In seconds. */
+const MIN_DOWNTIME = 10;
+const NAMES_MAX = 5;
+
+/** Returns one fault injection for each of `parts`. */
+export function faultsFor({ fullNames }: SitePlan, parts: readonly number[]): UserAction[] {
+  return parts.map((part) => ({ verb: "fail", part: fullNames[part] }));
+}
+
+/** Pairs each of `parts` with the outcome of its fault injection, ignoring very short interruptions. */
+export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interruption[][]): BlastRadii {
+  return new Map(parts.map((part, i) => [part, outcomes[i].filter(({ down }) => down >= MIN_DOWNTIME)]));
+}
+
+/** Returns the interruptions in `now` that were absent `before`, or that were temporary and now last. */
+export function worseThan(before: BlastRadii, now: BlastRadii): BlastRadii {
+  const wasBetter = (part: number, { service, lasts }: Interruption) =>
+    before.get(part)?.every((then) => then.service !== service || (lasts && !then.lasts));
+  return new Map(
+    [...now].map(([part, outages]) => [part, outages.filter((outage) => wasBetter(part, outage))]),
+  );
+}
+
+/** Returns sentences such as "If rack-1 fails, api is down for up to 2 min.", sustained outages first. */
+export function blastRadiusSentences(
+  { model, names }: SitePlan,
+  radii: BlastRadii,
+): { text: string; lasts: boolean }[] {
+  const outages = [...radii].flatMap(([part, list]) => list.map((outage) => ({ ...outage, part })));
+  return [true, false].flatMap((lasts) => {
+    const byService = grouped(
+      outages.filter((outage) => outage.lasts === lasts),
+      ({ service }) => service,
+    );
+    return grouped(byService, ([, list]) => String(list.map(({ part }) => part))).map(([, group]) => {
+      const services = nameList(
+        group.map(([service]) => model.services[service].name),
+        NAMES_MAX,
+      );
+      const parts = group[0][1].map(({ part }) => names[part]);
+      const longest = group.flatMap(([, list]) => list).reduce((most, { down }) => Math.max(most, down), 0);
+      const failed = `${parts.length > 1 ? "any one of " : ""}${nameList(parts, NAMES_MAX)}`;
+      const subject = `${services} ${group.length > 1 ? "are" : "is"}`;
+      const text = lasts
+        ? `Single point of failure: if ${failed} fails, ${subject} still down 1 h later.`
+        : `If ${failed} fails, ${subject} down for up to ${formatDuration(longest)}.`;
+      return { text, lasts };
+    });
+  });
+}

@@ -1,0 +1,33 @@
+/** The state of a site at one moment of a replication, for drawing a static picture. */
+import { Recorder } from "../../analysis/live/recorder.ts";
+import type { SamplePath } from "../../analysis/replay/sample-path.ts";
+import type { Model } from "../../model/model.ts";
+import type { Moment } from "../../model/moment.ts";
+import { type BlastRadii, blastRadiiOf, faultsFor, LOOK_AHEAD } from "./blast-radius.ts";
+import { counted } from "./names.ts";
+import { planOf, type SitePlan, visibleParts } from "./plan.ts";
+
+export interface SiteSnapshot {
+  readonly plan: SitePlan;
+  readonly moment: Moment;
+  readonly blastRadii: BlastRadii;
+}
+
+/** The most components whose loss is simulated on a very large site, starting with the outermost. */
+const TRIED_MAX = 24;
+
+/** Simulates a replication up to `time` seconds, and from there the loss of each visible component. */
+export function snapshotOf(model: Model, replication: SamplePath, time: number): SiteSnapshot {
+  const plan = planOf(model);
+  const recorder = new Recorder(model, replication);
+  const parts = visibleParts(plan).slice(0, plan.scale === "folded" ? TRIED_MAX : undefined);
+  const blastRadii = blastRadiiOf(parts, recorder.lookAhead(time, faultsFor(plan, parts), LOOK_AHEAD));
+  return { plan, moment: recorder.momentAt(time), blastRadii };
+}
+
+/** Returns a caveat if the site is too large to compute every blast radius, or else an empty string. */
+export function untestedNote({ plan, blastRadii }: SiteSnapshot): string {
+  if (plan.scale !== "folded") return "";
+  if (blastRadii.size === 0) return "The topology is too large to simulate the failure of each host.";
+  return `Because the topology is large, failures were simulated for only ${counted(blastRadii.size, "failure domain")}.`;
+}

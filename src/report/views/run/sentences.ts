@@ -1,0 +1,93 @@
+/** The results of a run as a few sentences that can be pasted into a message. */
+import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
+import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
+import {
+  type Estimate,
+  formatCount,
+  formatDurationInterval,
+  formatExactPercent,
+  formatNumber,
+  formatShareOfTotal,
+} from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { inBrackets } from "../../../text/format/rough.ts";
+import { formatSpan } from "../../../text/format/span.ts";
+import { quiet, type Section, section, text } from "../../document/document.ts";
+import { leadingServices } from "../services.ts";
+
+const SERVICES_MAX = 6;
+/** Up to `most` root causes are named, until they explain `enough`. Shares below `least` are skipped. */
+const CAUSES = { most: 3, enough: 0.7, least: 0.05 };
+
+export function sentencesSection(result: Result, prefix: string): Section | undefined {
+  const { sets, run } = result;
+  const single = leadingServices(result).filter(
+    (service) => !sets.some((set) => set.services.includes(service)),
+  );
+  const confidence = formatExactPercent(run.confidence);
+  return section(
+    { id: `${prefix}words`, title: "Summary", summary: "The results in sentences", fold: "screen" },
+    text(
+      ...single.slice(0, SERVICES_MAX).map((service) => serviceSentences(service, run)),
+      ...sets.map(setSentences),
+      quiet(`Ranges in parentheses are ${confidence} confidence intervals from ${replicationsText(run)}.`),
+    ),
+  );
+}
+
+export function serviceSentences({ name, metrics, shares }: ServiceResult, run: RunManifest): string {
+  const downtime = formatDurationInterval(metrics.downtime_per_year);
+  if (metrics.availability.estimate === 1) {
+    const confidence = formatExactPercent(run.confidence);
+    return `${name} had no outage in ${replicationsText(run)}. With ${confidence} confidence, its expected downtime is ${downtime.interval} per year.`;
+  }
+  const [median, p95] = [metrics.outage_duration_median, metrics.outage_duration_p95].map(
+    (duration) => duration && Number.isFinite(duration.estimate) && formatDurationInterval(duration).estimate,
+  );
+  return [
+    `${name} goes down ${frequencyText(metrics.outages_per_year)}, for an expected total of ${inBrackets(downtime)} per year.`,
+    median && `Half of its outages end within ${median}${p95 ? `, and 95 % within ${p95}` : ""}.`,
+    causeSentence(shares.downtime_share),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+export function setSentences({ name, services, metrics }: SetResult): string {
+  const downtime = inBrackets(formatDurationInterval(metrics.mean_downtime_per_year));
+  const slos = services.flatMap(({ objective }) => objective ?? []);
+  const met = slos.filter(({ verdict }) => verdict === "met").length;
+  const verdict = slos[0]
+    ? ` The ${formatExactPercent(slos[0].availability)} SLO is met by ${met} of them.`
+    : "";
+  return `The ${services.length} identical ${name} services each have ${downtime} of expected downtime per year.${verdict}`;
+}
+
+/** Returns a text such as `400 replications of 1 year`. */
+export function replicationsText({ replications: { finished }, horizon_s, warm_up_s }: RunManifest): string {
+  return `${formatCount(finished)} replication${finished === 1 ? "" : "s"} of ${formatSpan(horizon_s - warm_up_s)}`;
+}
+
+function causeSentence(causes: readonly FamilyValue[]): string | undefined {
+  if (causes.length === 1) return `All observed downtime was caused by ${causes[0].of}.`;
+  const named: string[] = [];
+  let sum = 0;
+  for (const { of, value } of causes.slice(0, CAUSES.most)) {
+    if (sum >= CAUSES.enough || value.estimate < CAUSES.least) break;
+    named.push(`${of} (${formatShareOfTotal(value).estimate} of the downtime)`);
+    sum += value.estimate;
+  }
+  if (named.length === 0) return undefined;
+  return `The main root ${named.length === 1 ? "cause is" : "causes are"} ${joined(named)}.`;
+}
+
+/** Formats a yearly rate as `1.3 times a year (1.2 … 1.4)` or `once every 2.3 years (2.0 … 2.7)`. */
+export function frequencyText({ estimate, lower, upper }: Estimate): string {
+  const isFrequent = estimate >= 1;
+  const number = formatNumber(
+    isFrequent ? { estimate, lower, upper } : { estimate: 1 / estimate, lower: 1 / upper, upper: 1 / lower },
+  );
+  const phrase = isFrequent ? `${number.estimate} times a year` : `once every ${number.estimate} years`;
+  return inBrackets({ ...number, estimate: number.estimate === "1" ? "once a year" : phrase });
+}

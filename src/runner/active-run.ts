@@ -1,0 +1,196 @@
+/** Carries one run from its first replication to its finished results folder. */
+import { join } from "node:path";
+import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
+import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
+import { shareOfTime } from "../metrics/definitions/estimators.ts";
+import { estimate } from "../metrics/estimates/estimate.ts";
+import { inputRows } from "../metrics/estimates/inputs.ts";
+import { metricRows } from "../metrics/estimates/metric-rows.ts";
+import type { Estimates, Result } from "../metrics/estimates/result.ts";
+import { warningsOf } from "../metrics/estimates/warnings.ts";
+import type { Model } from "../model/model.ts";
+import { uncertaintyOf } from "../model/uncertain-parameters.ts";
+import { complementInterval } from "../statistics/nines.ts";
+import { writeRows } from "../storage/write-rows.ts";
+import type { Table } from "../tables/table.ts";
+import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
+import { YEAR } from "../text/units.ts";
+import { finishFolder } from "./finish-folder.ts";
+import { runManifest } from "./manifest.ts";
+import type { SamplingSetup } from "./method.ts";
+import type { RunnerOptions } from "./options.ts";
+import { replicate } from "./pool/replicate.ts";
+import { type Plan, precisionWarnings } from "./precision.ts";
+import { RunTables, type TableLayout } from "./run-tables.ts";
+import type { RunScenario } from "./scenario.ts";
+
+/** A scenario that is ready to run. */
+export interface CompiledScenario {
+  readonly scenario: RunScenario;
+  readonly model: Model;
+}
+
+/** The result of a run, with the accumulated data from which it was estimated. */
+export interface FinishedRun {
+  readonly result: Result;
+  readonly accumulator: RunAccumulator;
+}
+
+/** A run whose sampling method and initial size have been determined. */
+export interface PlannedRun extends CompiledScenario {
+  readonly sampling: SamplingSetup;
+  /** The initial size of the run. Undefined if the run was interrupted before its size was determined. */
+  readonly plan: Plan | undefined;
+  /** The wall time spent on planning, in seconds. */
+  readonly pilot: number;
+  readonly options: RunnerOptions;
+}
+
+/** A run in progress. Its creator must call `finish` or `abort`. */
+export class ActiveRun {
+  readonly accumulator: RunAccumulator;
+  plan: Plan | undefined;
+  readonly #run: PlannedRun;
+  readonly #layout: TableLayout;
+  #tables: RunTables | undefined;
+  /** The wall time spent on replications so far, in seconds. */
+  #seconds = 0;
+
+  constructor(run: PlannedRun) {
+    const { scenario, model, options } = run;
+    this.#run = run;
+    this.plan = run.plan;
+    this.accumulator = new RunAccumulator(summarizeModel(model), uncertaintyOf(options.seed, model));
+    const hasWholeCounts = model.legacy !== undefined && run.sampling.runner.plan === undefined;
+    this.#layout = {
+      metadata: tableMetadata(scenario, model, options),
+      stored: hasWholeCounts ? withWholeOutageCounts : (table) => table,
+    };
+    if (options.folder !== undefined)
+      this.#tables = new RunTables(options.folder, model, options.migrations, this.#layout);
+  }
+
+  /**
+   * Simulates until the run has `replications` replications or is interrupted, appending their rows to the
+   * tables.
+   */
+  async advanceTo(replications: number): Promise<void> {
+    const { accumulator } = this;
+    const { sampling, options } = this.#run;
+    const started = performance.now();
+    const elapsed = () => this.#seconds + (performance.now() - started) / 1000;
+    const current = () => currentAvailability(accumulator, options.confidence);
+    this.plan &&= { ...this.plan, replications };
+    await replicate(
+      sampling.runner,
+      { seed: options.seed, first: accumulator.replications, count: replications - accumulator.replications },
+      ({ batches }) => {
+        this.#tables?.append(batches);
+        accumulator.add(batches);
+        options.onProgress?.({
+          phase: "run",
+          done: accumulator.replications,
+          of: replications,
+          elapsed: elapsed(),
+          current,
+        });
+      },
+      options,
+    );
+    this.#seconds = elapsed();
+  }
+
+  /** Computes the estimates, and completes the results folder if at least one replication has finished. */
+  async finish(): Promise<FinishedRun> {
+    const { accumulator, plan } = this;
+    const { scenario, model, sampling, pilot, options } = this.#run;
+    const asked = plan?.replications ?? 0;
+    const finished = accumulator.replications;
+    const folder = finished === 0 ? undefined : options.folder;
+    if (finished === 0) this.abort();
+    const tables = await this.#tables?.close(finished);
+    this.#tables = undefined;
+    const estimates = estimate(accumulator, options.confidence);
+    const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
+    const run = runManifest(scenario, model, options, estimates, {
+      accumulator,
+      isForced: sampling.runner.plan !== undefined,
+      plainBecause: sampling.plainBecause,
+      plan,
+      replications: { asked, finished },
+      statisticalWarnings: [
+        ...(plan === undefined || finished < asked ? [] : precisionWarnings(plan, estimates.services)),
+        ...(finished === 0 ? [] : warningsOf(accumulator)),
+      ],
+      tables: { ...written, ...tables },
+      timing: {
+        workers: options.workers,
+        wall_s: pilot + this.#seconds,
+        pilot_s: pilot,
+        events: accumulator.events,
+        events_per_s: accumulator.events / Math.max(this.#seconds, 1e-9),
+        simulated_years: (finished * model.horizon) / YEAR,
+      },
+    });
+    const result = { run, ...estimates };
+    if (folder !== undefined) await finishFolder(folder, result, scenario, model, sampling.runner.plan);
+    return { result, accumulator };
+  }
+
+  /** Discards the unfinished tables. */
+  abort(): void {
+    this.#tables?.abort();
+    this.#tables = undefined;
+  }
+}
+
+/** Writes the tables of estimates. Returns the row count of each by file name. */
+async function writeEstimates(
+  estimates: Estimates,
+  model: Model,
+  folder: string,
+  { metadata, stored }: TableLayout,
+): Promise<Record<string, number>> {
+  const { services, risks } = estimates;
+  const written: Record<string, number> = {};
+  for (const [table, rows] of [
+    [METRICS, metricRows(estimates, model)],
+    [RISKS, risks],
+    ...(model.unknowns ? [[INPUTS, inputRows(model, metadata.seed)] as const] : []),
+    [IMPORTANCE, services.flatMap(({ importance }) => importance)],
+    [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
+  ] as const) {
+    await writeRows<Table>(join(folder, table.file), stored(table), rows, metadata);
+    written[table.file] = rows.length;
+  }
+  return written;
+}
+
+/** Estimates the availability so far of the first service with an SLO, or else of the first service. */
+function currentAvailability(accumulator: RunAccumulator, confidence: number) {
+  const { services } = accumulator.model;
+  const withObjective = services.findIndex(({ objective }) => !Number.isNaN(objective));
+  const index = Math.max(0, withObjective);
+  if (services.length === 0 || accumulator.replications === 0) return undefined;
+  const unavailability = shareOfTime(accumulator.services[index].downtimeShares.values(), {
+    confidence,
+    uncertainty: accumulator.uncertainty,
+  });
+  return { service: services[index].name, availability: complementInterval(unavailability) };
+}
+
+/** Returns the metadata stored in every table. It does not depend on how the run was executed. */
+function tableMetadata(
+  scenario: RunScenario,
+  model: Model,
+  { seed, version }: RunnerOptions,
+): Record<string, string> {
+  return {
+    scenario: scenario.name,
+    scenario_hash: scenario.sha256,
+    seed,
+    version,
+    horizon_s: String(model.horizon),
+    warm_up_s: String(model.warmUp),
+  };
+}

@@ -1,0 +1,159 @@
+/**
+ * Saves finished replications to disk as checkpoints. A replication is identical wherever and whenever it is
+ * simulated, so a resumed run produces the same bytes as one that was never interrupted.
+ */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { DesignCheckpoints, ReplicationBatch } from "../../../workers/task.ts";
+import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
+import { batchOf, rowsBetween } from "../../metrics/accumulators/columns.ts";
+import { dictionaries, findRowProblem } from "../../metrics/accumulators/row-validation.ts";
+import type { Model } from "../../model/model.ts";
+import {
+  CHECKPOINT_NAME,
+  type CheckpointBlock,
+  damagedCheckpoint,
+  readCheckpointBlocks,
+  type StoredBlock,
+  writeCheckpoint,
+} from "../../storage/folder/checkpoint-file.ts";
+import { sha256 } from "../../storage/folder/checksums.ts";
+import { onDisk } from "../../storage/results-error.ts";
+import { type ColumnBatch, joinedBatches, sizeOf, type Table } from "../../tables/table.ts";
+import { grouped } from "../../text/format/grouped.ts";
+
+/**
+ * The shortest and longest time between checkpoints, in milliseconds. Within these limits, the interval is a
+ * tenth of the elapsed time.
+ */
+const INTERVAL_MIN_MS = 500;
+const INTERVAL_MAX_MS = 300_000;
+/** A checkpoint is written early once the pending rows reach this size, in bytes. */
+const BYTES_MAX = 1 << 23;
+
+/** One of the configurations that a command simulates: a scenario, a variant or a point of a sweep. */
+export interface Design {
+  /** The index of the design among those that are run together. */
+  readonly number: number;
+  readonly model: Model;
+  readonly plan: BranchPlan | undefined;
+  /** The tables whose rows are saved. */
+  readonly tables: readonly Table[];
+  /** Drops the rows that are not worth saving. By default, all rows are saved. */
+  readonly thinned?: (batches: readonly ColumnBatch[]) => readonly ColumnBatch[];
+}
+
+/** The checkpoint files of one request, and the finished replications that are waiting to be written. */
+export class CheckpointStore {
+  readonly #folder: string;
+  readonly #key: string;
+  readonly #stored = new Map<string, StoredBlock[]>();
+  #pending: CheckpointBlock[] = [];
+  #bytes = 0;
+  readonly #began = performance.now();
+  #lastFlush = this.#began;
+
+  /**
+   * Indexes the checkpoints in `folder` that belong to the request `key`. Throws a ResultsError if one is
+   * damaged.
+   */
+  constructor(folder: string, key: string) {
+    this.#folder = folder;
+    this.#key = key;
+    for (const name of onDisk(folder, "read", () => readdirSync(folder)))
+      if (CHECKPOINT_NAME.exec(name)?.[1] === key) this.#add(join(folder, name));
+  }
+
+  get isEmpty(): boolean {
+    return this.#stored.size === 0;
+  }
+
+  of(design: Design): DesignCheckpoints {
+    const { number, plan, tables, thinned = (batches) => batches } = design;
+    // The name includes a hash of the importance sampling plan, because another plan produces different rows.
+    const name = `${number} ${plan ? sha256([String(plan.classes), String(plan.frequencies)]).slice(0, 16) : "plain"}`;
+    const blocksFrom = (first: number) => (this.#stored.get(name) ?? []).filter(({ to }) => to > first);
+    return {
+      firstFrom: (first) =>
+        Math.max(
+          first,
+          blocksFrom(first).reduce((least, block) => Math.min(least, block.from), Infinity),
+        ),
+      read: (first, end) => {
+        const [block] = blocksFrom(first).filter((block) => block.from <= first);
+        return readBlock(block, design, first, Math.min(end, block.to));
+      },
+      save: (batch) => {
+        const filtered = thinned(batch.batches);
+        const kept = { ...batch, batches: tables.map((table) => batchOf(filtered, table)) };
+        this.#keep({ ...kept, design: name });
+        return kept;
+      },
+    };
+  }
+
+  /**
+   * Writes the pending replications to a checkpoint file. If that fails, they are lost and a ResultsError is
+   * thrown.
+   */
+  flush(): void {
+    const blocks = grouped(this.#pending, ({ design }) => design).flatMap(([, designBlocks]) =>
+      mergeContiguous(designBlocks),
+    );
+    this.#pending = [];
+    this.#bytes = 0;
+    if (blocks.length > 0) this.#add(writeCheckpoint(this.#folder, this.#key, blocks));
+    this.#lastFlush = performance.now();
+  }
+
+  #keep(block: CheckpointBlock): void {
+    this.#pending.push(block);
+    this.#bytes += sizeOf(block.batches);
+    const now = performance.now();
+    const due = Math.min(INTERVAL_MAX_MS, Math.max(INTERVAL_MIN_MS, (now - this.#began) / 10));
+    if (this.#bytes >= BYTES_MAX || now - this.#lastFlush >= due) this.flush();
+  }
+
+  #add(path: string): void {
+    for (const block of readCheckpointBlocks(path)) {
+      if (!this.#stored.has(block.design)) this.#stored.set(block.design, []);
+      this.#stored.get(block.design)?.push(block);
+    }
+  }
+}
+
+function readBlock(
+  block: StoredBlock,
+  { model, tables }: Design,
+  from: number,
+  to: number,
+): ReplicationBatch {
+  const stored = block.read();
+  const limits = { horizon: model.horizon, names: dictionaries(model) };
+  const isValid = tables.every(
+    (table, i) =>
+      stored[i]?.table === table.name && findRowProblem(stored[i], table, limits, block) === undefined,
+  );
+  if (!isValid) throw damagedCheckpoint(block.path);
+  const batches = tables.map((table, i) => rowsBetween(stored[i], table, from, to));
+  // Events are apportioned in whole numbers, which add up to the block's total however the block is split.
+  const eventsBefore = (end: number) =>
+    Math.floor((block.events * (end - block.from)) / (block.to - block.from));
+  return { from, to, batches, events: eventsBefore(to) - eventsBefore(from), pilotStatistics: [], busy: 0 };
+}
+
+/** Merges the consecutive blocks of one design whose replication ranges are contiguous. */
+function mergeContiguous(blocks: readonly CheckpointBlock[]): CheckpointBlock[] {
+  const starts = blocks.flatMap(({ from }, i) => (blocks[i - 1]?.to === from ? [] : i));
+  return starts.map((start, i) => {
+    const contiguous = blocks.slice(start, starts[i + 1]);
+    return {
+      ...contiguous[0],
+      to: contiguous[contiguous.length - 1].to,
+      events: contiguous.reduce((sum, { events }) => sum + events, 0),
+      batches: contiguous[0].batches.map((_, table) =>
+        joinedBatches(contiguous.map(({ batches }) => batches[table])),
+      ),
+    };
+  });
+}

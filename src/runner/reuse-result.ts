@@ -1,0 +1,55 @@
+/**
+ * Converts a finished run back into checkpoints, so that extending it does not simulate its replications
+ * again.
+ */
+
+import { rowsOf } from "../metrics/accumulators/columns.ts";
+import { dictionaries } from "../metrics/accumulators/row-validation.ts";
+import { storedRows } from "../metrics/accumulators/stored-rows.ts";
+import type { ColumnBatch } from "../tables/table.ts";
+import { ACTIVITY, CHAINS, OUTAGES, PARTS } from "../tables/tables.ts";
+import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
+import { designOf } from "./run-tables.ts";
+import type { StoredRun } from "./stored-run.ts";
+
+/**
+ * Copies the replications of a stored run into `checkpoints`. `designIndex` is the run's position among the
+ * designs that are run together. Rejects with a ResultsError if a table is damaged.
+ */
+export async function checkpointStoredRun(
+  checkpoints: CheckpointStore,
+  run: StoredRun,
+  designIndex: number,
+  { migrations, signal }: { readonly migrations: boolean; readonly signal?: AbortSignal },
+): Promise<void> {
+  const design = { ...designOf(run.model, designIndex, migrations), plan: run.plan };
+  const saved = checkpoints.of(design);
+  const isAmbiguous = duplicateFlags(dictionaries(run.model).parts);
+  for await (const { from, to, batches } of storedRows(run, design.tables, dictionaries(run.model))) {
+    if (signal?.aborted) break;
+    const isSaved = [from, to - 1].every((replication) => saved.firstFrom(replication) === replication);
+    // Tables store components by name, so a failure of one of two components with the same name is ambiguous.
+    // Such replications are simulated again.
+    if (isSaved || failedParts(batches).some((parts) => parts.some((part) => isAmbiguous[part]))) continue;
+    const events = rowsOf(batches, ACTIVITY).columns.events.reduce((sum, count) => sum + count, 0);
+    saved.save({ from, to, batches, events, pilotStatistics: [], busy: 0 });
+  }
+  checkpoints.flush();
+}
+
+/** Returns, for each entry of `names`, whether the name occurs more than once. */
+function duplicateFlags(names: readonly string[]): boolean[] {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return names.map((name) => counts.get(name) !== 1);
+}
+
+/**
+ * Returns the component codes that estimates depend on: the first step of each causal chain, and the `part`
+ * columns of the outages and parts tables.
+ */
+function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
+  const { part, step } = rowsOf(batches, CHAINS).columns;
+  const roots = part.filter((_, row) => step[row] === 0);
+  return [roots, rowsOf(batches, OUTAGES).columns.part, rowsOf(batches, PARTS).columns.part];
+}

@@ -1,0 +1,43 @@
+/**
+ * Filters routine incidents out of incidents.arrow. Most incidents are rebalancing moves or uneventful
+ * planned work, and only those with consequences are of interest.
+ */
+
+import { batchOf, rowsOf } from "../metrics/accumulators/columns.ts";
+import type { Model } from "../model/model.ts";
+import { engineCause } from "../model/parts.ts";
+import type { ColumnBatch } from "../tables/table.ts";
+import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
+
+const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout"] as const;
+
+/**
+ * Returns the incident rows in `batches`. A routine incident is kept only if it took something down, or if a
+ * causal chain or rule violation refers to it.
+ */
+export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
+  const routine = ROUTINE_CAUSES.map((cause) => engineCause(model, cause));
+  const referenced = new Map<number, Set<number>>();
+  for (const { rows, columns } of [rowsOf(batches, CHAINS), rowsOf(batches, VIOLATIONS)]) {
+    const { cause, replication, incident } = columns;
+    for (let row = 0; row < rows; row++) {
+      if (!routine.includes(cause[row])) continue;
+      referenced.set(
+        replication[row],
+        (referenced.get(replication[row]) ?? new Set<number>()).add(incident[row]),
+      );
+    }
+  }
+  const incidents = batchOf(batches, INCIDENTS);
+  const { cause, recovery_s, replication, incident } = rowsOf(batches, INCIDENTS).columns;
+  const kept: number[] = [];
+  for (let row = 0; row < incidents.rows; row++) {
+    const isRoutine = routine.includes(cause[row]) && recovery_s[row] === 0;
+    if (!isRoutine || referenced.get(replication[row])?.has(incident[row])) kept.push(row);
+  }
+  if (kept.length === incidents.rows) return incidents;
+  const columns = incidents.columns.map((column) =>
+    column.slice(0, kept.length).map((_, i) => column[kept[i]]),
+  );
+  return { ...incidents, rows: kept.length, columns };
+}

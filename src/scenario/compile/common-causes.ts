@@ -1,0 +1,226 @@
+/**
+ * Compiles the beta factor, alpha factor, multiple Greek letter and binomial failure rate models of
+ * common-cause failures. Each process keeps its independent failures, and separate events cause the shared
+ * ones.
+ */
+import { exponential, isExponential, mean } from "../../kernel/distributions.ts";
+import type { KeyPath } from "../paths.ts";
+import type { CommonCauseModelSpec } from "../schema/common-causes.ts";
+import { type Compilation, NEVER, type ProcessGroup } from "./compilation.ts";
+import { ancestorsOf, checkPlaced, domainMatcher, sharedKinds } from "./domains.ts";
+import { positionsBy } from "./positions-by.ts";
+
+type SharedGroup = ProcessGroup & { readonly hits: CommonCauseModelSpec };
+
+/** The components that one common cause can fail together. */
+interface CommonCauseGroup {
+  readonly processes: readonly number[];
+  /**
+   * Returns the name of the group's event of the given `kind`, such as "prod crash common cause in rack-1".
+   */
+  readonly called: (kind: string) => string;
+}
+
+/**
+ * Adds the common causes of all failure modes that specify `hits`. Call this after their processes have been
+ * added.
+ */
+export function addCommonCauses(compilation: Compilation): void {
+  for (const processGroup of compilation.processGroups.values()) {
+    const { hits } = processGroup.spec;
+    if (hits === undefined) continue;
+    const shared = { ...processGroup, hits };
+    const path = [...shared.path, "hits"];
+    for (const group of commonCauseGroups(compilation, shared, path)) {
+      if (shared.hits.shocks !== undefined) addShocks(compilation, shared, group, path);
+      else splitFailures(compilation, shared, group, path);
+    }
+  }
+}
+
+/**
+ * Returns the fractions of a member's failures that involve 1, 2, 3, ... members; they sum to 1. If Q_t is a
+ * member's total and Q_k covers exactly k given members out of m, fraction k is C(m-1, k-1) Q_k / Q_t:
+ * - Beta factor: 1 - beta for k = 1, and beta for k = m.
+ * - Alpha factors (non-staggered testing): k alpha_k / alpha_t, where alpha_t = sum of k alpha_k.
+ * - Multiple Greek letters: rho_1 ... rho_k (1 - rho_(k+1)), where rho = 1, beta, gamma, ...
+ * Source: Mosleh, Rasmuson and Marshall, "Guidelines on modeling common-cause failures in probabilistic risk
+ * assessment", NUREG/CR-5485, 1998.
+ */
+function sharesByNumber({ beta, alpha, mgl = [] }: CommonCauseModelSpec, members: number): number[] {
+  if (alpha !== undefined) {
+    const total = alpha.reduce((sum, factor, i) => sum + (i + 1) * factor, 0);
+    return alpha.map((factor, i) => ((i + 1) * factor) / total);
+  }
+  // The beta factor model is the multiple Greek letter model with every letter after beta equal to 1.
+  const letters = beta === undefined ? mgl : [beta, ...Array(members).fill(1)].slice(0, members - 1);
+  let product = 1;
+  return [...letters, 0].map((next) => {
+    const share = product * (1 - next);
+    product *= next;
+    return share;
+  });
+}
+
+function splitFailures(
+  compilation: Compilation,
+  shared: SharedGroup,
+  group: CommonCauseGroup,
+  path: KeyPath,
+): void {
+  const { hits, cause } = shared;
+  const members = group.processes.length;
+  const { lifetime, aged, noticed, repair } = compilation.processes[group.processes[0]];
+  if (!isExponential(lifetime) || aged !== undefined) {
+    compilation.report(
+      path,
+      'beta, alpha and mgl require a constant failure rate; specify "mtbf", "afr" or "fit"',
+      true,
+    );
+    return;
+  }
+  const shares = sharesByNumber(hits, members);
+  if (shares.length > members) {
+    const key = hits.alpha === undefined ? "mgl" : "alpha";
+    compilation.report(
+      [...path, key],
+      `these factors describe ${shares.length} members, but the group has only ${members}`,
+    );
+    return;
+  }
+  const rates = ratesByNumber(shares, members, mean(lifetime), mean(repair));
+  for (const process of group.processes) {
+    const alone = { lifetime: exponential(1 / rates[0]) };
+    compilation.processes[process] = { ...compilation.processes[process], ...alone };
+  }
+  const weights = rates.map((rate, i) => (i === 0 || rate === 0 ? 0 : choose(members, i + 1) * rate));
+  const events = weights.reduce((sum, weight) => sum + weight, 0);
+  if (events === 0) return;
+  const commonCause = compilation.cause(`${cause}, common cause`);
+  compilation.addCommonCause(path, {
+    name: group.called("common cause"),
+    cause: commonCause,
+    interval: exponential(1 / events),
+    processes: group.processes.map((process) => addCommon(compilation, process, commonCause, path)),
+    probability: 1,
+    jointFailure: { weights, repair, ...(noticed && { noticed }) },
+  });
+}
+
+/**
+ * Returns the rate, per second, at which exactly k given members fail together, for k = 1, 2, ... As in
+ * NUREG/CR-5485, `shares` splits a member's unavailability Q_t = repair / (up + repair), where `up` and
+ * `repair` are mean times in seconds. Each subset of members is down as a unit for its part of Q_t.
+ */
+function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
+  const known = Number.isFinite(repair) ? repair : 0;
+  return shares.map((share, i) => {
+    // Skip empty shares, because the binomial coefficient can overflow in a group of a thousand members.
+    if (share === 0) return 0;
+    const part = share / choose(members - 1, i) / (up + known);
+    return part / (1 - part * known);
+  });
+}
+
+function choose(n: number, k: number): number {
+  let ways = 1;
+  for (let i = 1; i <= k; i++) ways = (ways * (n - k + i)) / i;
+  return ways;
+}
+
+/**
+ * Adds the process through which a common cause fails one member, and returns its index. It has no repair
+ * time, because all members that the event hits share one repair.
+ */
+function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
+  const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew } =
+    compilation.processes[process];
+  return compilation.addProcess(path, {
+    name: `${name}, common cause`,
+    owner,
+    subject,
+    cause,
+    ...(effect && { effect }),
+    ...(slow && { slow }),
+    diskLoss,
+    ...(noticed && { noticed: NEVER }),
+    ...(tested && { tested }),
+    ...(resetBy && { resetBy }),
+    ...(compilation.hasResponse(crew) && { crew }),
+  });
+}
+
+/**
+ * Adds the shocks of the binomial failure rate model (Atwood, "The binomial failure rate common cause model",
+ * Technometrics 28, 1986).
+ */
+function addShocks(
+  compilation: Compilation,
+  shared: SharedGroup,
+  group: CommonCauseGroup,
+  path: KeyPath,
+): void {
+  const { shocks } = shared.hits;
+  if (shocks === undefined) return;
+  const { mtbf, chance, lethal } = shocks;
+  const add = (kind: string, at: KeyPath, meanInterval: number, hit: number) => {
+    compilation.checkLifetime(at, meanInterval);
+    compilation.addCommonCause(path, {
+      name: group.called(kind),
+      cause: compilation.cause(`${shared.cause}, ${kind}`),
+      interval: exponential(meanInterval),
+      processes: group.processes,
+      probability: hit,
+    });
+  };
+  add("shock", [...path, "shocks", "mtbf"], mtbf, chance);
+  if (lethal !== undefined) add("lethal shock", [...path, "shocks", "lethal"], lethal, 1);
+}
+
+/**
+ * Returns the name of the components whose failure mode is at `path`: "rack", "prod", or "prod/esx" for an
+ * instance group or for one of several host groups.
+ */
+export function ownersOf({ scenario }: Compilation, path: KeyPath): string {
+  const [top, name, section, group] = path.map(String);
+  const isOneOfSeveral =
+    top === "clusters" && (section === "instances" || Object.keys(scenario.clusters[name].hosts).length > 1);
+  return isOneOfSeveral ? `${name}/${group}` : name;
+}
+
+/**
+ * Returns the common-cause groups of a failure mode: one group of all its components, or one for each domain
+ * that `among` names.
+ */
+function commonCauseGroups(
+  compilation: Compilation,
+  { processes, hits: { among, beta }, path: failurePath, failure }: SharedGroup,
+  path: KeyPath,
+): CommonCauseGroup[] {
+  const baseName = `${ownersOf(compilation, failurePath)} ${failure}`;
+  if (among === "all") return [{ processes, called: (kind) => `${baseName} ${kind}` }];
+  if (["instance", "service"].includes(compilation.processes[processes[0]].owner)) {
+    const advice =
+      beta === undefined ? 'remove "among"' : `write {${Number((100 * beta).toPrecision(12))}%: all}`;
+    compilation.report(path, `instances and services have no fixed location to group them by; ${advice}`);
+    return [];
+  }
+  const { domains, domainsOfHost } = compilation;
+  const matches = domainMatcher(compilation, among);
+  const enclosing = processes.map((process) => {
+    const { owner, subject } = compilation.processes[process];
+    return [...(owner === "host" ? domainsOfHost[subject] : ancestorsOf(domains, subject))];
+  });
+  const placesOf = enclosing.map((indices) => indices.filter(matches));
+  const at = [...path, "among"];
+  const first = placesOf.map(([place]) => place);
+  const ambiguous = placesOf.filter((places) => places.length > 1).length;
+  checkPlaced(compilation, first, among, at, "members", () => sharedKinds(compilation, enclosing, true));
+  if (ambiguous > 0)
+    compilation.report(at, `${ambiguous} of ${placesOf.length} members are in more than one ${among}`);
+  if (placesOf.some((places) => places.length !== 1)) return [];
+  return [...positionsBy(placesOf, ([place]) => place)].map(([place, members]) => ({
+    processes: members.map((i) => processes[i]),
+    called: (kind) => `${baseName} ${kind} in ${domains[place].name}`,
+  }));
+}

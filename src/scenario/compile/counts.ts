@@ -1,0 +1,82 @@
+/**
+ * Counts the members of groups, including groups that use `per`, such as two switches `per: rack` or a power
+ * supply `per: esx`.
+ */
+import type { DomainSpec } from "../schema/domains.ts";
+import type { HostGroupSpec } from "../schema/hosts.ts";
+import type { Places } from "../schema/places.ts";
+import type { Scenario } from "../schema/scenario.ts";
+import { CHAIN_DEPTH_MAX, MODEL_LIMITS } from "./limits.ts";
+import { type Member, membersOf } from "./members.ts";
+
+/** A host that the scenario declares, before it has an index in the model. */
+export interface DeclaredHost {
+  /** The host's cluster, group and position in the group (from 0), as `hostKey` joins them. */
+  readonly key: string;
+  readonly member: Member;
+  readonly places: Places | undefined;
+}
+
+export function hostKey(cluster: string, group: string, index: number): string {
+  return `${cluster}/${group}/${index}`;
+}
+
+/** The keys of a scenario entry that determine how many members it has. */
+export type Counted = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
+
+/**
+ * Returns the total number of members of `entry`. An unknown name in `per` counts as one and is reported
+ * elsewhere. `visiting` holds the entries that are already being counted, so that a cycle terminates.
+ */
+export function countOf(scenario: Scenario, entry: Counted, visiting: readonly Counted[] = []): number {
+  const { count = 1, in: places, per } = entry;
+  // The count is not rounded, because a team can have a fractional size.
+  if (per === undefined)
+    return (
+      places?.explicit?.reduce(
+        (sum, { members }) => sum + (typeof members === "number" ? members : members.length),
+        0,
+      ) ?? count
+    );
+  const chain = [...visiting, entry];
+  const domains = domainsNamed(scenario, per.name);
+  const parents =
+    domains.length > 0 ? domains : hostGroupsNamed(scenario, per.name).map(({ hosts }) => hosts);
+  let parentCount = 0;
+  for (const parent of parents) {
+    // The model is already too large, and counting further could take practically forever.
+    if (parentCount > MODEL_LIMITS.domains || chain.length > CHAIN_DEPTH_MAX) return Number.POSITIVE_INFINITY;
+    if (!chain.includes(parent)) parentCount += countOf(scenario, parent, chain);
+  }
+  return count * Math.max(1, parentCount);
+}
+
+/** Returns the domain entry named `word`, or else all entries of that kind. */
+function domainsNamed({ domains = {} }: Scenario, word: string): DomainSpec[] {
+  if (Object.hasOwn(domains, word)) return [domains[word]];
+  return Object.values(domains).filter(({ kind }) => kind === word);
+}
+
+/**
+ * Returns the hosts of the group or cluster named `word`, or all hosts for "host", in scenario order. Nested
+ * hosts are excluded. Returns no hosts if `word` also refers to domains.
+ */
+export function hostsNamed(scenario: Scenario, word: string): DeclaredHost[] {
+  if (domainsNamed(scenario, word).length > 0) return [];
+  return hostGroupsNamed(scenario, word).flatMap(({ cluster, group, hosts }) =>
+    membersOf(countOf(scenario, hosts), hosts.in, String).map((member, i) => ({
+      key: hostKey(cluster, group, i),
+      member,
+      places: hosts.in,
+    })),
+  );
+}
+
+function hostGroupsNamed({ clusters }: Scenario, word: string) {
+  return Object.entries(clusters).flatMap(([cluster, { hosts }]) =>
+    Object.entries(hosts)
+      .filter(([group]) => ["host", cluster, group, `${cluster}/${group}`].includes(word))
+      .filter(([, hosts]) => hosts.instances === undefined)
+      .map(([group, hosts]) => ({ cluster, group, hosts })),
+  );
+}

@@ -1,0 +1,145 @@
+/**
+ * Suggestions for a name that does not resolve. Each key has its own grammar (only `needs` takes an amount, only some keys
+ * take a list) and accepts its own kinds of things, so a suggestion is built from what is valid at that key.
+ */
+import { listed, nearest } from "../../text/nearest.ts";
+import { parseUnit } from "../../text/units.ts";
+import type { KeyPath } from "../paths.ts";
+import { kindOfName } from "../schema/kinds.ts";
+import { isAmount, type Phrase, phraseOf } from "../schema/reference.ts";
+
+/** The names that can be suggested at one key of a scenario. */
+export interface Candidates {
+  /** All names of the accepted kinds, without the numbered members of groups. */
+  readonly all: readonly string[];
+  /** The entries of `all` that are valid at the key on their own. */
+  readonly names: readonly string[];
+  /**
+   * Returns the names of the individual components that `name` refers to, or no names if it does not resolve.
+   */
+  membersOf(name: string): readonly string[];
+  /**
+   * Returns whether `names` are valid together at the key. `hasAmount` is true if an amount precedes them.
+   */
+  accepts(names: readonly string[], hasAmount: boolean): boolean;
+  /** Returns whether the components that `name` refers to can be members of a quorum. */
+  canVote(name: string): boolean;
+}
+
+const NONE: Candidates = {
+  all: [],
+  names: [],
+  membersOf: () => [],
+  accepts: () => false,
+  canVote: () => false,
+};
+
+/** Returns the candidates `others`, preceded by the fixed `words`, each of which is valid on its own. */
+export function withWords(words: readonly string[], others: Candidates = NONE): Candidates {
+  return {
+    all: [...words, ...others.all],
+    names: [...words, ...others.names],
+    membersOf: (name) => (words.includes(name) ? [name] : others.membersOf(name)),
+    accepts: (names, hasAmount) =>
+      names.every((name) => words.includes(name)) || others.accepts(names, hasAmount),
+    canVote: others.canVote,
+  };
+}
+
+const LIST_KEYS = ["needs", "in", "to", "fail", "maintain", "quorum", "instances"];
+/**
+ * The keys at which a group means all of its members, so the suggestion for `1 of rack` is `rack-1` and not
+ * `rack`.
+ */
+const MEMBER_KEYS = ["in", "fail", "maintain", "witness", "storage"];
+const MEMBERS_MAX = 5;
+
+/**
+ * Returns a suggestion for the unknown `name` at `path`. If the name is only part of a value, `written` is
+ * the whole value.
+ */
+export function suggestName(name: string, written: string, path: KeyPath, candidates: Candidates): string {
+  const phrase = phraseOf(name) && phraseOf(written);
+  if (phrase === undefined) return nearName(name, candidates);
+  return rephrased(phrase, path, candidates) ?? listed(candidates.names);
+}
+
+/** Returns the names in a phrase with typos corrected, or undefined if any of them matches nothing. */
+export function namesOfPhrase({ names }: Phrase, candidates: Candidates): string[] | undefined {
+  const known = names.flatMap((name) =>
+    candidates.membersOf(name).length > 0 ? name : (corrected(name, candidates) ?? []),
+  );
+  return known.length === names.length ? [...new Set(known)] : undefined;
+}
+
+function nearName(name: string, candidates: Candidates): string {
+  const near = corrected(name, candidates);
+  if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
+  // For `rack-9`, list the members of `rack`. Suggesting the group itself would mean all of them.
+  const group = nearest(name.replace(NUMBERED, ""), candidates.all);
+  const members = group === undefined ? [] : candidates.membersOf(group);
+  const valid = members.filter((member) => candidates.accepts([member], false));
+  return listed(valid.length > 0 ? valid : candidates.names);
+}
+
+const NUMBERED = /[\s-]\d+$/;
+
+/**
+ * Returns the valid name that the misspelled `name` probably means, keeping its cluster prefix and trailing
+ * number.
+ */
+function corrected(name: string, candidates: Candidates): string | undefined {
+  const { names } = candidates;
+  // Try the synonyms of domain kinds first: `az` means `zone`.
+  const kind = /^[a-z]+$/i.test(name) ? kindOfName(name) : undefined;
+  if (kind !== undefined && names.includes(kind)) return kind;
+  const [number = ""] = NUMBERED.exec(name) ?? [];
+  const stem = name.slice(0, name.length - number.length);
+  const cluster = stem.slice(0, stem.indexOf("/") + 1);
+  // A numbered member can be valid at a key where its whole group is not.
+  const stems = number === "" ? names : candidates.all;
+  const short = nearest(stem.slice(cluster.length), stems);
+  const guesses = [
+    ...[short && `${cluster}${short}`, nearest(stem, stems), short].map((near) => near && `${near}${number}`),
+    // A trailing number can also be part of the name of a service or group.
+    nearest(name, number === "" ? [] : names.filter((known) => /\d$/.test(known))),
+  ];
+  return guesses.find((guess) => guess !== undefined && guess !== name && candidates.accepts([guess], false));
+}
+
+function rephrased(phrase: Phrase, path: KeyPath, candidates: Candidates): string | undefined {
+  const names = namesOfPhrase(phrase, candidates);
+  if (names === undefined) return undefined;
+  const isItem = typeof path.at(-1) === "number";
+  const keys = isItem ? path.slice(0, -1) : path;
+  const key = keys[0] === "services" && keys[2] === "quorum" ? "quorum" : String(keys.at(-1));
+  const { amount, duration } = phrase;
+  const members = names.flatMap((name) => candidates.membersOf(name));
+  if (key === "needs" && amount !== undefined) {
+    if (amount === "majority" && path[0] === "services" && names.every(candidates.canVote))
+      return `to require a majority, specify a quorum on the service: quorum: {voters: ${names.join(" + ")}}`;
+    const need = amount === "majority" ? String(Math.floor(members.length / 2) + 1) : amount;
+    if (!candidates.accepts(names, true)) return undefined;
+    const isValid = isAmount(need) && !(Number(need) > members.length);
+    if (isValid) return `write ${need} of ${names.join(" + ")}`;
+    return `the amount must be 1 to ${members.length} or a percentage; to require all, write all of ${names.join(" + ")}`;
+  }
+  const isList = LIST_KEYS.includes(key);
+  const count = amount === "any" || amount === "one" ? 1 : Number(amount);
+  const isPart = MEMBER_KEYS.includes(key) && names.length === 1 && amount !== undefined && amount !== "all";
+  const chosen = isPart && members.length > 1 ? members.slice(0, isList && count > 1 ? count : 1) : names;
+  if (chosen.length > MEMBERS_MAX || !chosen.every((name) => candidates.accepts([name], false)))
+    return undefined;
+  const [first] = chosen;
+  if (duration !== undefined && "value" in parseUnit(duration, "duration") && chosen.length === 1) {
+    if (key === "fail") return `the duration is a separate key; write \`fail: ${first}, for: ${duration}\``;
+    if (key === "needs" && path[0] !== "services")
+      return `set \`lasts: ${duration}\` on the domain, and here write ${first}`;
+  }
+  const rule = `${isList ? "only names are" : "only one name is"} allowed here`;
+  if (chosen.length === 1) return `${rule}: write ${first}`;
+  if (!isList || (count === 1 && key !== "quorum")) return `${rule}: write ${chosen.join(" or ")}`;
+  return isItem
+    ? `each name must be a separate list item: write ${chosen.join(", ")}`
+    : `several names go in a list: write [${chosen.join(", ")}]`;
+}

@@ -1,0 +1,41 @@
+/** Reads the files that the user names, and reports an unreadable file as a one-line ScenarioError. */
+import { ScenarioError } from "./load/problems.ts";
+import { MB, readUserFile, UnreadableFileError } from "./load/read-file.ts";
+
+/** The maximum size of a scenario file, in bytes. */
+export const SCENARIO_MAX = 8 * MB;
+/** The maximum size of a log or other table file, in bytes. */
+export const TABLE_MAX = 100 * MB;
+
+/**
+ * Returns the content of a file or pipe. Throws a ScenarioError if it is unreadable or larger than
+ * `maxBytes`.
+ */
+export function readInputFile(file: string, maxBytes = TABLE_MAX): Buffer {
+  try {
+    return readUserFile(file, maxBytes);
+  } catch (error) {
+    if (!(error instanceof UnreadableFileError)) throw error;
+    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message: error.message }], error.code);
+  }
+}
+
+/** Returns the text of a scenario file or pipe. Throws a ScenarioError if it is unreadable or too large. */
+export function scenarioText(file: string): string {
+  const text = readInputFile(file, SCENARIO_MAX).toString();
+  for (const listener of LISTENERS) listener(file, text);
+  return text;
+}
+
+type Listener = (file: string, text: string) => void;
+
+const LISTENERS = new Set<Listener>();
+
+/**
+ * Calls `listener` with the text of every scenario that is read, until the returned function is called.
+ * Callers need this because a pipe cannot be read a second time.
+ */
+export function onScenarioText(listener: Listener): () => void {
+  LISTENERS.add(listener);
+  return () => LISTENERS.delete(listener);
+}

@@ -1,0 +1,44 @@
+/**
+ * Lists the default failure rates that a scenario uses, because results can depend on them although the user
+ * never chose them.
+ */
+import type { Origin } from "../schema/config-node.ts";
+import type { Resolved } from "./load.ts";
+
+export interface DefaultRate {
+  /** The name of the failure's cause in results, such as "host crash" or "rack outage". */
+  readonly cause: string;
+  /** The rate as text, such as "every 10y" or "5% a year". */
+  readonly rate: string;
+}
+
+const RATE =
+  /^(?:domains\.(?<domain>.+)|clusters\..+\.hosts\..+)\.failures\.(?<failure>.+)\.(?<key>mtbf|afr|chance)$/;
+
+/** The origins that count as the user's choice. Field data applies only if the scenario names it. */
+const CHOSEN: readonly Origin[] = ["set by you", "field data"];
+
+/** Returns the default failure rates of hosts and domains. Returns none if only scripted failures occur. */
+export function defaultRates({ values, scenario }: Pick<Resolved, "values" | "scenario">): DefaultRate[] {
+  if (scenario.only === "script") return [];
+  const rates = values.flatMap(({ path, value, origin }): [string, DefaultRate][] => {
+    const { domain = "host", failure, key } = RATE.exec(path)?.groups ?? {};
+    if (failure === undefined || CHOSEN.includes(origin)) return [];
+    // Skip chances that are not rates: a host that fails to boot only prolongs another outage, and a chance
+    // of 100% only introduces a delayed failure.
+    if (key === "chance" && (domain === "host" || value === "100%")) return [];
+    const cause = `${domain} ${failure}`;
+    // Round to three digits, because a multiplier produces values such as 3.33333y.
+    const short = value.replace(/[\d.]+/, (number) => String(Number(Number(number).toPrecision(3))));
+    return [
+      [
+        cause,
+        {
+          cause,
+          rate: key === "mtbf" ? `every ${short}` : `${short} ${key === "afr" ? "a year" : "of starts"}`,
+        },
+      ],
+    ];
+  });
+  return [...new Map(rates).values()];
+}

@@ -1,0 +1,63 @@
+/**
+ * Redacts error messages about included files. An untrusted scenario can include any file below its folder,
+ * so an error must describe the problem without revealing the file's content.
+ */
+import { type Document, isNode, visit } from "yaml";
+
+const WORD = /[\p{L}\p{N}_](?:[\p{L}\p{N}_.%-]*[\p{L}\p{N}_%])?/gu;
+/**
+ * Matches quoted text, which may have been truncated. It captures " is missing", since a missing key reveals
+ * nothing about the file.
+ */
+const IN_QUOTES = /"(?:[^"\\]|\\.)+?(?:"( is missing)?|\\?\.\.\.)/g;
+/** The minimum length of a word to redact. Shorter words, such as "of" or "2", can occur in any message. */
+const REDACTED_LENGTH_MIN = 4;
+/** The maximum number of keys and values to scan near a problem. A message is too short to quote more. */
+const NEAR_MAX = 200;
+
+/** Caches the words of each document, because one file can have thousands of problems. */
+const VALUES = new WeakMap<Document, ReadonlySet<string>>();
+
+/**
+ * Returns `message` with an ellipsis in place of quoted text, of words from any value in `document`, and of
+ * words from the keys in `nodes`.
+ */
+export function redact(message: string, document: Document, nodes: readonly unknown[]): string {
+  const [values, near] = [valuesOf(document), wordsIn(nodes)];
+  const isWritten = (word: string) => values.has(word) || near.has(word);
+  return message
+    .replace(IN_QUOTES, (whole, isMissing) => (isMissing ? whole : '"…"'))
+    .replace(WORD, (word) => (word.length >= REDACTED_LENGTH_MIN && isWritten(word) ? "…" : word))
+    .replace(/^-?\d\S*/, "…");
+}
+
+/**
+ * Returns the words in all values of `document`. Keys under an anchor count as values, because an alias can
+ * put them anywhere.
+ */
+function valuesOf(document: Document): ReadonlySet<string> {
+  const known = VALUES.get(document);
+  if (known !== undefined) return known;
+  const words = new Set<string>();
+  visit(document, {
+    Scalar(role, { source = "", anchor }, above) {
+      if (
+        role !== "key" ||
+        anchor !== undefined ||
+        above.some((node) => isNode(node) && node.anchor !== undefined)
+      )
+        for (const word of source.match(WORD) ?? []) words.add(word);
+    },
+  });
+  VALUES.set(document, words);
+  return words;
+}
+
+function wordsIn(nodes: readonly unknown[]): ReadonlySet<string> {
+  const texts: string[] = [];
+  for (const node of nodes.filter(isNode))
+    visit(node, {
+      Scalar: (_, { source = "" }) => (texts.push(source) > NEAR_MAX ? visit.BREAK : undefined),
+    });
+  return new Set(texts.join(" ").match(WORD));
+}

@@ -1,0 +1,60 @@
+/**
+ * Finds references to names that a scenario does not define. The compiler normally reports these, but it does
+ * not run after a schema error, so the certain cases are reported here together with those errors.
+ */
+import { nearest } from "../../text/nearest.ts";
+import { isMap, type RawMap } from "../paths.ts";
+import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/config-node.ts";
+import { kindOfName } from "../schema/kinds.ts";
+
+/**
+ * Returns a diagnostic for each name that is certainly undefined. A name that occurs as a key anywhere in
+ * `written` is accepted, because its definition may only be misplaced.
+ */
+export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap): Diagnostic[] {
+  const defined = definedNames(raw);
+  const anywhere = keysIn(written);
+  const known = new Set([...defined, ...anywhere]);
+  const baseNameOf = (name: string) => stem(name.slice(name.lastIndexOf("/") + 1));
+  const unresolved = names.filter(({ name }) => !known.has(baseNameOf(name))).slice(0, SUGGESTIONS_MAX);
+  return unresolved.flatMap(({ name, path }): Diagnostic[] => {
+    const baseName = baseNameOf(name);
+    if (nearest(baseName, defined) === undefined && nearest(baseName, anywhere) !== undefined) return [];
+    // No name is suggested, because the names that are valid at this key are known only after compilation.
+    return [{ path, message: `the name ${JSON.stringify(name)} is not defined` }];
+  });
+}
+
+/**
+ * Returns the stems of all defined names, including those that a platform adds and the kinds of the domains.
+ */
+function definedNames({ people, domains, clusters, changes, services }: RawMap): string[] {
+  const below = (entries: unknown, key: string) =>
+    Object.values(entries ?? {}).map((entry) => (entry as RawMap)[key]);
+  const groups = [below(clusters, "hosts"), below(clusters, "instances"), below(services, "quorum")].flat();
+  const names = [people, domains, clusters, changes, services, ...groups].flatMap((entries) =>
+    Object.keys(entries ?? {}),
+  );
+  const kinds = Object.keys(domains ?? {}).flatMap((name) => kindOfName(name) ?? []);
+  return [...names, ...kinds, "nobody", "controllers"].map(stem);
+}
+
+/**
+ * Returns the stems of all keys at any depth of `value`, and of the member names that are listed under `in`.
+ */
+function keysIn(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(keysIn);
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([key, inner]) => {
+    const members = key === "in" && isMap(inner) ? Object.values(inner).flat() : [];
+    return [key, ...members.flatMap((member) => String(member).split("..")), ...keysIn(inner)].map(stem);
+  });
+}
+
+/**
+ * Returns `name` without its trailing number, so that `rack-2` matches `rack` and `esx05` matches
+ * `esx03..esx09`.
+ */
+function stem(name: string): string {
+  return name.trim().replace(/(?<![\s-])[\s-]*(?<!\d)\d+$/, "");
+}

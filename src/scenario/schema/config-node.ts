@@ -1,0 +1,290 @@
+/**
+ * Defines `ConfigNode`, a position in a scenario that combines the user's value with the defaults beneath it.
+ * Schema types read nodes, and a shared `ReadContext` collects the diagnostics and the origin of each value.
+ */
+import { type DefaultTree, isSourcedDefault, type SourcedDefault } from "../../catalog/sourced-default.ts";
+import { isMap, type KeyPath, pathText, type RawMap } from "../paths.ts";
+
+/** Signals an invalid value, with a message for the user. `ConfigNode.read` catches it and adds the path. */
+export class InvalidValueError extends Error {
+  /** True if the error is in the key and not in its value. */
+  readonly atKey: boolean;
+
+  constructor(message: string, atKey = false) {
+    super(message);
+    this.atKey = atKey;
+  }
+}
+
+/**
+ * Returns whether `parse` finishes without an InvalidValueError. It is used to test a suggestion before
+ * offering it.
+ */
+export function succeeds(parse: () => unknown): boolean {
+  try {
+    parse();
+    return true;
+  } catch (error) {
+    if (error instanceof InvalidValueError) return false;
+    throw error;
+  }
+}
+
+/** A problem at a path in a scenario. With `atKey`, it points at the last key instead of at its value. */
+export interface Diagnostic {
+  readonly path: KeyPath;
+  readonly message: string;
+  readonly atKey?: boolean;
+  /** True if the problem is a key that was valid in version 0.1.0. */
+  readonly isOld?: boolean;
+}
+
+export type Origin = "set by you" | "field data" | "platform default" | "default" | "assumption";
+
+/** An effective value with its origin, as `quorate explain` prints it. */
+export interface ExplainedValue {
+  /** The dotted path of the section that the value belongs to, such as "clusters.prod". */
+  readonly section: string;
+  /** The full dotted path of the value. */
+  readonly path: string;
+  /** The value in scenario syntax. */
+  readonly value: string;
+  readonly origin: Origin;
+  readonly source?: string;
+  /** The description of the setting. */
+  readonly meaning?: string;
+  /** The components that a name resolves to, or the median of an uncertain value. */
+  readonly standsFor?: string;
+}
+
+/** Collects the diagnostics, references and effective values while one scenario is read. */
+export class ReadContext {
+  readonly diagnostics: Diagnostic[] = [];
+  /** The names that the user's values refer to, each with the path of the reference. */
+  readonly names: { readonly name: string; readonly path: KeyPath }[] = [];
+  /** True if this read only tests whether a value would be valid, so that its diagnostics are never shown. */
+  readonly isTrial: boolean;
+  readonly values: ExplainedValue[] = [];
+  /** The effective values in scenario syntax, with every default spelled out. */
+  readonly raw: RawMap = {};
+  /** The number of names that ranges such as `esx03..esx09` have expanded to so far. */
+  expandedNames = 0;
+  /** The whole scenario as the user wrote it. */
+  root: RawMap = {};
+
+  constructor(isTrial = false) {
+    this.isTrial = isTrial;
+  }
+
+  /** Stores an effective `value` at `path` in `raw`, creating maps as needed. */
+  setEffective(path: KeyPath, value: unknown): void {
+    let parent = this.raw;
+    for (const key of path.slice(0, -1)) {
+      if (!isMap(parent[key])) parent[key] = {};
+      parent = parent[key] as RawMap;
+    }
+    // Copy objects so that defaults added below them do not leak into the user's data, which trial reads use
+    // again.
+    parent[path[path.length - 1]] = typeof value === "object" ? structuredClone(value) : value;
+  }
+}
+
+/**
+ * The maximum number of problems that get a suggestion, since computing one can scan all names. Only ten
+ * problems are printed.
+ */
+export const SUGGESTIONS_MAX = 100;
+
+const EXPANDED_NAMES_MAX = 250_000;
+
+export interface Reader<T> {
+  read(node: ConfigNode): T;
+}
+
+/** A position in a scenario, with the value that the user wrote there and the defaults that apply. */
+export class ConfigNode {
+  readonly path: KeyPath;
+  /** The value that the user wrote here, or undefined if there is none. */
+  readonly written: unknown;
+  readonly defaults: SourcedDefault | DefaultTree | undefined;
+  readonly #context: ReadContext;
+  /** The origin to report for `defaults`. */
+  readonly #origin: Origin;
+  readonly #meaning: string | undefined;
+
+  constructor(
+    context: ReadContext,
+    path: KeyPath,
+    written: unknown,
+    defaults?: SourcedDefault | DefaultTree,
+    origin: Origin = "default",
+    meaning?: string,
+  ) {
+    this.#context = context;
+    this.path = path;
+    this.written = written;
+    this.defaults = defaults;
+    this.#origin = origin;
+    this.#meaning = meaning;
+    if (path.length === 0 && isMap(written)) context.root = written;
+  }
+
+  /** The whole scenario as the user wrote it, so that suggestions can use its names. */
+  get root(): RawMap {
+    return this.#context.root;
+  }
+
+  /** The value that the user wrote here, or else the default if that is a single value. */
+  get value(): unknown {
+    return this.written ?? (isSourcedDefault(this.defaults) ? this.defaults.value : undefined);
+  }
+
+  get isAbsent(): boolean {
+    return this.written === undefined && this.defaults === undefined;
+  }
+
+  /**
+   * True if no error has been reported so far, anywhere in the scenario, so the values already read are
+   * reliable.
+   */
+  get hasNoErrors(): boolean {
+    return this.#context.diagnostics.length === 0;
+  }
+
+  /** True if an error reported now could be shown to the user, which makes a suggestion worth computing. */
+  get wantsSuggestion(): boolean {
+    return !this.isTrial && this.#context.diagnostics.length < SUGGESTIONS_MAX;
+  }
+
+  get isTrial(): boolean {
+    return this.#context.isTrial;
+  }
+
+  /** Returns whether `written` would be a valid value of `type` at this node. */
+  accepts(type: Reader<unknown>, written: unknown): boolean {
+    const trial = new ReadContext(true);
+    new ConfigNode(trial, this.path, written, this.defaults, this.#origin).read(type);
+    return trial.diagnostics.length === 0;
+  }
+
+  /**
+   * Returns the child node at `key`. `fallback` is its default if this node's defaults have no entry for the
+   * key.
+   */
+  at(key: string | number, meaning = this.#meaning, fallback?: SourcedDefault): ConfigNode {
+    const defaults = this.#defaultsAt(key);
+    return new ConfigNode(
+      this.#context,
+      [...this.path, key],
+      childOf(this.written, key),
+      defaults ?? fallback,
+      defaults === undefined ? "default" : this.#origin,
+      meaning,
+    );
+  }
+
+  /**
+   * Returns the defaults for the child at `key`. A single default whose value is a map or list is split into
+   * its parts, unless the user wrote a value here, which replaces it entirely.
+   */
+  #defaultsAt(key: string | number): SourcedDefault | DefaultTree | undefined {
+    if (this.defaults === undefined) return undefined;
+    if (!isSourcedDefault(this.defaults))
+      return Object.hasOwn(this.defaults, key) ? this.defaults[key] : undefined;
+    const value = this.written === undefined ? childOf(this.defaults.value, key) : undefined;
+    return value === undefined ? undefined : { ...this.defaults, value: value as SourcedDefault["value"] };
+  }
+
+  /** Returns a copy of this node with other defaults. */
+  withDefaults(defaults: DefaultTree, origin = this.#origin): ConfigNode {
+    return new ConfigNode(this.#context, this.path, this.written, defaults, origin, this.#meaning);
+  }
+
+  /** Returns a copy of this node as if the user had written `written`. */
+  withValue(written: unknown): ConfigNode {
+    return new ConfigNode(this.#context, this.path, written, this.defaults, this.#origin, this.#meaning);
+  }
+
+  /**
+   * Reads this node as `type`. An invalid value adds a diagnostic and returns undefined despite the return
+   * type. This is safe because a scenario with diagnostics is never returned to callers.
+   */
+  read<T>(type: Reader<T>): T {
+    try {
+      if (this.written === null)
+        throw new InvalidValueError(
+          missingSpaceMessage(this.path) ?? "the value is empty; write a value or remove the key",
+        );
+      return type.read(this);
+    } catch (error) {
+      if (!(error instanceof InvalidValueError)) throw error;
+      this.report(error.message, [], error.atKey);
+      return undefined as T;
+    }
+  }
+
+  report(message: string, below: KeyPath = [], atKey = false, isOld = false): void {
+    this.#context.diagnostics.push({ path: [...this.path, ...below], message, atKey, isOld });
+  }
+
+  /** Records that the user's value at this node refers to `name`. */
+  recordReference(name: string): void {
+    if (this.written !== undefined) this.#context.names.push({ name, path: this.path });
+  }
+
+  /**
+   * Counts `count` names that a range is about to expand to. Throws an InvalidValueError if the scenario's
+   * total is too high.
+   */
+  countExpandedNames(count: number): void {
+    this.#context.expandedNames += count;
+    if (this.#context.expandedNames > EXPANDED_NAMES_MAX)
+      throw new InvalidValueError(
+        `name ranges expand to more than ${EXPANDED_NAMES_MAX.toLocaleString("en-US")} names; shorten this range`,
+      );
+  }
+
+  /** Records this node's effective value, formatted as `value`, and its origin for `quorate explain`. */
+  recordValue(value: string): void {
+    const isFromUser = this.written !== undefined || !isSourcedDefault(this.defaults);
+    const { source, isAssumed } = isFromUser ? {} : (this.defaults as Partial<SourcedDefault>);
+    // An empty source marks a neutral default, which has no effect and is not worth listing.
+    if (source === "") return;
+    this.#context.setEffective(this.path, this.value);
+    this.#context.values.push({
+      section: pathText(this.path.slice(0, Math.min(sectionDepth(this.path), this.path.length - 1))),
+      path: pathText(this.path),
+      value,
+      origin: isFromUser ? "set by you" : isAssumed ? "assumption" : this.#origin,
+      ...(source !== undefined && { source }),
+      ...(this.#meaning !== undefined && { meaning: this.#meaning }),
+    });
+  }
+}
+
+/**
+ * Returns an error message if the last key of `path` lacks a space after a colon. YAML reads `count:1` as a
+ * key without a value.
+ */
+export function missingSpaceMessage(path: KeyPath): string | undefined {
+  const [, before, after] = /^(\w+):(.+)$/.exec(String(path.at(-1))) ?? [];
+  return after === undefined
+    ? undefined
+    : `a space is missing after the colon; write \`${before}: ${after}\``;
+}
+
+function childOf(value: unknown, key: string | number): unknown {
+  if (Array.isArray(value)) return value[Number(key)];
+  return isMap(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+}
+
+/** The keys of a cluster or service whose entries each form a separate section in `quorate explain`. */
+const SECTIONS = ["platform", "hosts", "instances", "pools", "policies", "quorum"];
+
+/**
+ * Returns how many leading keys of `path` name its section: two for `domains.rack`, or four for a host or
+ * instance group.
+ */
+function sectionDepth(path: KeyPath): number {
+  return SECTIONS.includes(String(path[2])) ? 4 : 2;
+}

@@ -1,0 +1,339 @@
+/**
+ * Suggests what to write instead of an unknown key. Suggested values are checked against the schema first, so
+ * that following a suggestion does not lead to another error.
+ */
+import { parse } from "yaml";
+import { isSourcedDefault } from "../../catalog/sourced-default.ts";
+import { listed, nearest } from "../../text/nearest.ts";
+import { isMap, pathText, type RawMap, valueAt } from "../paths.ts";
+import type { ConfigNode } from "./config-node.ts";
+import { KINDS, kindOfName } from "./kinds.ts";
+import { flowText, type JsonSchema, type Settings, shortText, type Type } from "./type.ts";
+
+/** The wrong keys that users commonly try, in camelCase, listed under the correct key. */
+export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  cpu: ["vcpu", "vcpus", "cpus"],
+  memory: ["ram", "mem"],
+  network: ["vmotion", "nic", "bandwidth"],
+  copies: ["replicas", "size", "rf", "replicationFactor"],
+  count: ["replicas", "number", "size", "amount"],
+  hosts: ["nodes", "servers", "machines"],
+  instances: ["vms", "guests", "pods"],
+  in: ["affinity", "location", "place", "domain", "on"],
+  apart: ["antiAffinity", "onePer", "failureDomain"],
+  per: ["tenants", "each"],
+  needs: ["depends", "dependsOn", "requires", "power"],
+  spare: ["reserve", "hostFailures", "failover", "spareHosts"],
+  recovery: ["ha"],
+  storage: ["disks", "datastore", "san"],
+  atOnce: ["parallel", "batch", "atATime", "maxUnavailable"],
+  takes: ["during", "duration", "lasts", "each"],
+  for: ["during", "duration", "lasts"],
+  repair: ["for", "lasts", "takes", "during", "duration", "repairTime", "rollback"],
+  lasts: ["runtime", "holds", "grace"],
+  mtbf: ["every", "rate", "frequency", "mttf"],
+  afr: ["rate", "share", "probability"],
+  after: ["within", "delay"],
+  failures: ["fails", "faults"],
+  hits: ["together", "commonCause"],
+  objective: ["sla", "slo"],
+  downtime: ["cost", "downtimeCost", "costPerHour"],
+  people: ["staff", "team", "technicians", "engineers", "operators", "onCall"],
+  response: ["arrival", "reaction"],
+  onCall: ["night", "nights", "oncall", "afterHours"],
+  hours: ["window", "windows", "schedule", "workingHours", "days"],
+  pause: ["bake", "soak", "wait"],
+  noticed: ["detected", "detection", "mttd"],
+  tested: ["test", "tests", "proofTest", "testInterval", "hidden"],
+  script: ["events", "faults", "outages", "replay", "record"],
+  variants: ["compare", "scenarios"],
+};
+
+/** The wrong keys that need more than a rename, listed under an example line that replaces them. */
+export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
+  "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
+  "failures: {part: {afr: 2%, repair: 1d}}": ["disks"],
+  "failures: {bug: {chance: 1%, after: 5m..1h, noticed: 1h, repair: 1h}}": ["bad"],
+  "lifetime: {weibull: {shape: 3, mean: 5y}}": ["weibull", "wear", "ages"],
+  "hosts: {controller: 3}": ["controlPlane", "controllers", "masters"],
+  "instances: {control-plane: 3, worker: 5}": ["kubernetes", "k8s"],
+  "changes: {patches: {to: prod, every: 30d}}": ["patches", "patching", "updates", "upgrades"],
+};
+
+/** The schema reference of the types that take a duration or a distribution. */
+const TIME = "#/$defs/time";
+
+/** The wrong keys that no single line can replace, listed under the explanation to print. */
+const NOTES: Readonly<Record<string, readonly string[]>> = {
+  "a per-host component is a domain: add `domains: {psu: {count: 2, per: esx}}`, and set `needs: 1 of psu` on the hosts":
+    ["psu", "psus", "powerSupply", "powerSupplies", "parts"],
+  "a witness is a domain: add `domains: {small-site: {}}`, and set `quorum: {corosync: [pve, small-site]}` on the service":
+    ["witness", "qdevice", "quorumDevice", "qnetd", "arbiter", "arbitrator", "tiebreaker", "tieBreaker"],
+  "inject a network partition with a script: `script: [{at: 10d, fail: site-2, effect: partitioned, for: 20m}]`":
+    ["between", "connects"],
+  "array controllers are domains: add `domains: {controller: 2}`, and set `needs: 1 of controller` on the array":
+    ["controllers", "controller"],
+  "for identical services, add `services: {tenant: {count: 3}}`, and set `per: tenant` on their instances": [
+    "per",
+  ],
+  "policies are derived from the platform and its options, which `quorate platforms NAME` lists": [
+    "policies",
+  ],
+};
+
+/** Returns a suggestion for the unknown `key` in the map `node`, whose valid keys are `settings`. */
+export function suggestKey(node: ConfigNode, key: string, settings: Settings): string {
+  const known = Object.keys(settings);
+  const correctKey = keyForSynonym(node, key, node.at(key).written, settings);
+  if (correctKey !== undefined) {
+    const value = suggestValue(node.at(correctKey), settings[correctKey].type, node.at(key).written);
+    return value === undefined
+      ? `the key for this is \`${correctKey}\``
+      : `write \`${correctKey}: ${value}\``;
+  }
+  const choice = asChoice(node, key, settings);
+  if (choice !== undefined) return choice;
+  const line = Object.keys(EXAMPLE_LINES).find(
+    (example) => EXAMPLE_LINES[example].includes(camelCase(key)) && isValidLine(node, settings, example),
+  );
+  if (line !== undefined) return `write \`${line.replace("to: prod", `to: ${firstCluster(node)}`)}\``;
+  const note = Object.keys(NOTES).find((explanation) => NOTES[explanation].includes(camelCase(key)));
+  if (note !== undefined) return note;
+  return (
+    asTypo(node, key, settings) ??
+    asNestedKey(node, key, settings) ??
+    asPlace(node, key, settings) ??
+    listed(known)
+  );
+}
+
+/** Returns the name of the scenario's first cluster, for examples that refer to a cluster. */
+export function firstCluster({ root: { clusters } }: ConfigNode): string {
+  return Object.keys(isMap(clusters) ? clusters : {})[0] ?? "prod";
+}
+
+/** Suggests a key with a similar spelling, preferring one that is not set yet and accepts the value. */
+function asTypo(node: ConfigNode, key: string, settings: Settings): string | undefined {
+  const similar = Object.keys(settings).filter((word) => nearest(key, [word]) !== undefined);
+  const unset = similar.filter((word) => node.at(word).written === undefined);
+  const valid = unset.filter((word) => node.at(word).accepts(settings[word].type, node.at(key).written));
+  const word = nearest(key, valid) ?? nearest(key, similar);
+  if (word === undefined) return undefined;
+  const question = `did you mean ${JSON.stringify(word)}?`;
+  if (valid.includes(word)) return question;
+  return `${question} ${unset.includes(word) ? `It takes ${settings[word].type.words}` : "It is already set here"}`;
+}
+
+function isValidLine(node: ConfigNode, settings: Settings, line: string): boolean {
+  const [[word, value]] = Object.entries(parse(line) as RawMap);
+  return settings[word] !== undefined && node.at(word).accepts(settings[word].type, value);
+}
+
+function camelCase(key: string): string {
+  return key.replaceAll(/[\s_-]+(\w)/g, (_, letter: string) => letter.toUpperCase());
+}
+
+/**
+ * Returns the correct key for the synonym `key`, preferring one that accepts the value. For example, `rate`
+ * can mean `mtbf: 2 per year` or `afr: 8%`.
+ */
+function keyForSynonym(
+  node: ConfigNode,
+  key: string,
+  written: unknown,
+  settings: Settings,
+): string | undefined {
+  const words = Object.keys(settings).filter((word) => KEY_SYNONYMS[word]?.includes(camelCase(key)));
+  return words.find((word) => node.accepts(settings[word].type, written)) ?? words[0];
+}
+
+/**
+ * Suggests a fix if `key` is the name of a choice (`masakari: true`) or a setting of the current choice
+ * (`witness: office` next to `storage: vsan`).
+ */
+function asChoice(node: ConfigNode, key: string, settings: Settings): string | undefined {
+  const { written } = node.at(key);
+  for (const [word, { type }] of Object.entries(settings)) {
+    if (type.settings !== undefined || type.each !== undefined) continue;
+    const at = node.at(word);
+    const [chosen = String(at.value), inside = {}] = Object.entries(isMap(at.value) ? at.value : {})[0] ?? [];
+    const possible = (option: string): RawMap[] => [
+      { [option]: written },
+      { [option]: {} },
+      { [chosen]: { ...(inside as RawMap), [option]: written } },
+    ];
+    // A setting that also accepts the nonsense key "?" accepts any key, so it is not a match.
+    const accepted = possible(key).find(
+      (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
+    );
+    if (accepted !== undefined)
+      return `write \`${word}: ${flowText(accepted).replace(/^{(.*): {}}$/, "$1")}\``;
+  }
+  return undefined;
+}
+
+/**
+ * Suggests a fix if `key` belongs at a deeper level. For example, the `mtbf` of a domain belongs in one of
+ * its `failures`.
+ */
+function asNestedKey(node: ConfigNode, key: string, settings: Settings): string | undefined {
+  const { written } = node.at(key);
+  for (const [outer, { type, isRequired }] of Object.entries(settings)) {
+    const { settings: inner = {}, besides = {} } = type.each ?? type;
+    const word = Object.hasOwn(inner, key) ? key : keyForSynonym(node, key, written, inner);
+    if (word === undefined) continue;
+    const parent = node.at(outer);
+    const names = Object.keys(isMap(parent.written) ? parent.written : (parent.defaults ?? {}));
+    const [name = "NAME"] = names.filter((entryName) => entryName !== "from");
+    const entry = type.each === undefined ? parent : parent.at(name);
+    const line = (value: unknown, besides = {}) => {
+      const inside = { [word]: value, ...besides };
+      return `${outer}: ${flowText(type.each === undefined ? inside : { [name]: inside })}`;
+    };
+    if (isRequired) {
+      // The valid keys of a cluster depend on its other keys, so test the suggestion together with those.
+      const rest = isMap(entry.written) ? entry.written : Object.values(parse(exampleOf(type) ?? "{}"))[0];
+      const validValue = [written, withCorrectKeys(node, inner[word].type, written)].find((candidate) =>
+        parent.accepts(type, { [name]: { ...(rest as RawMap), [word]: candidate } }),
+      );
+      return validValue === undefined
+        ? `this key belongs at ${pathText([...entry.path, word])}`
+        : `write \`${line(validValue)}\``;
+    }
+    const value = suggestValue(entry.at(word), inner[word].type, written);
+    const fullLine = line(value, entry.isAbsent ? besides : {});
+    if (value !== undefined && isValidLine(node, settings, fullLine)) return `write \`${fullLine}\``;
+  }
+  return undefined;
+}
+
+/**
+ * Suggests a fix if `key` is a kind of domain, such as `rack` or `zone`. Those are declared under `domains`
+ * and referred to by name.
+ */
+function asPlace(node: ConfigNode, key: string, settings: Settings): string | undefined {
+  const kind = kindOfName(key);
+  if (kind === undefined) return undefined;
+  const { written } = node.at(key);
+  // A `battery` key on a battery most likely means its ride-through time.
+  const isItself = settings.lasts !== undefined && kindOfName(String(node.path.at(-1))) === kind;
+  if (isItself && node.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
+  const isPlace = KINDS[kind].isPlace === true;
+  // On a domain, a number of racks describes its contents and not its location.
+  if (isPlace && settings.in !== undefined && (node.path[0] !== "domains" || isName(written))) {
+    const { domains } = node.root;
+    const declared = Object.entries(isMap(domains) ? domains : {});
+    const isDeclared = declared.some(
+      ([name, entry]) => (valueAt(entry, ["kind"]) ?? kindOfName(name)) === kind,
+    );
+    const namesOneDomain = isName(written) && (isDeclared || kindOfName(written) === kind);
+    const line = namesOneDomain
+      ? `in: ${written}`
+      : `${settings.spread === undefined ? "in" : "spread"}: ${kind}`;
+    if (isDeclared) return `write \`${line}\``;
+    const domain = namesOneDomain ? `${written}: {}` : `${kind}: {}`;
+    return `no ${kind} is defined; add \`domains: {${domain}}\`, and place hosts or domains there with \`in\``;
+  }
+  const names = isMap(written) ? Object.keys(written) : [written].flat().filter(isName);
+  const isNamed = names.length > 0 && (!isMap(written) || names.every((name) => kindOfName(name) === kind));
+  const declarations = names.map(
+    (name) => `${name}: ${kindOfName(name) === kind ? "{}" : `{kind: ${kind}}`}`,
+  );
+  const number = isMap(written) ? written.count : written;
+  const count = Number.isInteger(number) && Number(number) > 0 ? number : "{}";
+  const domains = isNamed ? declarations.join(", ") : `${kind}: ${count}`;
+  return `write \`domains: {${domains}}\`${settings.domains === undefined ? " at the top level" : ""}`;
+}
+
+const isName = (written: unknown): written is string =>
+  typeof written === "string" && /^[a-z][\w-]*$/i.test(written);
+
+/**
+ * The maximum length of a suggested value, in characters. A longer one would be cut off when the message is
+ * printed.
+ */
+const LINE_MAX = 250;
+
+/**
+ * Returns a valid value of `type` to suggest: `written` itself, `written` with its keys corrected, or else an
+ * example.
+ */
+function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): string | undefined {
+  // Do not use examples of names or locations, because they would refer to nothing in this scenario.
+  const example = /^a (name|location)\b/.test(type.words) ? undefined : exampleOf(type);
+  const possible = [written, withCorrectKeys(node, type, written), example && parse(example)];
+  const accepted = possible.find((candidate) => candidate !== undefined && node.accepts(type, candidate));
+  const text = accepted === undefined ? undefined : flowText(accepted);
+  return text !== undefined && text.length <= LINE_MAX ? text : undefined;
+}
+
+/**
+ * Wraps `written` in a map under the name of the only default entry, or under an example name: `5` becomes
+ * `{esx: 5}`.
+ */
+function underName({ defaults, path, root }: ConfigNode, { words }: Type<unknown>, written: unknown): RawMap {
+  const [, typical = "NAME"] = /such as \{([\w-]+)/.exec(words) ?? [];
+  // An instance group cannot have the name of a host group in the same cluster.
+  const isTaken =
+    path[2] === "instances" && valueAt(root, [...path.slice(0, 2), "hosts", typical]) !== undefined;
+  const example = isTaken ? `${typical}-vm` : typical;
+  const known = isSourcedDefault(defaults) ? [] : Object.keys(defaults ?? {});
+  return { [known.length === 1 ? known[0] : example]: written };
+}
+
+/**
+ * Returns `written` with synonyms replaced by the correct keys and a missing entry name added. For example,
+ * `{every: 2y, for: 1h}` becomes `{mtbf: 2y, repair: 1h}`.
+ */
+export function withCorrectKeys(node: ConfigNode, type: Type<unknown>, written: unknown): unknown {
+  const { settings, each } = type;
+  if (!isMap(written)) return each === undefined ? written : underName(node, type, written);
+  if (each !== undefined && settings === undefined) {
+    const entry = withCorrectKeys(node, each, written);
+    return isMap(entry) && Object.keys(entry).every((key) => each.settings?.[key])
+      ? underName(node, type, entry)
+      : undefined;
+  }
+  return Object.fromEntries(
+    Object.entries(written).map(([key, value]) => [
+      settings?.[key] === undefined ? (keyForSynonym(node, key, value, settings ?? {}) ?? key) : key,
+      value,
+    ]),
+  );
+}
+
+/** Returns an example value of a type as text, or undefined if it has no typical value. */
+export function exampleOf({ words, schema }: Type<unknown>): string | undefined {
+  const typical = /such as ([[{].*[\]}])/.exec(words)?.[1] ?? exampleIn(schema);
+  return typical === undefined ? undefined : shortText(typical);
+}
+
+function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: JsonSchema): unknown {
+  if ($ref === TIME) return "4h";
+  if (Array.isArray(anyOf)) return exampleIn(anyOf[0]);
+  if (type === "boolean") return true;
+  if ([type].flat().includes("number") || type === "integer") return Math.max(1, Number(minimum));
+  const [first] = (examples ?? words ?? []) as readonly unknown[];
+  return first;
+}
+
+/**
+ * Returns a suggestion for a single value that was written in place of a map, using the keys that accept the
+ * value.
+ */
+export function suggestMap(node: ConfigNode, type: Type<unknown>): string | undefined {
+  const { settings = {}, besides = {} } = type;
+  const takes = (written: unknown) => (key: string) => node.accepts(type, { ...besides, [key]: written });
+  // Ignore keys that accept any text, because a match with them reveals nothing about the intent.
+  const keys = Object.keys(settings)
+    .filter(takes(node.written))
+    .filter((key) => !takes("?")(key));
+  // Suggest all keys of the same type, since `overcommit: 2` means both CPU and memory. Durations are the
+  // exception, because two durations of one entry mean different things.
+  const sameType = keys.filter(
+    (key, i) =>
+      i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),
+  );
+  const values = Object.fromEntries(sameType.map((key) => [key, node.written]));
+  return keys.length === 0 ? undefined : `expected a map; write ${flowText({ ...values, ...besides })}`;
+}

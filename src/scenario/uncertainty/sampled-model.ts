@@ -1,0 +1,16 @@
+/** Compiles the model for one sample of a scenario's uncertain parameters. */
+import type { Model } from "../../model/model.ts";
+import { quantileLevelsOf } from "../../model/uncertain-parameters.ts";
+import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { compileFixed } from "../compile/compile.ts";
+import { readScenario } from "../load/load.ts";
+
+/**
+ * Returns the model that `replication` simulates, with its parameter sample filled in. Returns `model` itself
+ * if it has no uncertain parameters.
+ */
+export function sampledModel(model: Model, seed: string, replication: number): Model {
+  if (model.unknowns === undefined) return model;
+  const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleOf(replication)];
+  return compileFixed(readScenario(model.unknowns.written, { levelOf }));
+}

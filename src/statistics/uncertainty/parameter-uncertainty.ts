@@ -1,0 +1,169 @@
+/**
+ * Propagates parameter (epistemic) uncertainty into intervals by two-level Monte Carlo. An estimate is the
+ * mean over all parameter samples, and its interval covers the statistic's value under the true, unknown
+ * parameters. The interval methods take a `pooled` interval, computed as if all replications had the same
+ * parameters, and return it unchanged if no parameter is uncertain. Each parameter sample's replications are
+ * split into two halves; see parameter-samples.ts.
+ */
+import { normalCdf, normalQuantile } from "../distributions.ts";
+import { clampInterval, type Interval } from "../interval.ts";
+import { momentsOf, variance } from "../moments.ts";
+import { byHalf } from "./parameter-samples.ts";
+import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
+
+/**
+ * The minimum number of halves (two per parameter sample) needed to estimate the variation between samples.
+ */
+const HALVES_MIN = 8;
+
+/**
+ * The assumed maximum number of influential uncertain parameters. Sampling error affects the estimated effect
+ * of each as much as it affects the mean, so each adds one sampling variance to the interval.
+ */
+const MAX_INFLUENTIAL_INPUTS = 3;
+
+/**
+ * The contribution of one uncertain parameter to a statistic, which shows the value of knowing it exactly.
+ */
+export interface ParameterContribution {
+  readonly input: string;
+  /** The share of the variance due to parameter uncertainty that this parameter explains alone. */
+  readonly share: number;
+  /** The statistic's estimate and interval if this parameter is fixed at its median. */
+  readonly given: Interval;
+}
+
+export class ParameterUncertainty {
+  readonly inputs: readonly string[];
+  readonly #scores: readonly Float64Array[];
+
+  /**
+   * `levels` maps each uncertain parameter to its cumulative probability, in (0, 1), in each parameter
+   * sample.
+   */
+  constructor(levels: ReadonlyMap<string, Float64Array> = new Map()) {
+    this.inputs = [...levels.keys()];
+    this.#scores = [...levels.values()].map((probabilities) => probabilities.map(normalQuantile));
+  }
+
+  get isNone(): boolean {
+    return this.inputs.length === 0;
+  }
+
+  /**
+   * Widens `pooled` by parameter uncertainty, for a statistic proportional to the mean of `values` (one
+   * non-negative value per replication). The bounds are clamped to [0, `highest`].
+   */
+  mean(pooled: Interval, values: Float64Array, highest = Infinity): Interval {
+    return this.isNone
+      ? pooled
+      : clampInterval(this.fromHalves(pooled, halvesOf(pooled, values)), 0, highest);
+  }
+
+  /**
+   * Widens `pooled` by parameter uncertainty, for the ratio of the sum of `parts` to the sum of `wholes` (one
+   * value of each per replication). The bounds are clamped to [0, `highest`].
+   */
+  ratio(pooled: Interval, parts: Float64Array, wholes: Float64Array, highest = Infinity): Interval {
+    if (this.isNone) return pooled;
+    const whole = byHalf(wholes);
+    const halves = byHalf(parts).map((part, half) => part / whole[half]);
+    return clampInterval(this.fromHalves(pooled, halves), 0, highest);
+  }
+
+  /**
+   * Widens `pooled` by parameter uncertainty, for any statistic. `halfValues` holds its value in each half of
+   * each parameter sample's replications, or NaN where it was not observed.
+   */
+  fromHalves(pooled: Interval, halfValues: Float64Array): Interval {
+    if (this.isNone || !Number.isFinite(pooled.estimate)) return pooled;
+    if (halfValues.length < HALVES_MIN)
+      return { ...pooled, lower: -Infinity, upper: Infinity, method: "too few worlds: no interval" };
+    const halves = halfValues.map((value) => (Number.isFinite(value) ? value : pooled.estimate));
+    if (halves.every((value) => value === halves[0])) return pooled;
+    const bounds = new ShrunkenMeans(this.#scores, halves).bounds(pooled.confidence);
+    return this.#withSamplingError(pooled.estimate, bounds, samplingErrorOf(pooled, halves));
+  }
+
+  /**
+   * Returns the interval for the mean over all parameter samples. It reflects only sampling error, so it
+   * narrows with more replications. `values` holds one value per replication.
+   */
+  samplingError(pooled: Interval, values: Float64Array): Interval {
+    return this.isNone ? pooled : samplingErrorOf(pooled, byHalf(values));
+  }
+
+  /**
+   * Returns each uncertain parameter's contribution to the mean of `values` (one per replication), largest
+   * first.
+   */
+  contributions(pooled: Interval, values: Float64Array): ParameterContribution[] {
+    if (this.isNone || values.length < HALVES_MIN || pooled.estimate === 0) return [];
+    const halves = halvesOf(pooled, values);
+    const means = new ShrunkenMeans(this.#scores, halves);
+    return this.inputs
+      .flatMap((input, i) => {
+        const rest = means.given(i, pooled.confidence);
+        if (rest === undefined) return [];
+        const given = this.#withSamplingError(
+          Math.max(0, rest.estimate),
+          rest.bounds,
+          samplingErrorOf(pooled, halves),
+        );
+        return { input, share: means.shareOf(i), given: clampInterval(given, 0, Infinity) };
+      })
+      .sort((a, b) => b.share - a.share);
+  }
+
+  /**
+   * Returns the probability, over parameter uncertainty, that the true mean of `values` (one per replication)
+   * is below `level`. Returns NaN if no parameter is uncertain or there are too few replications.
+   */
+  chanceBelow(level: number, values: Float64Array): number {
+    if (this.isNone || values.length < HALVES_MIN) return Number.NaN;
+    const halves = byHalf(values);
+    const { noises } = sampleMeansOf(halves);
+    const error = Math.sqrt(momentsOf(noises).mean / noises.length);
+    const chanceOf = (mean: number) => (error > 0 ? normalCdf((level - mean) / error) : Number(mean < level));
+    return momentsOf(new ShrunkenMeans(this.#scores, halves).values.map(chanceOf)).mean;
+  }
+
+  /** Widens the bounds from parameter uncertainty by the sampling error, adding the two variances. */
+  #withSamplingError(estimate: number, [lower, upper]: [number, number], sampling: Interval): Interval {
+    const times = 1 + Math.min(this.inputs.length, MAX_INFLUENTIAL_INPUTS);
+    const margin = (parameterMargin: number, samplingMargin: number) =>
+      Math.sqrt(Math.max(0, parameterMargin) ** 2 + times * samplingMargin ** 2);
+    return {
+      ...sampling,
+      estimate,
+      lower: estimate - margin(estimate - lower, sampling.estimate - sampling.lower),
+      upper: estimate + margin(upper - estimate, sampling.upper - sampling.estimate),
+      method: `range over the inputs that are not known, and luck: ${sampling.method}`,
+    };
+  }
+}
+
+export const NO_UNCERTAINTY = new ParameterUncertainty();
+
+/**
+ * Returns the mean of `values` in each half of each parameter sample, rescaled to the unit of the estimate.
+ */
+function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
+  const factor = estimate / (momentsOf(values).mean || 1);
+  return byHalf(values).map((value) => value * factor);
+}
+
+/**
+ * Narrows `pooled` to sampling error alone. Its width reflects all variance among `halves`, but only the
+ * variance between the two halves of one parameter sample is sampling error.
+ */
+function samplingErrorOf(pooled: Interval, halves: Float64Array): Interval {
+  const { estimate, lower, upper } = pooled;
+  const widthRatio = Math.sqrt(
+    (2 * momentsOf(sampleMeansOf(halves).noises).mean) / variance(momentsOf(halves)),
+  );
+  if (!(widthRatio < 1)) return pooled;
+  const narrowed = (bound: number) =>
+    Number.isFinite(bound) ? estimate + widthRatio * (bound - estimate) : bound;
+  return { ...pooled, lower: narrowed(lower), upper: narrowed(upper) };
+}

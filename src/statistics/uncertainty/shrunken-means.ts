@@ -1,0 +1,133 @@
+/**
+ * Estimates a statistic's true mean under each parameter sample by constrained empirical Bayes shrinkage (T.
+ * A. Louis, J. Am. Stat. Assoc. 79 (1984) 393-398). Observed means vary with both parameter uncertainty and
+ * sampling error. The component that a regression on the parameters explains is kept, and the residuals are
+ * shrunk until their variance excludes the sampling error. More replications mean less shrinkage, so in the
+ * limit the form of the regression does not matter.
+ */
+
+import { studentQuantile } from "../distributions.ts";
+import { momentsOf, variance } from "../moments.ts";
+import { exp, log } from "../numerics/elementary.ts";
+import { fitResponseSurface } from "./response.ts";
+
+/**
+ * The relative sampling variance up to which means are analyzed on the log scale. Above it, sampling error
+ * would give the logarithms a spurious tail.
+ */
+const LOG_SCALE_MAX_VARIANCE = 0.2;
+
+/**
+ * The number of standard errors by which the residual variance must exceed the sampling variance for any of
+ * the residuals to be kept.
+ */
+const SIGNIFICANCE_MARGIN = 1.5;
+
+/**
+ * The upper quartile of the standard normal distribution. Half of all parameter samples have a smaller
+ * absolute normal score.
+ */
+const NORMAL_QUARTILE = 0.6745;
+
+export class ShrunkenMeans {
+  readonly #scores: readonly Float64Array[];
+  /**
+   * The common sign (1 or -1) of the means if they are stored as logarithms, or 0 if they are stored
+   * directly.
+   */
+  readonly #sign: number;
+  /** The shrunken mean of each parameter sample, on the log scale unless `#sign` is 0. */
+  readonly #shrunken: Float64Array;
+  /** The fitted effect of each parameter on the mean, indexed by parameter and then parameter sample. */
+  readonly #effects: readonly Float64Array[];
+
+  /**
+   * `scores` holds normal scores, indexed by parameter and then parameter sample. `halves` holds the
+   * statistic's value in both halves of each sample's replications, for at least two samples.
+   */
+  constructor(scores: readonly Float64Array[], halves: Float64Array) {
+    const { means, noises } = sampleMeansOf(halves);
+    const relative = momentsOf(noises.map((noise, sample) => noise / means[sample] ** 2)).mean;
+    const isLog = relative < LOG_SCALE_MAX_VARIANCE && means.every((mean) => mean * means[0] > 0);
+    const noise = isLog ? relative : momentsOf(noises).mean;
+    // Sampling error biases a logarithm downward by half its variance, so add that back.
+    const scaledMeans = isLog ? means.map((mean) => log(Math.abs(mean)) + noise / 2) : means;
+    const { effects, residuals, unexplained } = fitResponseSurface(scores, scaledMeans);
+    const isSignificant = unexplained > noise * (1 + (2 * SIGNIFICANCE_MARGIN) / Math.sqrt(means.length));
+    const residualScale = isSignificant ? Math.sqrt(1 - noise / unexplained) : 0;
+    this.#scores = scores;
+    this.#sign = isLog ? Math.sign(means[0]) : 0;
+    this.#shrunken = scaledMeans.map((mean, sample) => mean - (1 - residualScale) * residuals[sample]);
+    this.#effects = effects;
+  }
+
+  /** The estimated true mean under each parameter sample, on the original scale. */
+  get values(): Float64Array {
+    return this.#shrunken.map((shrunken) => this.#valueOf(shrunken));
+  }
+
+  /**
+   * Returns a prediction interval for the true mean under a new parameter sample. It uses order statistics,
+   * widened by Student's t if there are too few samples for the requested `confidence`.
+   */
+  bounds(confidence: number): [number, number] {
+    const sorted = this.#shrunken.toSorted();
+    const last = sorted.length - 1;
+    const position = ((1 - confidence) / 2) * (sorted.length + 1) - 1;
+    if (position >= 0)
+      return this.#toBounds(interpolate(sorted, position), interpolate(sorted, last - position));
+    const [lower, upper] = predictionInterval(sorted, confidence);
+    return this.#toBounds(Math.min(lower, sorted[0]), Math.max(upper, sorted[last]));
+  }
+
+  /**
+   * Returns the estimate and prediction interval if parameter `input` is fixed at its median. Returns
+   * undefined if fewer than two parameter samples are near that median.
+   */
+  given(input: number, confidence: number): { estimate: number; bounds: [number, number] } | undefined {
+    const near = this.#shrunken
+      .map((shrunken, sample) => shrunken - this.#effects[input][sample])
+      .filter((_, sample) => Math.abs(this.#scores[input][sample]) < NORMAL_QUARTILE);
+    if (near.length < 2) return undefined;
+    const estimate = momentsOf(near.map((shrunken) => this.#valueOf(shrunken))).mean;
+    return { estimate, bounds: this.#toBounds(...predictionInterval(near, confidence)) };
+  }
+
+  /** Returns the share of the variance of the shrunken means that parameter `input` explains alone. */
+  shareOf(input: number): number {
+    const explained = variance(momentsOf(this.#effects[input]));
+    return explained === 0 ? 0 : Math.min(1, explained / variance(momentsOf(this.#shrunken)));
+  }
+
+  #toBounds(first: number, second: number): [number, number] {
+    const ends = [this.#valueOf(first), this.#valueOf(second)];
+    return [Math.min(...ends), Math.max(...ends)];
+  }
+
+  #valueOf(shrunken: number): number {
+    return this.#sign === 0 ? shrunken : this.#sign * exp(shrunken);
+  }
+}
+
+/**
+ * Returns each parameter sample's mean over its two `halves`, and in `noises` that mean's sampling variance.
+ */
+export function sampleMeansOf(halves: Float64Array): { means: Float64Array; noises: Float64Array } {
+  const samples = new Float64Array(Math.floor(halves.length / 2));
+  return {
+    means: samples.map((_, sample) => (halves[2 * sample] + halves[2 * sample + 1]) / 2),
+    noises: samples.map((_, sample) => (halves[2 * sample] - halves[2 * sample + 1]) ** 2 / 4),
+  };
+}
+
+function interpolate(sorted: Float64Array, position: number): number {
+  const below = Math.floor(position);
+  return sorted[below] + (position - below) * (sorted[Math.ceil(position)] - sorted[below]);
+}
+
+function predictionInterval(values: Float64Array, confidence: number): [number, number] {
+  const moments = momentsOf(values);
+  const deviation = Math.sqrt(variance(moments) * (1 + 1 / values.length));
+  const margin = studentQuantile((1 + confidence) / 2, values.length - 1) * deviation;
+  return [moments.mean - margin, moments.mean + margin];
+}

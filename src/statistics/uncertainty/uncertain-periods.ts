@@ -1,0 +1,129 @@
+/**
+ * Estimates the distribution of a single year's downtime under parameter uncertainty, with Quenouille's
+ * jackknife. A parameter sample with a high failure rate has it all year, so bad years are more frequent than
+ * at the mean rate. Years are therefore synthesized separately in each half of each parameter sample's
+ * replications, and then mixed.
+ */
+import { availabilityInterval } from "../availability.ts";
+import { countsUpTo } from "../clustered.ts";
+import type { Interval } from "../interval.ts";
+import { momentsOf } from "../moments.ts";
+import { complementInterval } from "../nines.ts";
+import { type PeriodData, Periods } from "../periods.ts";
+import { byHalf, rowsByHalf } from "./parameter-samples.ts";
+import type { ParameterUncertainty } from "./parameter-uncertainty.ts";
+
+/** The lower end of the quantile search, as a fraction of the largest possible amount. */
+const SEARCH_FLOOR = 1e-10;
+/** The quantile search stops when its upper and lower ends are within this ratio. */
+const SEARCH_RATIO = 1.001;
+
+/**
+ * Estimates the distribution of a single period's downtime like `Periods`, but mixed over parameter samples.
+ */
+export class UncertainPeriods {
+  readonly #data: PeriodData;
+  readonly #highest: number;
+  readonly #uncertainty: ParameterUncertainty;
+  /**
+   * One estimator for each half of each parameter sample. It is empty if there are no importance-sampling
+   * episodes, in which case periods are simply counted.
+   */
+  readonly #halves: readonly Periods[];
+  readonly #samples: readonly Periods[];
+
+  constructor(data: PeriodData, highest: number, uncertainty: ParameterUncertainty) {
+    this.#data = data;
+    this.#highest = highest;
+    this.#uncertainty = uncertainty;
+    const periodsOf = (halves: number) =>
+      data.episodes.amounts.length === 0
+        ? []
+        : splitByHalves(data, halves).map((subset) => new Periods(subset, highest));
+    this.#halves = periodsOf(1);
+    this.#samples = periodsOf(2);
+  }
+
+  upTo(level: number, confidence: number): Interval {
+    return complementInterval(this.#interval(this.#above(level, "shareAt"), confidence));
+  }
+
+  quantile(probability: number, confidence: number): Interval {
+    const intervalAt = (level: number) => this.#interval(this.#above(level), confidence);
+    const bound = (end: "lower" | "upper") =>
+      this.#lowestLevel((level) => intervalAt(level)[end] <= 1 - probability);
+    const estimate = this.levelOf(probability);
+    return { ...intervalAt(estimate), estimate, lower: bound("lower"), upper: bound("upper") };
+  }
+
+  levelOf(share: number): number {
+    return this.#lowestLevel((level) => momentsOf(this.#above(level)).mean <= 1 - share);
+  }
+
+  /** Returns the share of periods whose amount exceeds `level`, for each half of each parameter sample. */
+  #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
+    const { seen, histories } = this.#data;
+    const size = seen.length / histories;
+    const shares =
+      this.#halves.length === 0
+        ? byHalf(Float64Array.from(countsUpTo(seen, size, level), (count) => count / size))
+        : this.#jackknifed((periods) => periods[method](level));
+    return shares.map((share) => Math.min(1, Math.max(0, 1 - share)));
+  }
+
+  /**
+   * Returns `shareOf` for each half, corrected by Quenouille's jackknife. Sampling error in a rate also
+   * produces bad years, and that bias is twice as large in a half as in a whole parameter sample, so it can
+   * be subtracted.
+   */
+  #jackknifed(shareOf: (periods: Periods) => number): Float64Array {
+    const samples = this.#samples.map(shareOf);
+    return Float64Array.from(this.#halves, shareOf).map(
+      (share, half, shares) => 2 * samples[half >> 1] - (shares[half ^ 1] ?? share),
+    );
+  }
+
+  #interval(shares: Float64Array, confidence: number): Interval {
+    const interval = this.#uncertainty.mean(availabilityInterval(shares, confidence), shares, 1);
+    return { ...interval, observations: this.#data.histories };
+  }
+
+  #lowestLevel(isEnough: (level: number) => boolean): number {
+    if (isEnough(0)) return 0;
+    let [below, above] = [SEARCH_FLOOR * this.#highest, this.#highest];
+    while (above > SEARCH_RATIO * below) {
+      const level = Math.sqrt(below * above);
+      if (isEnough(level)) above = level;
+      else below = level;
+    }
+    return above;
+  }
+}
+
+/**
+ * Splits the data into subsets that each cover `halves` halves of parameter samples. Episodes keep their
+ * original replication numbers, so a subset supports point estimates but not intervals.
+ */
+function splitByHalves({ seen, histories, length, episodes }: PeriodData, halves: number): PeriodData[] {
+  const size = seen.length / histories;
+  const periods = rowsByHalf(
+    seen.map((_, period) => Math.floor(period / size)),
+    histories,
+  );
+  const episodeRows = rowsByHalf(episodes.histories, histories);
+  return Array.from({ length: Math.ceil(periods.length / halves) }, (_, subset) => {
+    const picked = (values: Float64Array, rows = episodeRows) =>
+      Float64Array.from(rows.slice(subset * halves, (subset + 1) * halves).flat(), (row) => values[row]);
+    const subsetSeen = picked(seen, periods);
+    return {
+      seen: subsetSeen,
+      histories: subsetSeen.length / size,
+      length,
+      episodes: {
+        amounts: picked(episodes.amounts),
+        weights: picked(episodes.weights),
+        histories: picked(episodes.histories),
+      },
+    };
+  });
+}

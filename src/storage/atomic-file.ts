@@ -1,0 +1,127 @@
+import { randomBytes } from "node:crypto";
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
+import { dirname } from "node:path";
+import { codeOf, onDisk } from "./results-error.ts";
+
+/** The size of the write buffer, in bytes. */
+const BUFFER_SIZE = 1 << 18;
+
+const TEMPORARY = /\.[0-9a-f]{8}\.tmp$/;
+
+/**
+ * A file that is written under a new temporary name and renamed once it is fully on disk, so that writes
+ * never follow a symbolic link. Every failure throws a ResultsError and leaves an existing file unchanged.
+ * Call `abort` to remove the temporary file.
+ */
+export class AtomicFile {
+  readonly path: string;
+  readonly #temporary: string;
+  readonly #buffer = Buffer.allocUnsafe(BUFFER_SIZE);
+  #descriptor: number;
+  #buffered = 0;
+  #written = 0;
+
+  constructor(path: string) {
+    this.path = path;
+    this.#temporary = `${path}.${randomBytes(4).toString("hex")}.tmp`;
+    this.#descriptor = onDisk(path, "written", () => openSync(this.#temporary, "wx"));
+  }
+
+  /** The number of bytes written so far, including buffered bytes. */
+  get bytes(): number {
+    return this.#written + this.#buffered;
+  }
+
+  /** Appends bytes, or text in UTF-8. */
+  write(content: Uint8Array | string): void {
+    const bytes = typeof content === "string" ? Buffer.from(content) : content;
+    if (this.#buffered + bytes.length > BUFFER_SIZE) this.#flush();
+    if (bytes.length > BUFFER_SIZE) this.#toDisk(bytes);
+    else {
+      this.#buffer.set(bytes, this.#buffered);
+      this.#buffered += bytes.length;
+    }
+  }
+
+  /** Flushes the file to disk with fsync and closes it. The file keeps its temporary name until `rename`. */
+  finish(): void {
+    this.#flush();
+    onDisk(this.path, "written", () => {
+      fsyncSync(this.#descriptor);
+      this.#close();
+    });
+  }
+
+  /** Moves the finished file to its final path, replacing any file or symbolic link there. */
+  rename(): void {
+    onDisk(this.path, "written", () => renameSync(this.#temporary, this.path));
+  }
+
+  /**
+   * Removes the temporary file, and may be called at any time. Errors are ignored, so that they do not hide
+   * the error that led to the abort.
+   */
+  abort(): void {
+    for (const step of [() => this.#close(), () => rmSync(this.#temporary, { force: true })]) {
+      try {
+        step();
+      } catch {}
+    }
+  }
+
+  #flush(): void {
+    this.#toDisk(this.#buffer.subarray(0, this.#buffered));
+    this.#buffered = 0;
+  }
+
+  #toDisk(bytes: Uint8Array): void {
+    onDisk(this.path, "written", () => {
+      for (let done = 0; done < bytes.length; ) done += writeSync(this.#descriptor, bytes, done);
+    });
+    this.#written += bytes.length;
+  }
+
+  #close(): void {
+    const descriptor = this.#descriptor;
+    this.#descriptor = -1;
+    if (descriptor >= 0) closeSync(descriptor);
+  }
+}
+
+/**
+ * Writes a file atomically and durably, so that it survives a power loss. Throws a ResultsError on failure.
+ */
+export function writeAtomically(path: string, contents: Iterable<Uint8Array | string>): void {
+  const file = new AtomicFile(path);
+  try {
+    for (const content of contents) file.write(content);
+    file.finish();
+    file.rename();
+  } catch (error) {
+    file.abort();
+    throw error;
+  }
+  syncFolder(dirname(path));
+}
+
+/** Flushes the entries of a folder to disk with fsync, if the system supports that. */
+export function syncFolder(folder: string): void {
+  onDisk(folder, "written", () => {
+    try {
+      const descriptor = openSync(folder, "r");
+      try {
+        fsyncSync(descriptor);
+      } finally {
+        closeSync(descriptor);
+      }
+    } catch (error) {
+      // Windows and some network file systems cannot sync a folder.
+      if (!["EISDIR", "EPERM", "EINVAL", "ENOTSUP"].includes(codeOf(error))) throw error;
+    }
+  });
+}
+
+/** Returns the final name of a temporary file. Any other name is returned unchanged. */
+export function finalName(name: string): string {
+  return name.replace(TEMPORARY, "");
+}

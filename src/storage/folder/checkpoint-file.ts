@@ -1,0 +1,138 @@
+/**
+ * Reads and writes checkpoint files, which hold the rows of ranges of complete replications. A one-line JSON
+ * header lists the ranges with their checksums, and the little-endian columns follow. The file name consists
+ * of the request's key and the header's checksum, so writing the same checkpoint twice gives one file.
+ */
+import { closeSync, openSync, readSync } from "node:fs";
+import { basename, join } from "node:path";
+import { z } from "zod";
+import { type ColumnArray, type ColumnBatch, createColumnArray, type Table } from "../../tables/table.ts";
+import { TABLES } from "../../tables/tables.ts";
+import { writeAtomically } from "../atomic-file.ts";
+import { onDisk, ResultsError } from "../results-error.ts";
+import { sha256 } from "./checksums.ts";
+import { sizeOfFile } from "./entries.ts";
+
+export const CHECKPOINT_NAME = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
+
+/** The width of the decimal prefix that gives the length of the header in bytes. */
+const LENGTH_DIGITS = 8;
+const HEADER_BYTES_MAX = 1 << 24;
+
+const HEADER = z.array(
+  z.object({
+    design: z.string(),
+    from: z.int().nonnegative(),
+    to: z.int().positive(),
+    events: z.number().nonnegative(),
+    tables: z.array(z.tuple([z.enum(TABLES.map(({ name }) => name)), z.int().nonnegative()])),
+    sha256: z.string(),
+  }),
+);
+
+/** The rows of replications `from` to `to` (exclusive) of one design (scenario, variant or sweep point). */
+export interface CheckpointBlock {
+  readonly design: string;
+  readonly from: number;
+  readonly to: number;
+  readonly events: number;
+  readonly batches: readonly ColumnBatch[];
+}
+
+/** A block of replications whose rows are in a checkpoint file. */
+export interface StoredBlock extends Omit<CheckpointBlock, "batches"> {
+  readonly path: string;
+  /** Reads the block's rows. Throws a ResultsError if their checksum does not match. */
+  readonly read: () => ColumnBatch[];
+}
+
+/** Atomically writes a checkpoint file for the request `key`, and returns its path. */
+export function writeCheckpoint(folder: string, key: string, blocks: readonly CheckpointBlock[]): string {
+  const header: z.infer<typeof HEADER> = blocks.map(({ design, from, to, events, batches }) => ({
+    design,
+    from,
+    to,
+    events,
+    tables: batches.map(({ table, rows }) => [table, rows]),
+    sha256: sha256(bytesOf(batches)),
+  }));
+  const line = Buffer.from(`${JSON.stringify(header)}\n`);
+  const path = join(folder, `${key}-${sha256([line]).slice(0, 32)}.part`);
+  const length = String(line.length).padStart(LENGTH_DIGITS);
+  writeAtomically(path, [length, line, ...blocks.flatMap(({ batches }) => bytesOf(batches))]);
+  return path;
+}
+
+/**
+ * Reads the header of a checkpoint file and returns its blocks, whose rows are read on demand. Throws a
+ * ResultsError if the file is damaged.
+ */
+export function readCheckpointBlocks(path: string): StoredBlock[] {
+  const size = sizeOfFile(path);
+  const [digits] = readAt(path, 0, [Buffer.alloc(LENGTH_DIGITS)]);
+  const length = Number(digits.toString());
+  if (!(Number.isInteger(length) && length > 0 && length <= HEADER_BYTES_MAX)) throw damagedCheckpoint(path);
+  const [line] = readAt(path, LENGTH_DIGITS, [Buffer.alloc(length)]);
+  if (sha256([line]).slice(0, 32) !== CHECKPOINT_NAME.exec(basename(path))?.[2])
+    throw damagedCheckpoint(path);
+  let end = LENGTH_DIGITS + length;
+  const blocks = parseHeader(line, path).map(({ tables, sha256: checksum, ...range }) => {
+    const start = end;
+    for (const [name, rows] of tables)
+      for (const { type } of tableNamed(name).columns)
+        end += rows * createColumnArray(type, 0).BYTES_PER_ELEMENT;
+    const read = () => {
+      const batches = tables.map(([table, rows]) => {
+        const columns = tableNamed(table).columns.map(({ type }) => createColumnArray(type, rows));
+        return { table, rows, columns };
+      });
+      if (sha256(readAt(path, start, bytesOf(batches))) !== checksum) throw damagedCheckpoint(path);
+      return batches;
+    };
+    return { ...range, path, read };
+  });
+  if (end !== size) throw damagedCheckpoint(path);
+  return blocks;
+}
+
+export function damagedCheckpoint(path: string): Error {
+  return new ResultsError(
+    `${path} is damaged; delete this checkpoint file and resume, which simulates its replications again`,
+  );
+}
+
+function bytesOf(batches: readonly ColumnBatch[]): Uint8Array[] {
+  const bytes = ({ buffer, byteOffset, byteLength }: ColumnArray) =>
+    new Uint8Array(buffer, byteOffset, byteLength);
+  return batches.flatMap(({ columns }) => columns.map(bytes));
+}
+
+function parseHeader(line: Buffer, path: string): z.infer<typeof HEADER> {
+  try {
+    return HEADER.parse(JSON.parse(line.toString()));
+  } catch {
+    throw damagedCheckpoint(path);
+  }
+}
+
+function tableNamed(name: string): Table {
+  return TABLES.find((table) => table.name === name) as Table;
+}
+
+/** Fills `arrays` in order with the bytes of a file from offset `start`, stopping at the end of the file. */
+function readAt<Bytes extends Uint8Array>(path: string, start: number, arrays: Bytes[]): Bytes[] {
+  onDisk(path, "read", () => {
+    const descriptor = openSync(path, "r");
+    try {
+      let position = start;
+      for (const array of arrays) {
+        for (let done = 0, read = 1; done < array.length && read > 0; done += read)
+          read = readSync(descriptor, array, done, array.length - done, position + done);
+        position += array.length;
+      }
+    } finally {
+      closeSync(descriptor);
+    }
+  });
+  return arrays;
+}

@@ -1,0 +1,105 @@
+/**
+ * Computes the statistics that a backtest compares between a log and simulated replications. Both pass
+ * through the same functions, so any rounding or filtering affects them equally. Times are in seconds from
+ * the start of the observation period.
+ */
+import type { Period } from "./log.ts";
+
+/**
+ * The statistics of each subject: the number of failures, the median and total outage duration, the number of
+ * failures that hit several components, and the most components down at once.
+ */
+export const MEASURES = ["count", "median", "total", "together", "most"] as const;
+export type Measure = (typeof MEASURES)[number];
+
+/**
+ * The window within which outage starts count as one failure, in seconds. The tickets for one power cut are
+ * not all opened at the same moment.
+ */
+export const SAME_FAILURE_WINDOW = 600;
+
+/** Describes which outages a log could have recorded, and how precisely. */
+export interface LogCoverage {
+  /**
+   * The number of subjects. A subject is a set of components counted together, such as the hosts of a
+   * cluster.
+   */
+  readonly subjects: number;
+  /** Maps each component to its subject, and to the period in which an outage must start to be counted. */
+  readonly parts: ReadonlyMap<number, Period & { readonly subject: number }>;
+  /** The end of the observation period, in seconds. Outages that last beyond it are truncated. */
+  readonly until: number;
+  /** The minimum duration of an outage that is counted, in seconds. */
+  readonly shortest: number;
+  /** The log's timestamps are `origin` plus whole multiples of `resolution`, in seconds. */
+  readonly origin: number;
+  readonly resolution: number;
+}
+
+export interface OutageSpan<Cause> {
+  readonly part: number;
+  readonly start: number;
+  readonly end: number;
+  readonly cause: Cause;
+}
+
+/**
+ * Returns, for each subject, the outages that the log would record, with times rounded down to its resolution
+ * and sorted by start.
+ */
+export function recordedOutages<Cause>(
+  spans: readonly OutageSpan<Cause>[],
+  coverage: LogCoverage,
+): OutageSpan<Cause>[][] {
+  const { parts, until, shortest, origin, resolution } = coverage;
+  const onClock = (time: number) => origin + resolution * Math.floor((time - origin) / resolution + 1e-6);
+  const bySubject = Array.from({ length: coverage.subjects }, (): OutageSpan<Cause>[] => []);
+  for (const span of spans) {
+    const observed = parts.get(span.part);
+    const [start, end] = [onClock(span.start), Math.min(onClock(span.end), until)];
+    if (observed === undefined || start < observed.from || start >= observed.until) continue;
+    if (end - start >= shortest || end === until) bySubject[observed.subject].push({ ...span, start, end });
+  }
+  return bySubject.map((outages) => outages.sort((a, b) => a.start - b.start));
+}
+
+/**
+ * Groups outages that start within `SAME_FAILURE_WINDOW` into one failure. `spans` must be sorted by start.
+ */
+export function failuresAmong<Cause>(spans: readonly OutageSpan<Cause>[]): OutageSpan<Cause>[][] {
+  const failures: OutageSpan<Cause>[][] = [];
+  for (const span of spans) {
+    const last = failures.at(-1);
+    if (last !== undefined && span.start - last[0].start < SAME_FAILURE_WINDOW) last.push(span);
+    else failures.push([span]);
+  }
+  return failures;
+}
+
+/**
+ * Returns the `MEASURES` of one subject's outages, which must be sorted by start. Without outages, the median
+ * is NaN.
+ */
+export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
+  const failures = failuresAmong(spans);
+  const durations = Float64Array.from(spans, ({ start, end }) => end - start).sort();
+  const middle = (durations.length - 1) / 2;
+  const statistics: Record<Measure, number> = {
+    count: failures.length,
+    median: (durations[Math.floor(middle)] + durations[Math.ceil(middle)]) / 2,
+    total: durations.reduce((sum, duration) => sum + duration, 0),
+    together: failures.filter((outages) => outages.some(({ part }) => part !== outages[0].part)).length,
+    most: mostAtOnce(spans),
+  };
+  return MEASURES.map((measure) => statistics[measure]);
+}
+
+function mostAtOnce(spans: readonly OutageSpan<unknown>[]): number {
+  const ends = Float64Array.from(spans, ({ end }) => end).sort();
+  let [most, ended] = [0, 0];
+  for (const [before, { start }] of spans.entries()) {
+    while (ended < before && ends[ended] <= start) ended++;
+    most = Math.max(most, before + 1 - ended);
+  }
+  return most;
+}

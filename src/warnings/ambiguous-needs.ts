@@ -1,0 +1,48 @@
+/**
+ * Warns if a service's `needs` can be misread as requiring a different number of instances or hosts than it
+ * does.
+ */
+
+import { hostsNamed } from "../scenario/compile/counts.ts";
+import { groupsOf } from "../scenario/compile/groups.ts";
+import type { Resolved, Scenario } from "../scenario/index.ts";
+import { pathText } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+
+export function ambiguousNeeds({ scenario, values }: Resolved): ScenarioFinding[] {
+  const written = new Map(
+    values.filter(({ origin }) => origin === "set by you").map(({ path, value }) => [path, value]),
+  );
+  const { services = {} } = scenario;
+  return Object.entries(services).flatMap(([service, { needs = [] }]) =>
+    needs.flatMap(({ names, amount, path }): ScenarioFinding[] => {
+      const text = written.get(pathText(path));
+      const isService = names.some((name) => name !== service && Object.hasOwn(services, name));
+      const sizes = names.map((name) => sizeOf(scenario, name));
+      const memberCount = sizes.reduce((sum, size) => sum + size, 0);
+      if (text === undefined || isService || Math.max(...sizes) < 2) return [];
+      const parts = [service, ...names];
+      if (amount === undefined)
+        return [
+          { code: "all-members-required", parts, figures: { members: memberCount, needs: text }, path },
+        ];
+      // A count above the number of groups can only mean members, so it is not ambiguous.
+      if (!/^\d/.test(text) || amount.isShare || names.length < 2 || amount.value > names.length) return [];
+      const figures = { members: memberCount, needed: amount.value };
+      return [{ code: "members-counted-together", parts, figures, path }];
+    }),
+  );
+}
+
+/**
+ * Returns the number of instances or hosts that `name` refers to. For a group that is defined `per` a
+ * service, it returns the number for each service.
+ */
+function sizeOf(scenario: Scenario, name: string): number {
+  const groups = Object.keys(scenario.clusters).flatMap((cluster) =>
+    groupsOf(scenario, cluster).filter((group) =>
+      [group.key, group.name, `${cluster}/${group.name}`].includes(name),
+    ),
+  );
+  return groups.length > 0 ? groups[0].spec.count : hostsNamed(scenario, name).length;
+}

@@ -1,0 +1,98 @@
+/**
+ * Warns about designs that work until something fails: too little memory or too few failure domains for
+ * failover, and a management plane that depends on itself.
+ */
+import { neededByOwnManagement } from "../engine/mechanisms/recovery/management-needs.ts";
+import type { Cluster } from "../model/clusters.ts";
+import type { InstanceGroup } from "../model/instances.ts";
+import type { Model } from "../model/model.ts";
+import type { Scenario } from "../scenario/index.ts";
+import { capacityOf, hostsForInstances } from "./capacity.ts";
+import { pathsOfGroups } from "./placement.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+import { SinglePoints } from "./single-points.ts";
+
+/**
+ * Finds the clusters that have too little memory after losing one host or location, and names the smallest
+ * such loss in each. A loss that takes down all hosts is not a memory problem and is ignored.
+ */
+export function noFailoverMemory({ clusters }: Scenario, model: Model): ScenarioFinding[] {
+  const points = new SinglePoints(model);
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    const { memory: allowed } = clusters[cluster.name].overcommit;
+    const needed = allowed < Infinity ? requested / Math.max(1, allowed) : requested;
+    const moves = cluster.instances.some((instance) =>
+      startsElsewhere(model.groups[model.instances[instance].group], cluster),
+    );
+    if (needed > capacity || !moves) return [];
+    const lost = new Map<number, number>();
+    for (const index of hostsForInstances(model, cluster))
+      for (const point of points.of({ kind: "host", index }, false))
+        lost.set(point, (lost.get(point) ?? 0) + model.hosts[index].memory);
+    const [least] = [...lost]
+      .filter(([point, memory]) => points.isPlace(point) && memory < capacity && capacity - memory < needed)
+      .sort(([, a], [, b]) => a - b);
+    if (least === undefined) return [];
+    return [
+      {
+        code: "no-failover-memory",
+        parts: [cluster.name, points.nameOf(least[0])],
+        figures: { requested_bytes: requested, capacity_bytes: capacity - least[1] },
+        path: ["clusters", cluster.name, "instances"],
+        atKey: true,
+      },
+    ];
+  });
+}
+
+/**
+ * Finds hard anti-affinity rules with as many instances as failure domains, so that a failed instance has no
+ * other domain to restart in.
+ */
+export function noFailoverDomain(scenario: Scenario, model: Model): ScenarioFinding[] {
+  const paths = pathsOfGroups(scenario, model);
+  const pins = new Map(
+    model.rules.filter(({ kind }) => kind === "pin").map(({ instances, allowed }) => [instances[0], allowed]),
+  );
+  return model.rules.flatMap(({ name, kind, must, instances, placeOfHost }): ScenarioFinding[] => {
+    if (kind !== "separate" || !must || instances.length < 2) return [];
+    const { group } = model.instances[instances[0]];
+    const allowed = pins.get(instances[0]);
+    const places = new Set(placeOfHost.filter((place, host) => place >= 0 && allowed?.[host] !== 0));
+    const instanceGroup = model.groups[group];
+    if (
+      places.size !== instances.length ||
+      !startsElsewhere(instanceGroup, model.clusters[instanceGroup.cluster])
+    )
+      return [];
+    const path = [...paths[group], name.endsWith("-apart") ? "apart" : "spread"];
+    return [
+      {
+        code: "no-failover-domain",
+        parts: [String(paths[group].at(-1))],
+        figures: { instances: instances.length },
+        path,
+      },
+    ];
+  });
+}
+
+/**
+ * Finds the clusters whose management plane runs on instances that only the same management plane can
+ * restart.
+ */
+export function selfHostedManagement(model: Model): ScenarioFinding[] {
+  const isNeeded = neededByOwnManagement(model);
+  return model.clusters.flatMap(({ name, instances, management, recovery }): ScenarioFinding[] => {
+    if (!recovery.needsManagement && recovery.detection !== "management") return [];
+    const carrier = instances.find((instance) => isNeeded[instance] === 1);
+    if (carrier === undefined) return [];
+    const parts = [model.services[management].name, model.instances[carrier].name];
+    return [{ code: "self-hosted-management", parts, path: ["clusters", name, "management"] }];
+  });
+}
+
+function startsElsewhere({ restartsElsewhere, recovery }: InstanceGroup, cluster: Cluster): boolean {
+  return restartsElsewhere && (recovery ?? cluster.recovery).by !== "nobody";
+}

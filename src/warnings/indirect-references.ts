@@ -1,0 +1,44 @@
+/**
+ * Warns about references that cover less than they seem to: a service that needs a location but ignores its
+ * dependencies, and a change that restarts VMs without draining the nodes that they run.
+ */
+import type { Model } from "../model/model.ts";
+import type { Scenario } from "../scenario/index.ts";
+import { KINDS } from "../scenario/schema/kinds.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+
+export function indirectReferences(scenario: Scenario, model: Model): ScenarioFinding[] {
+  return [...placesWithNeeds(scenario), ...undrained(model)];
+}
+
+/**
+ * Finds services that need a location that has its own `needs`. Those dependencies affect only the hosts in
+ * the location, while the location itself stays up.
+ */
+function placesWithNeeds({ services = {}, domains = {} }: Scenario): ScenarioFinding[] {
+  const references = Object.entries(services).flatMap(([service, { needs = [], quorum = {} }]) =>
+    [...needs, ...Object.values(quorum).flatMap(({ members }) => members)].map(({ names, path }) => ({
+      service,
+      names,
+      path,
+    })),
+  );
+  return references.flatMap(({ service, names, path }) =>
+    names.flatMap((name): ScenarioFinding[] => {
+      const domain = domains[name] ?? domains[name.replace(/[\s-]\d+$/, "")];
+      if (domain?.needs === undefined || !KINDS[domain.kind].isPlace || Object.hasOwn(services, name))
+        return [];
+      return [{ code: "ignored-dependency", parts: [service, name], path }];
+    }),
+  );
+}
+
+function undrained({ changes, hosts, clusters }: Model): ScenarioFinding[] {
+  return changes.flatMap(({ name, stages }): ScenarioFinding[] => {
+    const restarted = new Set(stages.flatMap(({ kind, subjects }) => (kind === "instance" ? subjects : [])));
+    const inner = hosts.find(({ nestedIn }) => nestedIn !== undefined && restarted.has(nestedIn));
+    if (inner === undefined) return [];
+    const parts = [name, clusters[inner.cluster].name];
+    return [{ code: "restart-without-drain", parts, path: ["changes", name, "to"] }];
+  });
+}

@@ -1,0 +1,121 @@
+/**
+ * Warns about capacity problems before any failure: unplaced instances, overcommitted memory, hosts that the
+ * control plane takes, and admission control that has no effect.
+ */
+import type { Cluster } from "../model/clusters.ts";
+import type { Model } from "../model/model.ts";
+import { controllerGroups } from "../scenario/compile/controllers.ts";
+import { groupsOf } from "../scenario/compile/groups.ts";
+import type { Resolved, Scenario } from "../scenario/index.ts";
+import { type KeyPath, parsePath, pathText } from "../scenario/paths.ts";
+import { capacityOf, hostsForInstances, unplacedInstances } from "./capacity.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+
+/**
+ * Finds the hosts that a platform reserves for its control plane because the scenario names no controllers.
+ */
+export function controlPlaneHosts({ clusters }: Scenario, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
+    const given = clusters[cluster.name];
+    if (!given.isSelfManaged || controllerGroups(given).length > 0) return [];
+    const open = new Set(hostsForInstances(model, cluster));
+    const quorumHosts = new Set(managementQuorumHosts(model, cluster));
+    const taken = cluster.hosts.filter((host) => !open.has(host) && quorumHosts.has(host));
+    if (taken.length === 0) return [];
+    return [
+      {
+        code: "control-plane-hosts",
+        parts: taken.map((host) => model.hosts[host].name),
+        figures: { platform: given.on.name },
+        path: ["clusters", cluster.name, "hosts"],
+      },
+    ];
+  });
+}
+
+/** Returns the hosts that are quorum members of the service that manages a cluster. */
+function managementQuorumHosts({ services, quorums }: Model, { management }: Cluster): number[] {
+  return (services[management]?.terms ?? [])
+    .flatMap(({ parts }) =>
+      parts.flatMap(({ kind, index }) => (kind === "quorum" ? quorums[index].members : [])),
+    )
+    .flatMap(({ kind, index }) => (kind === "host" ? [index] : []));
+}
+
+/** Returns the scenario path of each instance group, indexed like the model's groups. */
+export function pathsOfGroups(scenario: Scenario, { clusters }: Model): KeyPath[] {
+  return clusters.flatMap(({ name }) =>
+    groupsOf(scenario, name).map(({ key }) => ["clusters", name, "instances", key]),
+  );
+}
+
+/** Finds the instance groups in the scenario that have instances without a host in the initial placement. */
+export function unplacedGroups(scenario: Scenario, model: Model): ScenarioFinding[] {
+  const keys = pathsOfGroups(scenario, model).map(pathText);
+  const unplaced = new Set(unplacedInstances(model));
+  const counts = new Map<string, { all: number; homeless: number }>();
+  for (const [instance, { group }] of model.instances.entries()) {
+    const count = counts.get(keys[group]) ?? { all: 0, homeless: 0 };
+    count.all++;
+    if (unplaced.has(instance)) count.homeless++;
+    counts.set(keys[group], count);
+  }
+  return [...counts]
+    .filter(([, count]) => count.homeless > 0)
+    .map(([key, count]) => ({
+      code: "unplaced-instances",
+      parts: [String(parsePath(key).at(-1))],
+      figures: { unplaced: count.homeless, instances: count.all },
+      path: parsePath(key),
+      atKey: true,
+    }));
+}
+
+/**
+ * Finds the clusters whose instances request more memory than the hosts have, without an overcommit limit.
+ */
+export function overcommittedMemory({ clusters }: Scenario, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    if (requested <= capacity || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY)
+      return [];
+    // Suggest the lowest valid overcommit factor. A lower one would reserve more memory than exists.
+    const reserved = cluster.instances.reduce(
+      (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
+      0,
+    );
+    const overcommit =
+      capacity > reserved ? Math.ceil((10 * requested) / (capacity - reserved)) / 10 : undefined;
+    return [
+      {
+        code: "memory-overcommitted",
+        parts: [cluster.name],
+        figures: { requested_bytes: requested, capacity_bytes: capacity, overcommit },
+        path: ["clusters", cluster.name, "instances"],
+        atKey: true,
+      },
+    ];
+  });
+}
+
+/**
+ * Finds the clusters in which the user set `spare` to no effect, because the admission control policy counts
+ * only reservations and no instance has any.
+ */
+export function spareWithoutReservations({ values }: Resolved, model: Model): ScenarioFinding[] {
+  return model.clusters.flatMap((cluster): ScenarioFinding[] => {
+    const { name, admission, instances } = cluster;
+    const path = ["clusters", name, "spare"];
+    const isSetByUser = values.some(
+      (value) => value.path === pathText(path) && value.origin === "set by you",
+    );
+    const groups = new Set(instances.map((instance) => model.groups[model.instances[instance].group]));
+    const isReserved = [...groups].some(
+      ({ reservedCpu, reservedMemory }) => reservedCpu + reservedMemory > 0,
+    );
+    if (!isSetByUser || isReserved || admission.policy !== "percentage") return [];
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    const figures = { requested_bytes: requested, capacity_bytes: capacity };
+    return [{ code: "spare-without-reservations", parts: [name], figures, path }];
+  });
+}

@@ -1,0 +1,49 @@
+/**
+ * Warns if a datastore has a witness to arbitrate between locations, but its replicas can all be in one
+ * location.
+ */
+
+import type { ReplicatedDatastore } from "../model/datastores.ts";
+import type { Model } from "../model/model.ts";
+import { ancestorsOf } from "../scenario/compile/domains.ts";
+import type { Resolved } from "../scenario/index.ts";
+import { pathText } from "../scenario/paths.ts";
+import { KINDS } from "../scenario/schema/kinds.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+
+/** The kinds of failure domains that are physical locations, from the largest to the smallest. */
+const PLACES = Object.keys(KINDS).filter((kind) => KINDS[kind].isPlace);
+
+export function replicasNotStretched({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
+  const userPaths = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
+  return Object.entries(scenario.clusters).flatMap(([cluster, { storage, instances = {} }]) => {
+    const storages = [storage, ...Object.values(instances).flatMap((group) => group.storage ?? [])];
+    return storages.flatMap(({ name, path }): ScenarioFinding[] => {
+      const store = model.stores.find((candidate) => candidate.name === `${cluster}/${name}`);
+      if (store?.kind !== "replicated" || store.witnessAt === undefined) return [];
+      const place = PLACES.find((kind) => isStretched(model, store, kind));
+      if (place === undefined || userPaths.has(pathText([...path, name, "apart"]))) return [];
+      return [{ code: "replicas-not-stretched", parts: [store.name], figures: { domain_kind: place }, path }];
+    });
+  });
+}
+
+/**
+ * Returns true if the datastore's hosts span at least one location of this `kind` per replica, and some
+ * location has several of those hosts.
+ */
+function isStretched(
+  { hosts, domains }: Model,
+  { placeOfHost, replicas }: ReplicatedDatastore,
+  kind: string,
+): boolean {
+  const holders = hosts.filter((_, host) => placeOfHost[host] >= 0);
+  const places = holders.map(({ requirements }) =>
+    requirements
+      .flatMap((requirement) => requirement.domains)
+      .flatMap((domain) => [domain, ...ancestorsOf(domains, domain)])
+      .find((domain) => domains[domain].level === kind),
+  );
+  const count = new Set(places).size;
+  return !places.includes(undefined) && count >= replicas && count < holders.length;
+}

@@ -1,0 +1,44 @@
+/** Warns about failure domains that have no effect on the results. */
+import type { Model } from "../model/model.ts";
+import { ancestorsOf } from "../scenario/compile/domains.ts";
+import type { Resolved } from "../scenario/index.ts";
+import { isMap } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./scenario-finding.ts";
+
+/** Finds the failure domains that contain nothing and that nothing depends on. */
+export function unusedDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
+  const needed = neededDomains(model);
+  // A domain that only a script or a planned change mentions still counts as unused.
+  const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined }));
+  return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {
+    const isMember = (candidate: string) => candidate === name || candidate.replace(/-\d+$/, "") === name;
+    const members = model.domains.flatMap((domain, index) => (isMember(domain.name) ? [index] : []));
+    if (kind === "backup" || members.length === 0 || members.some((domain) => needed.has(domain))) return [];
+    if ([...words].some(isMember)) return [];
+    return [{ code: "unused-domain", parts: [name], path: ["domains", name], atKey: true }];
+  });
+}
+
+/**
+ * Returns the domains that hosts or services depend on, or that trigger a common-cause failure, either
+ * directly or through other domains.
+ */
+function neededDomains({ domains, hosts, services, commonCauses }: Model): Set<number> {
+  const direct = [
+    ...hosts.flatMap(({ requirements }) => requirements.flatMap((requirement) => requirement.domains)),
+    ...services
+      .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
+      .flatMap(({ kind, index }) => (kind === "domain" ? [index] : [])),
+    ...commonCauses.flatMap(({ trigger }) => (trigger?.owner === "domain" ? trigger.subjects : [])),
+  ];
+  const distinct = new Set(direct);
+  return new Set([...distinct, ...[...distinct].flatMap((domain) => [...ancestorsOf(domains, domain)])]);
+}
+
+/** Returns all words in the string values of a scenario, except those under the key `kind`. */
+function wordsIn(value: unknown): string[] {
+  if (typeof value === "string") return value.split(/[\s+]+/);
+  if (Array.isArray(value)) return value.flatMap(wordsIn);
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([key, inner]) => (key === "kind" ? [] : wordsIn(inner)));
+}
